@@ -93,7 +93,9 @@ final class AttachRule {
         || g.settings.copies() == 0) {
       return false;
     }
-    if (g.attachments().nodes.add(g.known(s.names, node))) {
+    NodeAddress known = g.known(s.names, node);
+    g.attachments().removals.stays(known);
+    if (g.attachments().nodes.add(known)) {
       s.persist();
     }
     return true;

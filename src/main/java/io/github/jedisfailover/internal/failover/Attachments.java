@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
+import io.github.jedisfailover.internal.failover.RemovalRule.Removals;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashSet;
 import java.util.Map;
@@ -37,8 +38,22 @@ final class Attachments {
   /** Since when no majority agrees: some are away, or have voted for a later leader. */
   long refusedSince = NEVER;
 
+  final Removals removals;
+
   Attachments(long epoch) {
+    this(epoch, new Removals());
+  }
+
+  private Attachments(long epoch, Removals removals) {
     this.epoch = epoch;
+    this.removals = removals;
+  }
+
+  /** The same master goes on in a later epoch: what its replicas have confirmed still counts. */
+  Attachments renewed(long later) {
+    Attachments next = new Attachments(later, removals);
+    next.nodes.addAll(nodes);
+    return next;
   }
 
   /** The question whether a replica may copy the master. */

@@ -200,11 +200,10 @@ final class Group {
     return attachments;
   }
 
-  /** The same master goes on in a later epoch: what its replicas have confirmed still counts. */
+  /** The same master goes on in a later epoch. */
   void renew(long epoch) {
-    Set<NodeAddress> attached = attachments().nodes;
+    attachments = epoch == configEpoch ? attachments() : attachments().renewed(epoch);
     configEpoch = epoch;
-    attachments().nodes.addAll(attached);
   }
 
   /** Whether its master had any keys, as far as this monitor knows, or a replica has some. */

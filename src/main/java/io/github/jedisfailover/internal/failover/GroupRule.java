@@ -97,6 +97,7 @@ final class GroupRule {
       hellos.switchMaster(g, g.promoted.address());
       s.persist();
     }
+    RemovalRule.begin(g);
     List<WatchedNode> forgotten = new ArrayList<>(g.replicas.values());
     g.replicas.clear();
     forgotten.forEach(r -> s.act(new CoreAction.CloseLink(r.target)));

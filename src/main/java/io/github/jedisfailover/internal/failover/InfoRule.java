@@ -13,6 +13,7 @@ final class InfoRule {
   private final UpstreamRule upstreams;
   private final AliasRule aliases;
   private final LevelRule levels;
+  private final RemovalRule removals;
 
   InfoRule(
       CoreState state,
@@ -33,6 +34,7 @@ final class InfoRule {
     this.upstreams = upstreams;
     this.aliases = aliases;
     this.levels = levels;
+    this.removals = new RemovalRule(state);
   }
 
   void askIfDue(Group g) {
@@ -120,6 +122,7 @@ final class InfoRule {
     successors.read(g, n);
     upstreams.read(g, n);
     levels.read(g);
+    removals.read(g);
     if (n == g.master) {
       g.replicas.values().stream().filter(r -> isAwaitedNow(g, r)).forEach(this::ask);
     }

@@ -42,7 +42,8 @@ final class LevelRule {
             : n.follows(g.master.address()) && isAwaited(g, n));
   }
 
-  private static boolean isInUse(Group g) {
+  /** Whether the last word of the master is of the process that clients write to. */
+  static boolean isInUse(Group g) {
     WatchedNode m = g.master;
     return m.info != null
         && m.info.master()

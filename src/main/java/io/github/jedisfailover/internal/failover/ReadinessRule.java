@@ -87,7 +87,7 @@ final class ReadinessRule {
     }
     noCandidate(g).ifPresent(obstacles::add);
     withoutDisk(g).ifPresent(limits::add);
-    limits.addAll(CopyOutlook.of(g));
+    limits.addAll(CopyOutlook.of(s.names, g));
     return new Readiness(obstacles, limits, besides);
   }
 

@@ -80,7 +80,7 @@ final class WitnessRule {
     o.copies = in.news();
     o.copiesToldAt = s.now;
     boolean same = in.news().copies() > 0 && in.news().epoch() == g.configEpoch;
-    if (same && g.attachments().nodes.addAll(known(g, in.news().attached()))) {
+    if (same && g.attachments().nodes.addAll(notRemoved(g, in.news().attached()))) {
       s.persist();
     }
   }
@@ -114,12 +114,13 @@ final class WitnessRule {
     Set<String> level = new HashSet<>(g.attachments().level);
     String history = g.attachments().history;
     for (PeerNode.Opinion o : g.opinions.values()) {
-      if (o.copies != null && o.copies.epoch() == g.configEpoch) {
+      if (isNews(g, o)) { // also if it has missed a renewal: it has voted about this master
         attached.addAll(known(g, o.copies.attached()));
+      }
+      if (o.copies != null && o.copies.epoch() == g.configEpoch) {
+        attached.addAll(notRemoved(g, o.copies.attached()));
         level.addAll(o.copies.level());
         history = history.isEmpty() ? o.copies.history() : history;
-      } else if (isNews(g, o)) { // it has voted about this master, and missed a renewal
-        attached.addAll(known(g, o.copies.attached()));
       }
     }
     List<WatchedNode> proven =
@@ -180,6 +181,11 @@ final class WitnessRule {
 
   private Set<NodeAddress> known(Group g, Set<NodeAddress> told) {
     return told.stream().map(a -> g.known(s.names, a)).collect(Collectors.toSet());
+  }
+
+  private List<NodeAddress> notRemoved(Group g, Set<NodeAddress> told) {
+    Set<NodeAddress> removed = g.attachments().removals.removed;
+    return known(g, told).stream().filter(a -> !removed.contains(a)).toList();
   }
 
   /** Then offsets tell who has most, whichever it is. */

@@ -182,7 +182,7 @@ final class Script {
     } else if (action instanceof CoreAction.AskInfo a
         && !silent.contains(a.target().address())
         && a.target() instanceof Target.Redis r) {
-      info(r);
+      info(r, a.number());
     } else if (action instanceof CoreAction.PauseWrites a && pauseRefusal != null) {
       give(new CoreInput.WritesPaused(a.target(), pauseRefusal));
       info(a.target());
@@ -216,6 +216,10 @@ final class Script {
   }
 
   private void info(Target.Redis target) {
+    info(target, 0);
+  }
+
+  private void info(Target.Redis target, long number) {
     NodeAddress a = aliases.getOrDefault(target.address(), target.address());
     boolean master = reportMaster.contains(a);
     give(
@@ -233,7 +237,8 @@ final class Script {
                 offsets.getOrDefault(a, 1_000L),
                 true,
                 "",
-                data.getOrDefault(a, InfoReport.Data.UNKNOWN))));
+                data.getOrDefault(a, InfoReport.Data.UNKNOWN)),
+            number));
   }
 
   void hello(NodeAddress from, long epoch, NodeAddress master, long configEpoch) {

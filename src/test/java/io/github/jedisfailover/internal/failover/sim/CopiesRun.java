@@ -1,6 +1,9 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
 import java.util.Random;
 
 /** One seed of a group that counts copies: faults, then quiet, then a look at the data. */
@@ -9,6 +12,9 @@ final class CopiesRun {
   private final SimWorld w;
   private final boolean calm;
   private boolean leftToPeople;
+
+  /** Taken away for good; {@code null} if none is. */
+  private SimRedis removed;
 
   /**
    * @param calm one fault at a time, the next when all is well again
@@ -109,6 +115,32 @@ final class CopiesRun {
     settle();
   }
 
+  /**
+   * A replica is the only one that confirms some writes, and is taken away for good; people tell
+   * the voters, and the master dies: when they have had their time if it is calm, else at any.
+   */
+  void replicaIsRemoved() {
+    SimInstallation.of(w);
+    w.faults = false;
+    w.runFor(6_000);
+    Accidents accidents = new Accidents(w);
+    SimRedis master = w.nodes.get(w.nodeOrder.get(0));
+    removed = w.nodes.get(w.nodeOrder.get(1));
+    int behind = 300 + w.random.nextInt(3_000);
+    w.nodeOrder.stream().skip(2).forEach(other -> w.cut(master.address, other, behind));
+    w.runFor(250);
+    accidents.end(removed, false);
+    for (SimMonitor m : w.monitors) {
+      w.runFor(w.random.nextInt(calm ? 15_000 : 500));
+      w.tell("people give SENTINEL RESET to %s", m);
+      w.input(m, m.life, new CoreInput.Operator(0, new Order.Reset(List.of(SimWorld.GROUP))));
+    }
+    w.runFor(calm ? 15_000 : w.random.nextInt(3_000));
+    accidents.restart(master, 5_000, false);
+    w.runFor(5_000);
+    settle();
+  }
+
   private void awaitWhole(Accidents accidents) {
     w.runFor(Math.max(0, accidents.busyUntil - w.now) + 1_000);
     long limit = w.now + LONGEST_END;
@@ -161,6 +193,7 @@ final class CopiesRun {
         && master.master()
         && w.monitors.stream().allMatch(m -> first.equals(m.master()) && m.admits(master))
         && w.nodes.values().stream()
+            .filter(n -> n != removed)
             .allMatch(n -> n == master || first.equals(n.masterAddress) && n.copying.up);
   }
 

@@ -55,6 +55,18 @@ class CopiesSimulationTest {
     }
   }
 
+  /** Seeds with one copy: with two, the replicas that are left may be too few. */
+  @ParameterizedTest(name = "the voters have had their time: {0}")
+  @ValueSource(booleans = {false, true})
+  void losesNoneThatARemovedReplicaHasConfirmed(boolean calm) {
+    for (long seed = FIRST | 1; seed < FIRST + Math.max(2, SEEDS / 10); seed += 2) {
+      CopiesRun run = CopiesRun.of(seed, calm);
+      assertThatCode(run::replicaIsRemoved).as("seed %d", seed).doesNotThrowAnyException();
+      assertThat(run.confirmations()).isPositive();
+      assertThat(calm && run.leftToPeople()).as("seed %d is left to people", seed).isFalse();
+    }
+  }
+
   /** If they do not come at once. */
   @Test
   void survivesEachSingleFaultWithoutPeople() {
