@@ -2,6 +2,10 @@ package io.github.jedisfailover.internal.failover.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -45,6 +49,9 @@ class FenceSimulationTest {
   private static void play(SimWorld w) {
     w.fence.begin();
     w.runFor(6_000);
+    if (w.seed % 4 == 0) {
+      aVoterSeesTheMasterAgainBeforeItVotes(w);
+    }
     for (int i = 0; i < 4; i++) {
       int millis = 500 + w.random.nextInt(2_000);
       switch (w.random.nextInt(4)) {
@@ -54,5 +61,39 @@ class FenceSimulationTest {
       }
       w.runFor(500 + w.random.nextInt(4_000));
     }
+  }
+
+  /**
+   * A candidate stands still while the word is on its way that another voter misses the master too.
+   * That one finds it again meanwhile, and gives leases. The rest never hears the candidate.
+   */
+  private static void aVoterSeesTheMasterAgainBeforeItVotes(SimWorld w) {
+    List<SimMonitor> voters = new ArrayList<>(w.monitors);
+    Collections.shuffle(voters, w.random);
+    SimMonitor candidate = voters.get(0);
+    SimMonitor returning = voters.get(1);
+    NodeAddress master = w.bootMaster();
+    w.cut(returning.address, master, 6_000);
+    w.runFor(200 + w.random.nextInt(400));
+    w.cut(candidate.address, master, 6_000);
+    w.cut(candidate.address, voters.get(2).address, 6_000);
+    for (int i = 0; i < 3_000 && !missesMaster(w, candidate); i++) {
+      w.runFor(1);
+    }
+    int millis = 400 + w.random.nextInt(1_200);
+    w.tell("%s stands still for %d ms, %s reaches the master again", candidate, millis, returning);
+    candidate.stalledUntil = w.now + millis;
+    w.runFor(10);
+    w.cut(returning.address, master, 0);
+    w.runFor(4_000);
+  }
+
+  private static boolean missesMaster(SimWorld w, SimMonitor m) {
+    return m.alive
+        && m.core
+            .view(w.now + m.skew)
+            .master(SimWorld.GROUP)
+            .filter(group -> group.instance().flags().contains("s_down"))
+            .isPresent();
   }
 }
