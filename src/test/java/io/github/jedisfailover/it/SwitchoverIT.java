@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** A planned switchover under load fails no call and loses nothing; {@code -Dswitches=20}. */
 @Tag("alone") // a replica has 1.5 s to catch up
@@ -79,7 +80,9 @@ class SwitchoverIT {
             .as("writes of thread %d, each once", thread)
             .isEqualTo(acknowledged.get(thread));
       }
+      // The old master gets it back right after its clients were thrown out, this test's too.
       await("each node has its own setting back")
+          .ignoreExceptionsInstanceOf(JedisConnectionException.class)
           .until(() -> stage.group().nodes().stream().allMatch(n -> isReadOnly(n, readOnly)));
     }
   }
