@@ -6,11 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A replica of a group that counts copies is taken away as the manual says. */
+/** A replica of a group that counts copies is taken away for good. */
 class RemovedReplicaIT {
   private static final String WARNING = "is not replaced by itself";
 
@@ -28,13 +29,19 @@ class RemovedReplicaIT {
       await().atMost(DurableStage.PATIENCE).until(() -> !warnings(client).isEmpty());
       List<String> told = warnings(client);
       stage.monitors().voters().forEach(voter -> voter.ask("RESET", LocalMonitors.NAME));
-      await().atMost(DurableStage.PATIENCE).until(() -> warnings(client).isEmpty());
+      await("whichever voter leads next has let go of it")
+          .atMost(DurableStage.PATIENCE)
+          .until(() -> stage.monitors().voters().stream().noneMatch(RemovedReplicaIT::warns));
       master.kill();
 
       await().atMost(DurableStage.PATIENCE).until(() -> stays.role().equals("master"));
       assertThat(stays.command("GET", "order")).isEqualTo("17");
       assertThat(told).singleElement().asString().contains("" + goes.address(), "SENTINEL RESET");
     }
+  }
+
+  private static boolean warns(LocalVoter voter) {
+    return voter.ask("MASTER", LocalMonitors.NAME).toString().contains(WARNING);
   }
 
   private static List<String> warnings(RedisFailoverClient client) {

@@ -105,12 +105,7 @@ class RemovalRuleTest {
   @ValueSource(booleans = {false, true})
   void aLeaderBelievesThoseWhoHaveElectedIt(boolean counted) {
     reset();
-    s.silent.add(MASTER);
-    s.give(new CoreInput.LinkDown(redis(MASTER), "reset"));
-    s.run(1_100);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
-    s.run(400);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "me", 1));
+    Witnesses.electLeader(s, 1);
     peerCounts(0, counted ? REPLICA_2 : REPLICA_1);
     s.give(Witnesses.detached(REPLICA_1, process(REPLICA_1), at(500)));
     s.run(200);

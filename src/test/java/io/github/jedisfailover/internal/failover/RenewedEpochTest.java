@@ -6,7 +6,6 @@ import static io.github.jedisfailover.internal.failover.Script.PEER_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.failover.Script.peer;
-import static io.github.jedisfailover.internal.failover.Script.redis;
 import static io.github.jedisfailover.internal.failover.Witnesses.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,12 +41,7 @@ class RenewedEpochTest {
   @ValueSource(booleans = {false, true})
   void aLeaderBelievesAVoterThatHasMissedTheRenewal(boolean further) {
     s.hello(PEER_1, 1, MASTER, 1);
-    s.silent.add(MASTER);
-    s.give(new CoreInput.LinkDown(redis(MASTER), "reset"));
-    s.run(1_100);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
-    s.run(400);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "me", 2));
+    Witnesses.electLeader(s, 2);
     Set<NodeAddress> both = Set.of(REPLICA_1, REPLICA_2);
     Set<String> level = Set.of(process(REPLICA_1), process(REPLICA_2));
     s.give(

@@ -26,12 +26,7 @@ class WitnessRuleTest {
 
   @BeforeEach
   void theMasterEndsAndThisVoterLeads() {
-    s.silent.add(MASTER);
-    s.give(new CoreInput.LinkDown(redis(MASTER), "reset"));
-    s.run(1_100);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
-    s.run(200);
-    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "me", 1));
+    Witnesses.electLeader(s, 1);
     Set<String> level = Set.of(process(MASTER), process(REPLICA_1), process(REPLICA_2));
     s.give(
         new CoreInput.CopiesTold(

@@ -4,13 +4,23 @@ import io.github.jedisfailover.internal.failover.InfoReport.Data;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
-/** What the replicas of a {@link Script} tell a leader who counts copies. */
+/** A {@link Script} whose voter leads where copies are counted, and what replicas tell it. */
 final class Witnesses {
   private Witnesses() {}
 
   /** Run id of a node that was never started anew. */
   static String process(NodeAddress node) {
     return "run-" + node.host() + "-0";
+  }
+
+  /** The master ends, and the first peer elects the scripted voter in this epoch. */
+  static void electLeader(Script s, long epoch) {
+    s.silent.add(Script.MASTER);
+    s.give(new CoreInput.LinkDown(Script.redis(Script.MASTER), "reset"));
+    s.run(1_100);
+    s.give(new CoreInput.PeerAnswered(Script.peer(Script.PEER_1), Script.GROUP, true, "*", 0));
+    s.run(400);
+    s.give(new CoreInput.PeerAnswered(Script.peer(Script.PEER_1), Script.GROUP, true, "me", epoch));
   }
 
   /** Its answer to the order to copy nobody. */
