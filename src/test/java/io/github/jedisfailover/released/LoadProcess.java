@@ -40,7 +40,8 @@ final class LoadProcess implements AutoCloseable {
   /**
    * @param directory takes what it prints
    */
-  LoadProcess(Version version, NodeAddress[] nodes, NodeAddress[] voters, Path directory) {
+  LoadProcess(
+      Version version, NodeAddress[] nodes, NodeAddress[] voters, Path directory, boolean durable) {
     this.version = version;
     this.output = directory.resolve("load-" + version);
     try {
@@ -53,7 +54,8 @@ final class LoadProcess implements AutoCloseable {
                   LoadMain.class.getName(),
                   list(nodes),
                   list(voters),
-                  version + ":")
+                  version + ":",
+                  Boolean.toString(durable))
               .redirectErrorStream(true)
               .redirectOutput(new File(output.toString()))
               .start();
@@ -85,6 +87,14 @@ final class LoadProcess implements AutoCloseable {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
     }
+  }
+
+  /** The values of the durable writes that were acknowledged. Call it after {@link #end}. */
+  List<String> acknowledged() throws IOException {
+    return Files.readAllLines(output).stream()
+        .filter(line -> line.startsWith(LoadMain.ACKNOWLEDGED))
+        .map(line -> line.substring(LoadMain.ACKNOWLEDGED.length()))
+        .toList();
   }
 
   @Override

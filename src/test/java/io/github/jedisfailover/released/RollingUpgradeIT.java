@@ -7,22 +7,34 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Three voters of the released version are replaced by present ones, one by one, and those by
  * released ones again, while clients of both versions write and read. The master is killed on each
- * way. {@code .ci/rolling-upgrade} builds the released version and runs this.
+ * way. Each test also runs with {@code copies}, if the release has that setting. {@code
+ * .ci/rolling-upgrade} builds the release and runs this class.
  */
 class RollingUpgradeIT {
   private static final int KILLS = 2;
+
+  /** A line of monitor.nodes or monitor.copies in the released format. */
+  private static final Pattern STORED_FACT =
+      Pattern.compile("\\S+ \\d+ ((master|replica) \\S+ \\d+ \\p{XDigit}{40}|[\\d.]+ \\d+)");
 
   private RedisServers servers;
   private RedisGroup group;
@@ -33,7 +45,11 @@ class RollingUpgradeIT {
     assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
     servers = RedisServers.open();
     group = servers.group(2);
-    voters = new VersionedVoters(servers, group);
+  }
+
+  private void startVoters(Version version, int copies) {
+    assumeTrue(copies == 0 || Version.RELEASED.supportsCopies(), "the release has no 'copies'");
+    voters = new VersionedVoters(servers, group, version, copies);
   }
 
   @AfterEach
@@ -46,11 +62,15 @@ class RollingUpgradeIT {
     }
   }
 
-  @Test
-  void nothingIsLostOnTheWayThereAndBack() {
+  @ParameterizedTest(name = "copies {0}")
+  @ValueSource(ints = {0, 1})
+  void nothingIsLostOnTheWayThereAndBack(int copies) throws IOException {
+    startVoters(Version.RELEASED, copies);
+    boolean durable = copies > 0;
+    Set<String> acknowledged = new HashSet<>();
     Path directory = servers.scratch("load");
-    try (LoadProcess released = load(Version.RELEASED, directory);
-        LoadProcess present = load(Version.PRESENT, directory)) {
+    try (LoadProcess released = load(Version.RELEASED, directory, durable);
+        LoadProcess present = load(Version.PRESENT, directory, durable)) {
       awaitWrites();
       voters.replace(0, Version.PRESENT);
       replaceWhileTheMasterDies(1, Version.PRESENT);
@@ -63,15 +83,69 @@ class RollingUpgradeIT {
 
       check(released);
       check(present);
+      acknowledged.addAll(released.acknowledged());
+      acknowledged.addAll(present.acknowledged());
     }
     List<?> written = (List<?>) group.master().command("LRANGE", LoadMain.WRITES, "0", "-1");
     System.out.printf(
         "[rolling] %d writes are there, epoch %d%n", written.size(), voters.awaitAgreement());
     assertThat(new HashSet<>(written)).as("none is there twice").hasSameSizeAs(written);
+    if (durable) {
+      assertThat(acknowledged).as("acknowledged durable writes").isNotEmpty();
+      written.forEach(acknowledged::remove);
+      assertThat(acknowledged).as("acknowledged durable writes that were lost").isEmpty();
+    }
   }
 
-  private LoadProcess load(Version version, Path directory) {
-    return new LoadProcess(version, group.addresses(), voters.addresses(), directory);
+  /**
+   * During a rolling upgrade, a restarted voter can learn everything except its ID from the nodes
+   * and the other voters. Here they are all stopped, so the state directory is the only source.
+   */
+  @ParameterizedTest(name = "written by {0}, copies {1}")
+  @CsvSource({"RELEASED, 0", "PRESENT, 0", "RELEASED, 1", "PRESENT, 1"})
+  void eachVersionReadsTheStateDirectoryOfTheOther(Version writer, int copies) throws IOException {
+    startVoters(writer, copies);
+    RedisNode old = group.master();
+    old.kill();
+    RedisNode master = group.awaitMasterOtherThan(old);
+    old.startAsReplicaOf(master);
+    group.awaitInSync(master);
+    assertThat(voters.awaitAgreement()).as("epoch").isPositive();
+    Path directory = voters.directory(0);
+    if (copies > 0) {
+      await("both replicas in monitor.copies")
+          .atMost(Duration.ofSeconds(60))
+          .until(() -> storedFacts(directory, "monitor.copies").size() >= 2);
+    }
+    IntStream.range(0, 3).forEach(voters::end);
+    group.nodes().forEach(RedisNode::kill);
+    StateFile state = StateFile.read(directory);
+    List<String> nodes = storedFacts(directory, "monitor.nodes");
+    List<String> attached = storedFacts(directory, "monitor.copies");
+
+    voters.start(0, writer.other());
+    voters.awaitGroup(0);
+
+    assertThat(voters.port(0).facts())
+        .containsAll(state.lines("myid", "monitor", "config-epoch", "known-replica"));
+    Files.delete(directory.resolve("monitor.state"));
+    voters.port(0).sentinel("FLUSHCONFIG");
+    assertThat(StateFile.read(directory).lines())
+        .containsAll(state.lines("myid", "current-epoch", "config-epoch", "leader-epoch"));
+    assertThat(storedFacts(directory, "monitor.nodes")).containsAll(nodes);
+    assertThat(storedFacts(directory, "monitor.copies")).containsAll(attached);
+  }
+
+  /** The process and replica lines of a file. Empty if the version does not write the file. */
+  private static List<String> storedFacts(Path directory, String name) throws IOException {
+    Path file = directory.resolve(name);
+    return Files.exists(file)
+        ? Files.readAllLines(file).stream().filter(STORED_FACT.asMatchPredicate()).toList()
+        : List.of();
+  }
+
+  private LoadProcess load(Version version, Path directory, boolean durable) {
+    return new LoadProcess(version, group.addresses(), voters.addresses(), directory, durable);
   }
 
   /** Two voters are left, one of each version: the failover needs the votes of both. */
@@ -86,6 +160,7 @@ class RollingUpgradeIT {
     group.awaitInSync(master);
     voters.start(voter, version);
     assertThat(voters.awaitAgreement()).as("epoch").isGreaterThan(epoch);
+    voters.assertSameIdentity(voter);
   }
 
   /** New ones, of both clients. */

@@ -1,9 +1,14 @@
 package io.github.jedisfailover.released;
 
+import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.testsupport.MonitorMain;
 import java.io.File;
+import java.io.IOException;
 import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Path;
+import java.util.Arrays;
 
 /** Which library a JVM runs; the programs on top of it are those of the present tests. */
 enum Version {
@@ -14,6 +19,27 @@ enum Version {
 
   static boolean isReleasedThere() {
     return !RELEASED_CLASSES.isEmpty();
+  }
+
+  Version other() {
+    return this == PRESENT ? RELEASED : PRESENT;
+  }
+
+  /** Whether this version has the {@code copies} setting. The first release does not. */
+  boolean supportsCopies() {
+    String[] entries = classPath().split(File.pathSeparator);
+    try {
+      URL[] urls = new URL[entries.length];
+      for (int i = 0; i < entries.length; i++) {
+        urls[i] = Path.of(entries[i]).toUri().toURL();
+      }
+      try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
+        return Arrays.stream(loader.loadClass(MonitorConfig.class.getName()).getMethods())
+            .anyMatch(method -> method.getName().equals("copies"));
+      }
+    } catch (IOException | ClassNotFoundException e) {
+      throw new IllegalStateException("Cannot load the " + this + " version", e);
+    }
   }
 
   String classPath() {

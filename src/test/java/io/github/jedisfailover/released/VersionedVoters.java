@@ -25,21 +25,23 @@ final class VersionedVoters implements AutoCloseable {
 
   private final RedisServers servers;
   private final RedisGroup group;
+  private final int copies;
   private final List<NodeAddress> addresses = new ArrayList<>();
   private final List<Optional<MonitorProcess>> running = new ArrayList<>();
   private final List<Object> identities = new ArrayList<>();
 
-  /** Starts three released ones that have never run, and waits until they vote. */
-  VersionedVoters(RedisServers servers, RedisGroup group) {
+  /** Starts three voters of one version on empty state directories, and waits until they vote. */
+  VersionedVoters(RedisServers servers, RedisGroup group, Version version, int copies) {
     this.servers = servers;
     this.group = group;
+    this.copies = copies;
     for (int i = 0; i < 3; i++) {
       String host = "127.0.0.3" + (i + 1);
       addresses.add(new NodeAddress(host, servers.ports().any(host)));
       running.add(Optional.empty());
     }
     try {
-      IntStream.range(0, 3).forEach(i -> start(i, Version.RELEASED));
+      IntStream.range(0, 3).forEach(i -> start(i, version));
       await("votes")
           .atMost(PATIENCE)
           .until(
@@ -58,7 +60,7 @@ final class VersionedVoters implements AutoCloseable {
     return addresses.toArray(NodeAddress[]::new);
   }
 
-  private Path directory(int voter) {
+  Path directory(int voter) {
     return servers.scratch("voter-" + voter);
   }
 
@@ -79,7 +81,7 @@ final class VersionedVoters implements AutoCloseable {
             directory(voter),
             0,
             List.of());
-    running.set(voter, Optional.of(MonitorProcess.start(spec, version.classPath())));
+    running.set(voter, Optional.of(MonitorProcess.start(spec, version.classPath(), copies)));
   }
 
   void end(int voter) {
@@ -91,7 +93,26 @@ final class VersionedVoters implements AutoCloseable {
     end(voter);
     start(voter, version);
     awaitAgreement();
-    assertThat(port(addresses.get(voter)).sentinel("MYID")).isEqualTo(identities.get(voter));
+    assertSameIdentity(voter);
+  }
+
+  /** A voter that did not read its state directory would have a new ID. */
+  void assertSameIdentity(int voter) {
+    assertThat(port(voter).sentinel("MYID"))
+        .as("ID of voter %d", voter)
+        .isEqualTo(identities.get(voter));
+  }
+
+  VoterPort port(int voter) {
+    return port(addresses.get(voter));
+  }
+
+  /** Waits until the voter monitors the group, whether or not it can reach a node. */
+  void awaitGroup(int voter) {
+    await("group of voter " + voter)
+        .atMost(PATIENCE)
+        .ignoreExceptions()
+        .until(() -> !port(voter).master(NAME).isEmpty());
   }
 
   /**

@@ -25,18 +25,22 @@ public final class MonitorMain {
 
   /**
    * @param args voters, own voter, nodes (lists with commas), quorum, down-after ms,
-   *     failover-timeout ms, state directory
+   *     failover-timeout ms, state directory, copies
    */
   public static void main(String[] args) throws IOException {
-    MonitorConfig config =
+    MonitorConfig.Builder builder =
         MonitorConfig.builder()
             .voters(args[0].split(","))
             .listen(args[1])
             .quorum(Integer.parseInt(args[3]))
             .downAfter(Duration.ofMillis(Long.parseLong(args[4])))
             .failoverTimeout(Duration.ofMillis(Long.parseLong(args[5])))
-            .stateDirectory(Path.of(args[6]))
-            .build();
+            .stateDirectory(Path.of(args[6]));
+    int copies = Integer.parseInt(args[7]);
+    if (copies > 0) {
+      builder.copies(copies); // the first release does not have this method
+    }
+    MonitorConfig config = builder.build();
     FailoverConfig group =
         FailoverConfig.builder().masterName("mymaster").nodes(args[2].split(",")).build();
     try (EmbeddedMonitor monitor =

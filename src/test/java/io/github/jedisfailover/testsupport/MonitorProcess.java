@@ -54,13 +54,14 @@ public final class MonitorProcess implements AutoCloseable {
       List<String> wrapper) {}
 
   public static MonitorProcess start(Spec spec) {
-    return start(spec, System.getProperty("java.class.path"));
+    return start(spec, System.getProperty("java.class.path"), 0);
   }
 
   /**
    * @param classPath has {@link MonitorMain}; the library may be of another version than ours
+   * @param copies the monitor's {@code copies} setting
    */
-  public static MonitorProcess start(Spec spec, String classPath) {
+  public static MonitorProcess start(Spec spec, String classPath, int copies) {
     List<String> command = new ArrayList<>(spec.wrapper());
     if (spec.groupId() != 0) {
       command.addAll(List.of("setpriv", "--regid", "" + spec.groupId(), "--clear-groups"));
@@ -77,7 +78,8 @@ public final class MonitorProcess implements AutoCloseable {
             "" + spec.quorum(),
             "" + spec.downAfter().toMillis(),
             "" + spec.failoverTimeout().toMillis(),
-            spec.stateDirectory().toString()));
+            spec.stateDirectory().toString(),
+            "" + copies));
     try {
       Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
       MonitorProcess monitor = new MonitorProcess(spec, process);
