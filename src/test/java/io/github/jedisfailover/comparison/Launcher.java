@@ -1,0 +1,46 @@
+package io.github.jedisfailover.comparison;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.StringJoiner;
+import java.util.jar.Attributes;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+import org.apache.commons.pool2.ObjectPool;
+import org.slf4j.Logger;
+import redis.clients.jedis.Jedis;
+
+/**
+ * Installs the launcher of the standalone monitor for a project that is compiled but not packaged.
+ * A packaged jar could be missing or older than the classes.
+ */
+final class Launcher {
+  private static final String MAIN_CLASS = "io.github.jedisfailover.internal.process.Main";
+
+  private Launcher() {}
+
+  /** Writes the project's launcher script and a jar that refers to its classes. */
+  static Path install(Path project, Path directory) throws IOException {
+    StringJoiner classPath = new StringJoiner(" ");
+    classPath.add(project.resolve("target/classes").toRealPath().toUri().toString());
+    classPath.add(project.resolve("src/sentinel/resources").toRealPath().toUri().toString());
+    for (Class<?> library : new Class<?>[] {Jedis.class, ObjectPool.class, Logger.class}) {
+      classPath.add(library.getProtectionDomain().getCodeSource().getLocation().toString());
+    }
+    Manifest manifest = new Manifest();
+    manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
+    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, MAIN_CLASS);
+    manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath.toString());
+    try (OutputStream file = Files.newOutputStream(directory.resolve("classes-sentinel.jar"));
+        JarOutputStream jar = new JarOutputStream(file, manifest)) {
+      jar.finish();
+    }
+    String script = Files.readString(project.resolve("src/sentinel/launcher.sh"));
+    Path launcher = directory.resolve("jedis-failover-sentinel");
+    Files.writeString(launcher, script.replace("@project.build.finalName@", "classes"));
+    return Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+  }
+}
