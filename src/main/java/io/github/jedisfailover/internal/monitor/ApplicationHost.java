@@ -82,6 +82,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
             .cores()
             .create(stored.myId(), me(), setup.config().voters(), stored, loaded.isPresent());
     monitor = new OpenMonitor(core, this, port, threads, setup.clock(), setup.metrics());
+    monitor.enableGlimpses();
   }
 
   /**

@@ -53,6 +53,7 @@ final class CoreLoop implements AutoCloseable {
 
   private final WarnPace storeWarnings = new WarnPace();
   private ActionSink sink; // set before the thread starts
+  private boolean glimpsesEnabled; // set before the thread starts
   private long storeFailures;
   private long glimpsedAt;
   private volatile CoreView glimpse;
@@ -63,6 +64,11 @@ final class CoreLoop implements AutoCloseable {
     this.core = core;
     this.clock = clock;
     this.metrics = metrics;
+  }
+
+  /** Keeps {@link #glimpse} up to date, which costs time for each group. Call before the start. */
+  void enableGlimpses() {
+    glimpsesEnabled = true;
   }
 
   void start(DaemonThreads threads, ActionSink sink) {
@@ -167,7 +173,9 @@ final class CoreLoop implements AutoCloseable {
     }
     tell(() -> metrics.monitorDelay(lateMillis));
     guarded(() -> step(new CoreInput.Tick()));
-    guarded(this::look);
+    if (glimpsesEnabled) {
+      guarded(this::look);
+    }
   }
 
   /** As {@link FailoverMetrics#measured}. Never blocks. */

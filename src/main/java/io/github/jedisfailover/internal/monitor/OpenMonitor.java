@@ -54,6 +54,11 @@ public final class OpenMonitor implements AutoCloseable {
     router = new ActionRouter(links, orders, listener, host, loop::ownView);
   }
 
+  /** Required for {@link #glimpse}. Call before {@link #start}. */
+  void enableGlimpses() {
+    loop.enableGlimpses();
+  }
+
   /** Begins to watch; nobody is let in yet. */
   public void start() {
     loop.start(threads, router);

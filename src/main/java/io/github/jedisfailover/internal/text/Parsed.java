@@ -18,6 +18,9 @@ public final class Parsed {
   private Parsed() {}
 
   public static Optional<NodeAddress> address(String host, String port) {
+    if (port.isEmpty()) {
+      return Optional.empty(); // absent INFO fields are common, and exceptions are expensive
+    }
     try {
       return Optional.of(new NodeAddress(host, Integer.parseInt(port)));
     } catch (IllegalArgumentException e) {
@@ -26,6 +29,9 @@ public final class Parsed {
   }
 
   public static OptionalLong number(String text) {
+    if (text.isEmpty()) {
+      return OptionalLong.empty(); // absent INFO fields are common, and exceptions are expensive
+    }
     try {
       return OptionalLong.of(Long.parseLong(text.trim()));
     } catch (NumberFormatException e) {

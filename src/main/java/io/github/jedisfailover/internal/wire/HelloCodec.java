@@ -28,6 +28,14 @@ public final class HelloCodec {
         Long.toString(hello.configEpoch()));
   }
 
+  /** Whether the sender field is this ID. Much cheaper than {@link #decode}; validates nothing. */
+  public static boolean isFrom(String text, String senderId) {
+    int start = text.indexOf(',', text.indexOf(',') + 1) + 1;
+    return start > 0
+        && text.startsWith(senderId, start)
+        && text.startsWith(",", start + senderId.length());
+  }
+
   /** Empty if the text is no hello message. */
   public static Optional<Hello> decode(String text) {
     if (text.length() > MAX_LENGTH) {

@@ -57,4 +57,17 @@ class HelloCodecTest {
   void anythingElseIsNoHello(String text) {
     assertThat(HelloCodec.decode(text)).isEmpty();
   }
+
+  @Test
+  void isFromMatchesOnlyTheWholeSenderField() {
+    String sender = "a".repeat(40);
+    String other = "b".repeat(40);
+    String hello = "127.0.0.1,26379," + sender + ",7," + other + ",127.0.0.2,6379,3";
+
+    assertThat(HelloCodec.isFrom(hello, sender)).isTrue();
+    assertThat(HelloCodec.isFrom(hello, other)).as("the group's name").isFalse();
+    assertThat(HelloCodec.isFrom(hello, sender.substring(1))).as("a prefix").isFalse();
+    assertThat(HelloCodec.isFrom(sender + ",", sender)).as("too few fields").isFalse();
+    assertThat(HelloCodec.isFrom("", sender)).isFalse();
+  }
 }

@@ -161,7 +161,7 @@ final class CommandLink implements Link, Runnable {
 
   /** Such a node is silent to the core: somebody has to be told why. */
   private void noteLogin(String answer) {
-    boolean refused = REFUSALS.stream().anyMatch(answer::startsWith);
+    boolean refused = !answer.equals("PONG") && REFUSALS.stream().anyMatch(answer::startsWith);
     if (refused && !loginRefused) {
       log.warn(
           "[{}] {} refuses this monitor's login and counts as down until user and password are"

@@ -104,9 +104,10 @@ final class HelloListener implements Runnable {
             && parts.size() == 3
             && "message".equals(Connections.text(parts.get(0)));
     if (isMessage) {
-      HelloCodec.decode(Connections.text(((List<?>) message).get(2)))
-          .filter(h -> !h.senderId().equals(myId))
-          .ifPresent(h -> core.accept(new CoreInput.HelloHeard(h, false)));
+      String text = Connections.text(((List<?>) message).get(2));
+      if (!HelloCodec.isFrom(text, myId)) {
+        HelloCodec.decode(text).ifPresent(h -> core.accept(new CoreInput.HelloHeard(h, false)));
+      }
     }
   }
 
