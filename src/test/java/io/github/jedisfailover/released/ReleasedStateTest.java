@@ -3,6 +3,7 @@ package io.github.jedisfailover.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.PersistentState;
 import io.github.jedisfailover.internal.store.VoteStore;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -71,12 +73,15 @@ class ReleasedStateTest {
     assertThat(orders.configEpoch()).isEqualTo(1);
     assertThat(orders.leaderEpoch()).isEqualTo(1);
     assertThat(orders.replicas()).containsExactlyInAnyOrder(oldMaster, replica);
-    assertThat(orders.processes())
-        .extracting(process -> tuple(process.address(), process.runId(), process.replica()))
-        .containsExactlyInAnyOrder(
-            tuple(master, "afddcfb67d9fc9955294382d89a1cb70bf65a9c9", false),
-            tuple(oldMaster, "c828b0074d5bb80b1c6c7f808399d0b050e02d4c", true),
-            tuple(replica, "569dde348907d95eef95fe9953520aab1125be59", true));
+    assertThat(orders.nodes().record())
+        .isEqualTo(
+            new GroupRecord(
+                "afddcfb67d9fc9955294382d89a1cb70bf65a9c9",
+                "",
+                true,
+                Map.of(
+                    oldMaster, replica("c828b0074d5bb80b1c6c7f808399d0b050e02d4c"),
+                    replica, replica("569dde348907d95eef95fe9953520aab1125be59"))));
     assertThat(orders.attached()).containsExactlyInAnyOrder(oldMaster, replica);
   }
 
@@ -91,9 +96,9 @@ class ReleasedStateTest {
     assertThat(carts.configEpoch()).isZero();
     assertThat(carts.leaderEpoch()).isZero();
     assertThat(carts.replicas()).containsExactly(replica);
-    assertThat(carts.processes())
-        .extracting(process -> tuple(process.address(), process.runId(), process.replica()))
-        .containsExactly(tuple(replica, "b266a061bf6f0963d9bb4f5fb74394fe445b427b", true));
+    assertThat(carts.nodes().record().runId()).isEmpty();
+    assertThat(carts.nodes().record().members())
+        .isEqualTo(Map.of(replica, replica("b266a061bf6f0963d9bb4f5fb74394fe445b427b")));
     assertThat(carts.attached()).containsExactly(replica);
   }
 
@@ -101,5 +106,9 @@ class ReleasedStateTest {
   @Test
   void aVoterAtAnotherAddressDoesNotLoadTheState() {
     assertThat(loadAs(NodeAddress.parse("127.0.0.74:27004"))).isEmpty();
+  }
+
+  private static GroupRecord.Member replica(String runId) {
+    return new GroupRecord.Member(runId, GroupRecord.Role.REPLICA, false);
   }
 }

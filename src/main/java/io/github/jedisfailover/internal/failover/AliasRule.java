@@ -24,12 +24,12 @@ final class AliasRule {
 
   /** After its run id was read: the node that this one is, which may be another one. */
   WatchedNode nodeBehind(Group g, WatchedNode n) {
-    if (!s.departures.aliases() || n.runId.isEmpty()) {
+    if (!s.departures.aliases() || n.runId().isEmpty()) {
       return n;
     }
-    List<WatchedNode> same = g.nodes().stream().filter(o -> o.runId.equals(n.runId)).toList();
+    List<WatchedNode> same = g.nodes().stream().filter(o -> o.runId().equals(n.runId())).toList();
     if (same.size() == 1) {
-      return n.aliasOf == null || isAnotherServer(g, n) ? onItsOwn(n) : g.node(n.aliasOf);
+      return n.aliasOf() == null || isAnotherServer(g, n) ? onItsOwn(n) : g.node(n.aliasOf());
     }
     WatchedNode node = same.stream().min(preference(g)).orElse(n);
     same.stream().filter(o -> o != node).forEach(o -> merge(o, node));
@@ -39,10 +39,10 @@ final class AliasRule {
   /** The one that clients use, or can use, and the same one for all voters. */
   private static Comparator<WatchedNode> preference(Group g) {
     return Comparator.<WatchedNode>comparingInt(n -> n.address().equals(g.currentMaster()) ? 0 : 1)
-        .thenComparingInt(n -> n == g.master ? 0 : 1)
-        .thenComparingInt(n -> n.sDown ? 1 : 0)
+        .thenComparingInt(n -> n == g.master() ? 0 : 1)
+        .thenComparingInt(n -> n.sDown() ? 1 : 0)
         .thenComparingInt(n -> g.seeds.contains(n.address()) ? 0 : 1)
-        .thenComparingInt(n -> n.member ? 0 : 1)
+        .thenComparingInt(n -> n.member() ? 0 : 1)
         .thenComparing(WatchedNode::address);
   }
 
@@ -51,38 +51,25 @@ final class AliasRule {
    * before: they are two servers only if that one was read later.
    */
   private static boolean isAnotherServer(Group g, WatchedNode n) {
-    WatchedNode node = g.node(n.aliasOf);
-    return node == null || node.sDown || node.infoAt > n.runIdSince;
+    WatchedNode node = g.node(n.aliasOf());
+    return node == null || node.sDown() || node.infoAt() > n.process().since;
   }
 
   private static WatchedNode onItsOwn(WatchedNode n) {
-    n.aliasOf = null;
+    n.endAlias();
     return n;
   }
 
   private void merge(WatchedNode alias, WatchedNode node) {
-    if (node.address().equals(alias.aliasOf)) {
+    if (node.address().equals(alias.aliasOf())) {
       return;
     }
     s.act(
         new CoreAction.Note(
             CoreAction.Level.NOTICE,
             alias.address() + " and " + node.address() + " are one server, named by the latter"));
-    if (alias.listedAs != null) {
-      node.listedAs = alias.listedAs;
-    }
-    boolean stored = alias.member || alias.named;
-    node.named |= stored;
-    if (node.ours.isEmpty()) {
-      node.ours = alias.ours;
-      node.wasReplica = alias.wasReplica;
-      node.promotionWatched = alias.promotionWatched;
-    }
-    alias.aliasOf = node.address();
-    alias.member = false;
-    alias.named = false;
-    alias.reportsMaster = false;
-    alias.reportedMaster = null;
+    boolean stored = alias.member() || alias.named();
+    alias.becomeAliasOf(node);
     if (stored) {
       s.persist();
     }
@@ -91,7 +78,7 @@ final class AliasRule {
   /** An address that a node told: by a loopback address it means its own host, not ours. */
   NodeAddress heard(WatchedNode from, NodeAddress told) {
     boolean itsOwn = isLoopback(told.host()) && !isLoopback(from.address().host());
-    return s.departures.aliases() && itsOwn && !told.equals(AsideRule.NOBODY)
+    return s.departures.aliases() && itsOwn && !told.equals(CoreAction.Detach.NOBODY)
         ? new NodeAddress(from.address().host(), told.port())
         : told;
   }
@@ -110,12 +97,15 @@ final class AliasRule {
     if (!s.departures.aliases() || g.node(told) != null) {
       return told;
     }
-    WatchedNode m = g.master;
-    boolean inStep = n.info.linkUp() && !n.info.syncing();
-    if (inStep && m.reportsMaster && m.info != null && n.info.data().sameHistory(m.info.data())) {
-      n.callsMaster = told;
+    WatchedNode m = g.master();
+    boolean inStep = n.info().linkUp() && !n.info().syncing();
+    if (inStep
+        && m.reportsMaster()
+        && m.info() != null
+        && n.info().data().sameHistory(m.info().data())) {
+      n.reachesMasterAt(told);
     }
-    return told.equals(n.callsMaster) ? m.address() : told;
+    return told.equals(n.callsMaster()) ? m.address() : told;
   }
 
   /**
@@ -124,14 +114,15 @@ final class AliasRule {
    */
   boolean needsAnotherWay(Group g, WatchedNode n) {
     boolean waited =
-        s.now - n.masterChangedAt > CONNECT_MILLIS && s.now - n.commandedAt > CONNECT_MILLIS;
+        s.now - n.progress().upstreamSince() > CONNECT_MILLIS
+            && s.now - n.progress().commandedAt() > CONNECT_MILLIS;
     return s.departures.aliases()
         && waited
         && !g.failingOver()
-        && !n.info.linkUp()
-        && !n.info.syncing()
-        && g.master.listedAs != null
-        && !g.master.listedAs.equals(n.info.masterAddress());
+        && !n.info().linkUp()
+        && !n.info().syncing()
+        && g.master().listedAs() != null
+        && !g.master().listedAs().equals(n.info().masterAddress());
   }
 
   /**
@@ -141,9 +132,29 @@ final class AliasRule {
   boolean isMissing(Group g, int listed) {
     long known =
         g.replicas.values().stream()
-            .filter(r -> r.aliasOf == null && r.follows(g.master.address()))
+            .filter(r -> r.aliasOf() == null && r.follows(g.master().address()))
             .count();
     return known < listed;
+  }
+
+  /**
+   * Whether the master lists this address only because its replicas connect through NAT or a
+   * sidecar: nothing has ever answered there, and every connected replica is known by another one.
+   */
+  static boolean isTranslated(Group g, WatchedNode listed, long now) {
+    long linked =
+        g.replicas.values().stream()
+            .filter(r -> r.member() && r.usable() && r.follows(g.master().address()))
+            .filter(r -> now - r.infoAt() <= 2 * Times.INFO_PERIOD_IN_TROUBLE)
+            .count();
+    return isUnreachable(g, listed) && linked == g.master().info().replicas().size();
+  }
+
+  /** Whether no server has ever answered at this address, which only the master has named. */
+  static boolean isUnreachable(Group g, WatchedNode n) {
+    return n.runId().isEmpty()
+        && !g.seeds.contains(n.address())
+        && !g.record().members().containsKey(n.address());
   }
 
   /** Whether an order would make a server copy itself, which leaves a group without a master. */
@@ -165,6 +176,6 @@ final class AliasRule {
     return s.departures.aliases()
         && n != null
         && m != null
-        && (n == m || !n.runId.isEmpty() && n.runId.equals(m.runId));
+        && (n == m || !n.runId().isEmpty() && n.runId().equals(m.runId()));
   }
 }

@@ -8,6 +8,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Where copies are counted, a replica confirms writes as soon as it copies the master. So an order
@@ -56,7 +57,7 @@ final class AttachRule {
     if (action instanceof CoreAction.MakeReplicaOf order) {
       return order.target();
     } else if (action instanceof CoreAction.Follow order
-        && !AsideRule.NOBODY.equals(order.master())) {
+        && !CoreAction.Detach.NOBODY.equals(order.master())) {
       return order.target();
     }
     return null;
@@ -67,7 +68,7 @@ final class AttachRule {
     long connectedAt = n == null ? Times.NEVER : n.link.connectedAt();
     Consent consent = new Consent(order, connectedAt, s.now);
     g.attachments().open.put(node, consent);
-    agrees(g, g.configEpoch, node);
+    agrees(g, g.configEpoch(), node);
     g.opinions.keySet().forEach(peer -> ask(g, peer, node));
     decide(g, node, consent);
   }
@@ -75,7 +76,7 @@ final class AttachRule {
   private void ask(Group g, PeerNode peer, NodeAddress node) {
     if (peer.link.up()) {
       NodeAddress shown = s.names.shown(node);
-      s.act(new CoreAction.AskAttach(peer.target, g.name(), g.configEpoch, shown));
+      s.act(new CoreAction.AskAttach(peer.target, g.name(), g.configEpoch(), shown));
     }
   }
 
@@ -85,10 +86,10 @@ final class AttachRule {
    * @param epoch of the configuration that whoever asks has
    */
   boolean agrees(Group g, long epoch, NodeAddress node) {
-    boolean later = g.leaderEpoch > epoch; // who leads there counts without this replica
+    boolean later = g.election.leaderEpoch() > epoch; // who leads there counts without this replica
     if (!s.remembers
         || s.diskFails
-        || epoch != g.configEpoch
+        || epoch != g.configEpoch()
         || later
         || g.settings.copies() == 0) {
       return false;
@@ -101,12 +102,11 @@ final class AttachRule {
     return true;
   }
 
-  void told(CoreInput.AttachAnswered in) {
-    Group g = s.groups.get(in.masterName());
+  void told(Group g, CoreInput.AttachAnswered in) {
     PeerNode peer = s.peers.get(in.peer().address());
-    NodeAddress node = g == null ? null : g.known(s.names, in.node());
-    Consent consent = node == null ? null : g.attachments().open.get(node);
-    if (consent == null || peer == null || in.epoch() != g.configEpoch) {
+    NodeAddress node = g.known(s.names, in.node());
+    Consent consent = g.attachments().open.get(node);
+    if (consent == null || peer == null || in.epoch() != g.configEpoch()) {
       return;
     }
     if (in.agreed()) {
@@ -117,7 +117,8 @@ final class AttachRule {
 
   private void decide(Group g, NodeAddress node, Consent consent) {
     Attachments a = g.attachments();
-    boolean ours = a.nodes.contains(node) && g.leaderEpoch <= g.configEpoch && !s.diskFails;
+    boolean ours =
+        a.nodes.contains(node) && g.election.leaderEpoch() <= g.configEpoch() && !s.diskFails;
     if ((ours ? 1 : 0) + consent.agreed.size() < s.majority(g)) {
       return;
     }
@@ -154,24 +155,43 @@ final class AttachRule {
             .forEach(p -> ask(g, p, e.getKey()));
       }
     }
-    if (!g.failingOver() && g.master.info != null && g.master.reportsMaster && !g.master.sDown) {
-      for (NodeAddress listed : g.master.info.replicas()) {
-        NodeAddress node = g.known(s.names, listed);
-        if (g.node(node) != null && !a.agreed.contains(node) && !a.open.containsKey(node)) {
+    if (!g.failingOver()
+        && g.master().info() != null
+        && g.master().reportsMaster()
+        && !g.master().sDown()) {
+      for (NodeAddress node : connectedReplicas(s, g)) {
+        if (!a.agreed.contains(node) && !a.open.containsKey(node)) {
           ask(g, node, null);
         }
       }
     }
   }
 
+  /**
+   * The replicas that can acknowledge writes now: those that the master lists, and those that it
+   * lists under a translated address.
+   */
+  static Set<NodeAddress> connectedReplicas(CoreState s, Group g) {
+    Set<NodeAddress> connected = new TreeSet<>();
+    for (NodeAddress listed : g.master().info().replicas()) {
+      WatchedNode n = g.node(g.known(s.names, listed));
+      if (n != null && !AliasRule.isTranslated(g, n, s.now)) {
+        connected.add(n.address());
+      }
+      if (n != null && AliasRule.isUnreachable(g, n)) {
+        g.replicas.values().stream()
+            .filter(r -> r.member() && r.usable() && r.follows(g.master().address()))
+            .forEach(r -> connected.add(r.address()));
+      }
+    }
+    return connected;
+  }
+
   /** The order is given again if there still is a reason. */
   private boolean giveUp(Group g, NodeAddress node) {
     Attachments a = g.attachments();
     a.refusedSince = a.refusedSince == Times.NEVER ? s.now : a.refusedSince;
-    WatchedNode n = g.node(node);
-    if (n != null && n.reconf == WatchedNode.Reconf.SENT) {
-      n.reconf = WatchedNode.Reconf.NONE;
-    }
+    g.failover().resendReconf(g.node(node));
     return true;
   }
 

@@ -81,12 +81,13 @@ public final class BootRule {
   private static Choice fromReplicas(Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, Integer> named = new HashMap<>();
     for (InfoReport words : answers.values()) {
-      if (words.masterAddress() != null && !words.masterAddress().equals(AsideRule.NOBODY)) {
+      if (words.masterAddress() != null
+          && !words.masterAddress().equals(CoreAction.Detach.NOBODY)) {
         named.merge(words.masterAddress(), 1, Integer::sum);
       }
     }
     boolean aside =
-        answers.values().stream().anyMatch(w -> AsideRule.NOBODY.equals(w.masterAddress()));
+        answers.values().stream().anyMatch(w -> CoreAction.Detach.NOBODY.equals(w.masterAddress()));
     if (named.isEmpty() && aside) {
       return new Choice(
           null,

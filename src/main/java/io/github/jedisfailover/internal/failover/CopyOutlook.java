@@ -16,7 +16,7 @@ final class CopyOutlook {
   static List<String> of(Names names, Group g) {
     List<String> remarks = new ArrayList<>();
     int copies = g.settings.copies();
-    if (copies == 0 || g.failingOver() || g.master.sDown) {
+    if (copies == 0 || g.failingOver() || g.master().sDown()) {
       return remarks;
     }
     String obstacle = AttachRule.obstacle(g);
@@ -27,11 +27,11 @@ final class CopyOutlook {
     if (fed < copies) {
       remarks.add(
           "Replicated writes wait, since %d of the %d replicas that must confirm them follow %s. Start a replica"
-              .formatted(fed, copies, g.master.address()));
+              .formatted(fed, copies, g.master().address()));
     }
     TreeSet<NodeAddress> missing = countedByAnybody(names, g);
     g.replicas.values().stream()
-        .filter(r -> r.usable() && g.attachments().level.contains(r.runId))
+        .filter(r -> r.usable() && g.attachments().level.contains(r.runId()))
         .forEach(r -> missing.remove(r.address()));
     if (!missing.isEmpty() && missing.size() >= copies) {
       remarks.add(
@@ -46,7 +46,7 @@ final class CopyOutlook {
     TreeSet<NodeAddress> attached = new TreeSet<>(g.attachments().nodes);
     g.opinions.forEach(
         (peer, o) -> {
-          if (peer.link.up() && o.copies != null && o.copies.epoch() == g.configEpoch) {
+          if (peer.link.up() && o.copies != null && o.copies.epoch() == g.configEpoch()) {
             o.copies.attached().forEach(node -> attached.add(g.known(names, node)));
           }
         });
@@ -54,6 +54,6 @@ final class CopyOutlook {
   }
 
   private static boolean follows(Group g, WatchedNode r) {
-    return r.member && r.usable() && r.follows(g.master.address());
+    return r.member() && r.usable() && r.follows(g.master().address());
   }
 }

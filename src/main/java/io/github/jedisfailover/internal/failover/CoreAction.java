@@ -108,7 +108,7 @@ public sealed interface CoreAction {
   /** {@code SENTINEL REPLICAS}: which nodes the peer knows to belong to the group. */
   record AskMembers(Target.Peer peer, String masterName) implements CoreAction {}
 
-  /** {@code SENTINEL DOUBTS}: which nodes the peer would not overwrite. */
+  /** {@code SENTINEL DOUBTS}: the peer's record of the group. */
   record AskDoubts(Target.Peer peer, String masterName) implements CoreAction {}
 
   /** {@code SENTINEL COPIES}: what the peer knows of the copies of a master's writes. */
@@ -187,18 +187,11 @@ public sealed interface CoreAction {
    */
   record Detach(Target.Redis target) implements CoreAction {
     /** Nothing listens there. */
-    public static final NodeAddress NOBODY = AsideRule.NOBODY;
+    public static final NodeAddress NOBODY = new NodeAddress("127.0.0.1", 1);
   }
 
-  /** Some of the node's keys, at random; {@link CoreInput.KeysPicked} tells them. */
-  record PickKeys(Target.Redis target) implements CoreAction {}
-
-  /**
-   * How many of these keys the node has too; {@link CoreInput.KeysCounted} tells it.
-   *
-   * @param of whose keys they are
-   */
-  record CountKeys(Target.Redis target, NodeAddress of, KeySample sample) implements CoreAction {}
+  /** {@code CONFIG GET save}; {@link CoreInput.SavePointsRead} has the result. */
+  record AskSavePoints(Target.Redis target) implements CoreAction {}
 
   /**
    * {@code CLIENT PAUSE millis WRITE}; {@link CoreInput.WritesPaused} tells what came of it, and an

@@ -8,6 +8,21 @@ import java.util.TreeMap;
 
 /** Everything that can happen to the core. */
 public sealed interface CoreInput {
+  /** The group that this input concerns; empty if it names none. */
+  default String masterName() {
+    return "";
+  }
+
+  /** An input from the far end of one link. */
+  sealed interface FromLink extends CoreInput {
+    Target target();
+
+    @Override
+    default String masterName() {
+      return target() instanceof Target.Redis node ? node.master() : "";
+    }
+  }
+
   /** Time passed. Expected every {@link SentinelCore#TICK_MILLIS}, later ones are noticed. */
   record Tick() implements CoreInput {}
 
@@ -17,12 +32,23 @@ public sealed interface CoreInput {
    * @param seeds more nodes that should belong to the group; they are looked at, and left alone
    *     until they are seen to copy a node of the group
    * @param certain {@code false} if several seeds are masters: other voters may know more
+   * @param names as in {@link Seeds}
    */
   record Watch(
-      MasterSettings settings, NodeAddress master, List<NodeAddress> seeds, boolean certain)
+      MasterSettings settings,
+      NodeAddress master,
+      List<NodeAddress> seeds,
+      boolean certain,
+      Map<NodeAddress, NodeAddress> names)
       implements CoreInput {
     public Watch {
       seeds = List.copyOf(seeds);
+      names = Map.copyOf(names);
+    }
+
+    public Watch(
+        MasterSettings settings, NodeAddress master, List<NodeAddress> seeds, boolean certain) {
+      this(settings, master, seeds, certain, Map.of());
     }
 
     public Watch(MasterSettings settings, NodeAddress master, List<NodeAddress> seeds) {
@@ -30,15 +56,21 @@ public sealed interface CoreInput {
     }
   }
 
-  /** Where the seeds of a group are now: names lead to other addresses, or people changed them. */
-  record Seeds(String masterName, List<NodeAddress> seeds) implements CoreInput {
+  /**
+   * Where the seeds of a group are now: names lead to other addresses, or people changed them.
+   *
+   * @param names the address of each seed that is a host name and resolves at the moment
+   */
+  record Seeds(String masterName, List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names)
+      implements CoreInput {
     public Seeds {
       seeds = List.copyOf(seeds);
+      names = Map.copyOf(names);
     }
   }
 
   /** The link is connected and authenticated. */
-  record LinkUp(Target target) implements CoreInput {}
+  record LinkUp(Target target) implements FromLink {}
 
   /**
    * The connection broke or could not be made; the driver keeps trying until told to close. Its
@@ -46,7 +78,7 @@ public sealed interface CoreInput {
    *
    * @param reason for people
    */
-  record LinkDown(Target target, String reason, Sign sign) implements CoreInput {
+  record LinkDown(Target target, String reason, Sign sign) implements FromLink {
     /** A process that ends may let somebody in for a moment, and reset that connection. */
     public static final int SOON = 4;
 
@@ -68,60 +100,57 @@ public sealed interface CoreInput {
   }
 
   /** A PING left for the socket now; it may have waited for its thread since it was asked for. */
-  record PingSent(Target target) implements CoreInput {}
+  record PingSent(Target target) implements FromLink {}
 
   /** Any reply to PING: {@code PONG}, or the text of an error. */
-  record Pong(Target target, String reply) implements CoreInput {}
+  record Pong(Target target, String reply) implements FromLink {}
 
   /**
    * A reply to INFO.
    *
    * @param number of the {@link CoreAction.AskInfo}; 0 if it belongs to none
    */
-  record InfoRead(Target target, InfoReport info, long number) implements CoreInput {
+  record InfoRead(Target target, InfoReport info, long number) implements FromLink {
     public InfoRead(Target target, InfoReport info) {
       this(target, info, 0);
     }
   }
 
   /**
-   * What came of {@link CoreAction.PickKeys}.
+   * The reply to {@link CoreAction.AskSavePoints}.
    *
-   * @param sample without keys if the node refuses to tell any
+   * @param configured also {@code true} if the node rejects the command
    */
-  record KeysPicked(Target.Redis target, KeySample sample) implements CoreInput {}
-
-  /**
-   * What came of {@link CoreAction.CountKeys}.
-   *
-   * @param known how many of them the node has, -1 if it refuses to tell
-   */
-  record KeysCounted(Target.Redis master, NodeAddress of, int sampled, int known)
-      implements CoreInput {}
+  record SavePointsRead(Target.Redis target, boolean configured) implements FromLink {}
 
   /**
    * What came of {@link CoreAction.PauseWrites}.
    *
    * @param refusal the node's error; empty if its writes wait now
    */
-  record WritesPaused(Target.Redis target, String refusal) implements CoreInput {}
+  record WritesPaused(Target.Redis target, String refusal) implements FromLink {}
 
   /**
    * What came of {@link CoreAction.TryOrders}, or of an order that was refused for good.
    *
    * @param refusals none if the node would obey
    */
-  record OrdersTried(Target.Redis target, Map<Need, Need.Refusal> refusals) implements CoreInput {
+  record OrdersTried(Target.Redis target, Map<Need, Need.Refusal> refusals) implements FromLink {
     public OrdersTried {
       refusals = Collections.unmodifiableMap(new TreeMap<>(refusals));
     }
   }
 
   /** A hello, by a node's channel or, {@code direct}, by PUBLISH from the peer itself. */
-  record HelloHeard(Hello hello, boolean direct) implements CoreInput {}
+  record HelloHeard(Hello hello, boolean direct) implements CoreInput {
+    @Override
+    public String masterName() {
+      return hello.masterName();
+    }
+  }
 
   /** The PUBLISH of our hello was accepted by the target. */
-  record HelloSaid(Target target) implements CoreInput {}
+  record HelloSaid(Target target) implements FromLink {}
 
   /**
    * {@code SENTINEL IS-MASTER-DOWN-BY-ADDR} from a peer.
@@ -153,19 +182,8 @@ public sealed interface CoreInput {
     }
   }
 
-  /**
-   * A peer's answer to {@link CoreAction.AskDoubts}.
-   *
-   * @param doubts by the run id of the node; empty if it does not know the question
-   * @param elected run id of the master's process, if that voter has seen it elected; else empty,
-   *     and {@code null} if it judges no processes
-   */
-  record DoubtsTold(Target.Peer peer, String masterName, Map<String, Doubt> doubts, String elected)
-      implements CoreInput {
-    public DoubtsTold {
-      doubts = Map.copyOf(doubts);
-    }
-  }
+  /** A peer's answer to {@link CoreAction.AskDoubts}. */
+  record DoubtsTold(Target.Peer peer, String masterName, RecordReply reply) implements CoreInput {}
 
   /** A peer's answer to {@link CoreAction.AskCopies}. */
   record CopiesTold(Target.Peer peer, String masterName, CopyNews news) implements CoreInput {}
@@ -184,7 +202,7 @@ public sealed interface CoreInput {
    *
    * @param info by the same connection
    */
-  record Detached(Target.Redis target, InfoReport info) implements CoreInput {}
+  record Detached(Target.Redis target, InfoReport info) implements FromLink {}
 
   /** A peer's answer to {@link CoreAction.AskEpoch}. */
   record EpochTold(Target.Peer peer, long epoch) implements CoreInput {}

@@ -126,7 +126,7 @@ final class CoreState {
    * moment would vote for themselves. Whoever lets others go first already goes on doing so.
    */
   void takeTurn(Group g, long from) {
-    g.standAt = Math.max(g.standAt, from + livingBefore(g) * Times.STAGGER);
+    g.election.standNotBefore(from + livingBefore(g) * Times.STAGGER);
   }
 
   private long livingBefore(Group g) {
@@ -157,12 +157,36 @@ final class CoreState {
     actions.add(action);
   }
 
+  void askInfo(WatchedNode n) {
+    if (n.link.up()) {
+      act(n.askInfo(now));
+    }
+  }
+
+  /** As {@link #askInfo}, unless the node was asked a moment ago. */
+  void askInfoSoon(WatchedNode n) {
+    if (now - n.infoAskedAt() >= Times.INFO_PERIOD_AWAITED) {
+      askInfo(n);
+    }
+  }
+
+  /** The node at this address. A link is opened to a new one, which is not a member yet. */
+  WatchedNode watch(Group g, NodeAddress address) {
+    WatchedNode node = g.node(address);
+    if (node == null) {
+      node = new WatchedNode(new Target.Redis(g.name(), address), false, now);
+      g.replicas.put(address, node);
+      act(new CoreAction.OpenLink(node.target));
+    }
+    return node;
+  }
+
   /**
    * Whether the clients of a node that gets another role must leave: those of a master would go on
    * writing to it. Who reads from a replica loses nothing by staying.
    */
   boolean dismisses(WatchedNode n) {
-    return !departures.readersStay() || n.info == null || n.reportsMaster;
+    return !departures.readersStay() || n.info() == null || n.reportsMaster();
   }
 
   void report(Group group, CoreAction.Level level, String name, String payload) {
@@ -250,20 +274,22 @@ final class CoreState {
     List<PersistentState.Group> all = new ArrayList<>();
     for (Group g : groups.values()) {
       List<NodeAddress> replicas = new ArrayList<>();
-      for (WatchedNode r : g.replicas.values().stream().filter(x -> x.member || x.named).toList()) {
+      for (WatchedNode r :
+          g.replicas.values().stream().filter(x -> x.member() || x.named()).toList()) {
         // As Sentinel: once promoted, the two change places in what a restart will find.
-        replicas.add(r == g.promoted && g.promotionSeen() ? g.master.address() : r.address());
+        replicas.add(
+            r == g.failover().promoted() && g.promotionSeen() ? g.master().address() : r.address());
       }
       all.add(
           new PersistentState.Group(
               g.name(),
               g.currentMaster(),
-              g.configEpoch,
-              g.leaderEpoch,
+              g.configEpoch(),
+              g.election.leaderEpoch(),
               replicas,
               knownPeers(g),
               Optional.of(g.settings),
-              processes(g),
+              nodes(g),
               List.copyOf(g.attachments().nodes)));
     }
     for (PersistentState.Group g : stored.groups()) {
@@ -274,18 +300,9 @@ final class CoreState {
     return new PersistentState(myId, currentEpoch, all, global);
   }
 
-  private static List<PersistentState.Process> processes(Group g) {
-    return g.nodes().stream()
-        .filter(n -> n.member && n.settled)
-        .map(n -> lastSeen(n, n.address().equals(g.currentMaster())))
-        .toList();
-  }
-
-  /** If it is a master after a restart of this monitor, people have promoted it. */
-  private static PersistentState.Process lastSeen(WatchedNode n, boolean master) {
-    boolean replica = !master && n.info != null && !n.info.master();
-    n.stored = replica ? n.runId : n.ours;
-    return new PersistentState.Process(n.address(), n.stored, !master && (replica || n.wasReplica));
+  private static PersistentState.Nodes nodes(Group g) {
+    Attachments a = g.attachments();
+    return new PersistentState.Nodes(g.record(), a.level, a.history, g.seeds.lastResolved());
   }
 
   private static List<PersistentState.KnownPeer> knownPeers(Group g) {

@@ -63,7 +63,7 @@ public record CoreView(
    * @param current the address clients must use: the promoted replica's once it reported master
    * @param process which process at that address clients may use
    * @param answers whether a process answers there, be it with errors
-   * @param elected run id of the process there, if this monitor has seen it elected; else empty
+   * @param record what this monitor has recorded about the servers in this epoch
    * @param failoverState Sentinel's name of the state, or {@code null} if no failover is running
    * @param readiness for the next failover
    * @param strangers who votes too and is not in the list of configured voters
@@ -76,7 +76,7 @@ public record CoreView(
       NodeAddress current,
       MasterProcess process,
       boolean answers,
-      String elected,
+      GroupRecord record,
       String failoverState,
       RedisPart redis,
       long configEpoch,
@@ -121,7 +121,8 @@ public record CoreView(
    * One replica.
    *
    * @param serves whether clients in this JVM read from it
-   * @param doubt why its data must be kept; {@code null} if nothing is known against a copy
+   * @param foreign whether it is left alone because its data may belong to another group
+   * @param ahead whether it is detached because it has data that a restarted master lacks
    */
   public record Replica(
       Instance instance,
@@ -133,7 +134,8 @@ public record CoreView(
       long offset,
       boolean announced,
       boolean serves,
-      Doubt doubt) {}
+      boolean foreign,
+      boolean ahead) {}
 
   /**
    * One other voter, as known for one master.
@@ -141,6 +143,7 @@ public record CoreView(
    * @param linkShares groups that share the link to it
    * @param claimedMaster the master it named last, {@code null} if it named none to us itself
    * @param claimedEpoch of the failover that made it
+   * @param votes {@code false} if it has reported that it cannot vote
    */
   public record Peer(
       Instance instance,
@@ -149,5 +152,6 @@ public record CoreView(
       long votedLeaderEpoch,
       int linkShares,
       NodeAddress claimedMaster,
-      long claimedEpoch) {}
+      long claimedEpoch,
+      boolean votes) {}
 }

@@ -7,13 +7,9 @@ import io.github.jedisfailover.internal.failover.CoreAction.CalledDown.Evidence;
 /** Who is down: subjectively (this monitor's own view) and objectively (a quorum's view). */
 final class Detection {
   private final CoreState s;
-  private final SuccessorRule successors;
-  private final UpstreamRule upstreams;
 
-  Detection(CoreState state, SuccessorRule successors, UpstreamRule upstreams) {
+  Detection(CoreState state) {
     this.s = state;
-    this.successors = successors;
-    this.upstreams = upstreams;
   }
 
   /** As {@code sentinelCheckSubjectivelyDown}, for every instance of the group. */
@@ -25,68 +21,63 @@ final class Detection {
   }
 
   private void checkMaster(Group g) {
-    WatchedNode m = g.master;
+    WatchedNode m = g.master();
     long downAfter = g.settings.downAfterMillis();
     long silence = m.link.silence(s.now);
-    if (s.departures.patience() && g.switchedAt != NEVER) {
+    if (s.departures.patience() && g.term().switchedAt != NEVER) {
       // CLIENT KILL has just cut every connection to a fresh master, and all clients reconnect at
       // once: one more period of patience, or a loaded machine fails over twice.
-      silence = Math.min(silence, s.now - g.switchedAt - downAfter);
+      silence = Math.min(silence, s.now - g.term().switchedAt - downAfter);
     }
-    m.silent = silence > downAfter;
     boolean claimsReplica =
-        !m.reportsMaster && s.now - m.roleSince > downAfter + 2 * s.period(Period.INFO);
+        !m.reportsMaster()
+            && s.now - m.progress().roleSince() > downAfter + 2 * s.period(Period.INFO);
     long patience = g.settings.rebootDownAfterMillis();
-    boolean loadsTooLong = patience != 0 && m.rebooted && s.now - m.rebootedAt > patience;
-    mark(
-        g,
-        m,
-        m.silent
-            || m.endedSince != NEVER
-            || claimsReplica
-            || loadsTooLong
-            || refusesWritesThatAnotherWouldTake(g)
-            || g.judgement.inferior
-            || JudgeRule.isDead(g)
-            || successors.stands(g)
-            || upstreams.lacksMaster(g));
+    boolean loadsTooLong = patience != 0 && m.process().isRebootingLongerThan(patience, s.now);
+    boolean unfit = claimsReplica && !s.departures.adoption(); // Else row 9 decides about it.
+    g.term()
+        .observe(
+            silence > downAfter, unfit || loadsTooLong || refusesWritesThatAnotherWouldTake(g));
+    mark(g, m, g.term().isDown() || g.term().hasFailed() || claimsReplica);
   }
 
   /** All that it has taken was copied by then, so nothing is lost. */
   private boolean refusesWritesThatAnotherWouldTake(Group g) {
-    WatchedNode m = g.master;
+    WatchedNode m = g.master();
     return s.departures.fullDisk()
-        && m.refusesWritesSince != NEVER
-        && s.now - m.refusesWritesSince > g.settings.downAfterMillis()
+        && !m.link.takesWrites()
+        && s.now - m.link.refusesWritesSince() > g.settings.downAfterMillis()
         && g.replicas.values().stream().anyMatch(r -> wouldTakeWrites(g, r));
   }
 
   private static boolean wouldTakeWrites(Group g, WatchedNode r) {
-    return r.member
+    return r.member()
         && r.usable()
-        && r.refusesWritesSince == NEVER
-        && r.follows(g.master.address())
-        && !r.info.syncing()
-        && r.info.priority() != 0
-        && ReadinessRule.obeys(r);
+        && r.link.takesWrites()
+        && r.follows(g.master().address())
+        && !r.info().syncing()
+        && r.info().priority() != 0
+        && r.obeys();
   }
 
   private void mark(Group g, WatchedNode node, boolean down) {
-    if (node.sDown == down) {
+    if (node.sDown() == down) {
       return;
     }
-    node.sDown = down;
-    if (node.aliasOf == null) {
+
+    if (node.aliasOf() == null) {
       s.warn(g, down ? "+sdown" : "-sdown", Texts.node(g, node));
     }
     if (down) {
-      node.sDownSince = s.now;
+      node.progress().markDown(s.now);
     } else {
-      node.scriptKillSent = false;
+      node.progress().markUp();
     }
-    if (node == g.master && down) {
+    if (node == g.master() && down) {
       // The offsets decide who is promoted: get them now, not when the choice is due.
-      g.replicas.values().forEach(r -> r.infoAskedAt = NEVER);
+      g.replicas.values().stream()
+          .filter(r -> !g.term().hasExited() || r.infoAt() < g.term().exitedSince())
+          .forEach(s::askInfo);
     }
   }
 
@@ -114,30 +105,29 @@ final class Detection {
                 o.leader = "*";
               }
             });
-    if (!g.master.sDown && !g.oDown) {
+    if (!g.master().sDown() && !g.term().isObjectivelyDown()) {
       return;
     }
     long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
-    boolean down = g.master.sDown && agreeing >= g.settings.quorum();
-    if (down == g.oDown) {
+    boolean down = g.master().sDown() && agreeing >= g.settings.quorum();
+    if (down == g.term().isObjectivelyDown()) {
       return;
     }
-    g.oDown = down;
+    g.term().markObjectivelyDown(down, s.now);
     String quorum = " #quorum " + agreeing + "/" + g.settings.quorum();
     s.warn(g, down ? "+odown" : "-odown", Texts.master(g) + (down ? quorum : ""));
     if (down) {
-      g.oDownSince = s.now;
-      g.lacksCandidate = false;
+      g.election.awaitCandidate(false);
       s.takeTurn(g, s.now);
-      s.act(new CoreAction.CalledDown(g.master.target, evidence(g.master)));
+      s.act(new CoreAction.CalledDown(g.master().target, evidence(g.term())));
     }
   }
 
-  private static Evidence evidence(WatchedNode master) {
-    if (master.endedSince != NEVER) {
+  private static Evidence evidence(MasterTerm term) {
+    if (term.hasExited()) {
       return Evidence.ENDED;
     }
-    return master.silent ? Evidence.SILENT : Evidence.UNFIT;
+    return term.isSilent() ? Evidence.SILENT : Evidence.UNFIT;
   }
 
   /** Our own stall must not look like everybody's silence. */

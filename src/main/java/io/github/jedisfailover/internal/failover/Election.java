@@ -2,9 +2,12 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Asking the peers, giving votes, counting them. */
@@ -24,7 +27,7 @@ final class Election {
 
   private void askPeers(Group g, Predicate<PeerNode.Opinion> whom) {
     boolean planned = isPlanned(g);
-    if (!g.master.sDown && !(planned && g.phase == Group.Phase.WAIT_START)) {
+    if (!g.master().sDown() && !(planned && g.failover().phase() == Group.Phase.WAIT_START)) {
       return;
     }
     g.opinions.forEach(
@@ -35,7 +38,7 @@ final class Election {
                 new CoreAction.AskPeer(
                     peer.target,
                     g.name(),
-                    s.names.shown(g.master.address()),
+                    s.names.shown(g.master().address()),
                     s.currentEpoch,
                     g.failingOver() ? s.myId : "*"));
           }
@@ -43,36 +46,35 @@ final class Election {
   }
 
   private static boolean isPlanned(Group g) {
-    return g.asked != null || g.renewing || g.forced && g.countsCopies();
+    FailoverAttempt failover = g.failover();
+    return failover.trigger == FailoverAttempt.Trigger.SWITCHOVER
+        || failover.isRenewing()
+        || failover.isForced() && g.countsCopies();
   }
 
   private boolean askDue(Group g, PeerNode.Opinion o) {
-    boolean agreed = o.masterDown && (g.phase != Group.Phase.WAIT_START || votedNow(g, o));
+    boolean agreed =
+        o.masterDown && (g.failover().phase() != Group.Phase.WAIT_START || votedNow(g, o));
     return s.now - o.askedAt >= (agreed ? s.period(Period.ASK) : Times.ASK_PERIOD_DISAGREED);
   }
 
   private static boolean votedNow(Group g, PeerNode.Opinion o) {
-    return o.leaderEpoch == g.failoverEpoch && !o.leader.equals("*");
+    return o.leaderEpoch == g.failover().epoch && !o.leader.equals("*");
   }
 
   /** {@code SENTINEL IS-MASTER-DOWN-BY-ADDR} from a peer; the vote is stored before the answer. */
-  void asked(CoreInput.PeerAsked in) {
-    Group g =
-        s.groups.values().stream()
-            .filter(x -> x.isMaster(s.names, in.master()))
-            .findFirst()
-            .orElse(null);
+  void asked(Group g, CoreInput.PeerAsked in) {
     if (g == null) {
       s.act(new CoreAction.AnswerPeer(in.ticket(), false, "*", 0));
       return;
     }
-    boolean down = g.master.sDown && !s.tilt;
+    boolean down = g.master().sDown() && !s.tilt;
     boolean observes =
         in.epoch() == 0 && !in.candidate().equals("*"); // only asks for the last vote
     if (!observes) {
       lookIfPeersSeeMore(g);
     }
-    if (!observes && down && !g.oDown) { // whoever asks sees it down
+    if (!observes && down && !g.term().isObjectivelyDown()) { // whoever asks sees it down
       askPeers(g, o -> !o.masterDown);
     }
     if (in.candidate().equals("*")) {
@@ -94,29 +96,31 @@ final class Election {
 
   /** Somebody has a reason to ask: it may know of a reboot that we have not noticed. */
   private void lookIfPeersSeeMore(Group g) {
-    WatchedNode m = g.master;
-    boolean due = s.now - m.infoAskedAt >= Times.INFO_PERIOD_AWAITED;
-    if (s.departures.emptyMaster() && !m.sDown && m.link.up() && due) {
-      m.infoAskedAt = s.now;
-      s.act(new CoreAction.AskInfo(m.target));
+    if (s.departures.emptyMaster() && !g.master().sDown()) {
+      s.askInfoSoon(g.master());
     }
   }
 
   private VoteRule.Vote vote(Group g, long epoch, String candidate) {
     boolean raised = s.raiseEpoch(epoch, g);
     if (epoch > s.currentEpoch) {
-      return new VoteRule.Vote(g.leader, g.leaderEpoch, false); // an epoch we do not believe in
+      return new VoteRule.Vote(
+          g.election.leader(), g.election.leaderEpoch(), false); // an epoch we do not believe in
     }
     VoteRule.Vote vote =
-        VoteRule.decide(epoch, candidate, s.currentEpoch, g.leader, g.leaderEpoch, s.remembers);
+        VoteRule.decide(
+            epoch,
+            candidate,
+            s.currentEpoch,
+            g.election.leader(),
+            g.election.leaderEpoch(),
+            s.remembers);
     if (vote.fresh()) {
-      g.leader = vote.leader();
-      g.leaderEpoch = vote.leaderEpoch();
+      g.election.vote(vote.leader(), vote.leaderEpoch(), s.now);
       s.warn(g, "+vote-for-leader", vote.leader() + " " + vote.leaderEpoch());
       if (!candidate.equals(s.myId)) {
         // We stay out of the way of the one we voted for.
-        g.failoverStart = s.now + s.dice.below(1_000);
-        g.delayReported = false;
+        g.election.backOff(s.now + s.dice.below(1_000));
       }
     }
     if (raised || vote.fresh()) {
@@ -125,16 +129,14 @@ final class Election {
     return vote;
   }
 
-  void answered(CoreInput.PeerAnswered in) {
-    Group g = s.groups.get(in.masterName());
-    PeerNode peer = s.peers.get(in.peer().address());
-    PeerNode.Opinion o = g == null || peer == null ? null : g.opinions.get(peer);
+  void answered(Group g, CoreInput.PeerAnswered in) {
+    PeerNode.Opinion o = g.opinions.get(s.peers.get(in.peer().address()));
     if (o == null) {
       return;
     }
     o.answeredAt = s.now;
     o.masterDown = in.down();
-    boolean abstains = in.leaderEpoch() == g.failoverEpoch && o.leaderEpoch < in.leaderEpoch();
+    boolean abstains = in.leaderEpoch() == g.failover().epoch && o.leaderEpoch < in.leaderEpoch();
     if (!in.leader().equals("*") || abstains) {
       o.leader = in.leader();
       o.leaderEpoch = in.leaderEpoch();
@@ -142,9 +144,17 @@ final class Election {
   }
 
   /** Opens the epoch and votes for ourselves, in the same step, as Sentinel does. */
-  void stand(Group g) {
+  void stand(Group g, FailoverAttempt.Trigger trigger, Optional<NodeAddress> wanted) {
     s.currentEpoch += DecidedEpochs.is(s.currentEpoch + 1) ? 2 : 1;
-    lead(g);
+    lead(g, trigger, wanted);
+    askPeers(g, true);
+  }
+
+  /** Stands only to open an epoch in which the same master continues. */
+  void standForRenewal(Group g) {
+    stand(g, FailoverAttempt.Trigger.FAILURE, Optional.empty());
+    g.failover().renewEpoch(true);
+    askPeers(g, true);
   }
 
   /** So that nobody else gets our vote in the epoch that is open. */
@@ -153,15 +163,13 @@ final class Election {
   }
 
   /** As {@link #stand}, in the epoch that is open. */
-  void lead(Group g) {
-    g.failoverEpoch = s.currentEpoch;
-    g.failoverStart = s.now + s.dice.below(1_000);
-    g.delayReported = false;
-    g.enter(Group.Phase.WAIT_START, s.now);
+  void lead(Group g, FailoverAttempt.Trigger trigger, Optional<NodeAddress> wanted) {
+    g.beginFailover(new FailoverAttempt(trigger, s.currentEpoch, wanted, s.now));
+    g.election.backOff(s.now + s.dice.below(1_000));
+
     s.warn(g, "+new-epoch", Long.toString(s.currentEpoch));
     s.warn(g, "+try-failover", Texts.master(g));
-    vote(g, g.failoverEpoch, s.myId);
-    askPeers(g, true);
+    vote(g, g.failover().epoch, s.myId);
   }
 
   /**
@@ -175,7 +183,7 @@ final class Election {
     long votes =
         1
             + g.opinions.values().stream()
-                .filter(o -> o.leaderEpoch == g.failoverEpoch && o.leader.equals(s.myId))
+                .filter(o -> o.leaderEpoch == g.failover().epoch && o.leader.equals(s.myId))
                 .count();
     return votes >= Math.max(s.majority(g), g.settings.quorum()) && quorumStands(g);
   }
@@ -187,7 +195,8 @@ final class Election {
   private boolean quorumStands(Group g) {
     long others =
         g.opinions.values().stream()
-            .filter(o -> o.masterDown && o.leaderEpoch >= g.failoverEpoch && !o.leader.equals("*"))
+            .filter(
+                o -> o.masterDown && o.leaderEpoch >= g.failover().epoch && !o.leader.equals("*"))
             .count();
     return !s.departures.livingMaster() || isPlanned(g) || 1 + others >= g.settings.quorum();
   }
@@ -209,7 +218,7 @@ final class Election {
     int open = 0;
     for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
       PeerNode.Opinion o = e.getValue();
-      if (o.leaderEpoch == g.failoverEpoch) {
+      if (o.leaderEpoch == g.failover().epoch) {
         if (!o.leader.equals("*")) { // else it could not store a vote, and gives none
           votes.merge(o.leader, 1, Integer::sum);
         }
@@ -228,8 +237,7 @@ final class Election {
    * not win has no reason to.
    */
   void standAgainSoon(Group g) {
-    g.failoverStart = NEVER;
-    g.standAt = s.now + Times.SPLIT_RETRY / 5 + s.dice.below(Times.SPLIT_RETRY);
+    g.election.retryAt(s.now + Times.SPLIT_RETRY / 5 + s.dice.below(Times.SPLIT_RETRY));
   }
 
   /**
@@ -238,7 +246,8 @@ final class Election {
    */
   boolean isOver(Group g) {
     return s.departures.earlyRetry()
-        && (g.master.sDownSince - g.failoverStart >= Times.OTHER_FAILURE || isGone(g.leader, g));
+        && (g.master().progress().downSince() - g.election.backoffSince() >= Times.OTHER_FAILURE
+            || isGone(g.election.leader(), g));
   }
 
   private boolean isGone(String candidate, Group g) {
@@ -249,13 +258,22 @@ final class Election {
 
   /** Whether our own last vote is still the one for ourselves in this failover. */
   boolean stillOurs(Group g) {
-    return g.leaderEpoch == g.failoverEpoch && g.leader.equals(s.myId);
+    return g.election.leaderEpoch() == g.failover().epoch && g.election.leader().equals(s.myId);
   }
 
-  /** A voter without memory has heard everybody: from here on it votes, in higher epochs only. */
-  void remember() {
-    if (s.remembers || !heardEverybody()) {
-      return;
+  /**
+   * A voter without memory has heard enough of the others: from here on it votes, in higher epochs
+   * only. See {@link VoteRule}.
+   *
+   * @return whether it has skipped epochs, which the others should learn at once
+   */
+  boolean remember() {
+    if (s.remembers) {
+      return false;
+    }
+    List<PeerNode> unheard = s.peers.values().stream().filter(p -> !hasToldAll(p)).toList();
+    if (!unheard.isEmpty() && !mayVoteWithout(unheard)) {
+      return false;
     }
     long floor =
         s.peers.values().stream()
@@ -263,18 +281,35 @@ final class Election {
             .filter(e -> s.believable(e, null))
             .reduce(s.currentEpoch, Math::max);
     s.raiseEpoch(floor, null);
+    if (!unheard.isEmpty()) {
+      long next = floor + Times.EPOCH_SKIP + s.dice.below(Times.EPOCH_SKIP);
+      s.raiseEpoch(DecidedEpochs.is(next) ? next + 1 : next, null);
+    }
     voteFromHere();
     s.persist();
-    s.act(
-        new CoreAction.Note(
-            CoreAction.Level.NOTICE, "All other voters were heard: this one votes from now on"));
+    String heard =
+        unheard.isEmpty()
+            ? "All other voters were heard"
+            : "A majority of the voters was heard, and the others do not answer";
+    s.act(new CoreAction.Note(CoreAction.Level.NOTICE, heard + ": this one votes from now on"));
+    return !unheard.isEmpty();
+  }
+
+  /** With {@code copies}, a voter that is away may be the only one that knows of a replica. */
+  private boolean mayVoteWithout(List<PeerNode> unheard) {
+    long since = s.now - 2 * s.period(Period.ELECTION_TIMEOUT);
+    return 2 * unheard.size() < s.peers.size() + 1
+        && s.startedAt <= since
+        && !s.groups.isEmpty()
+        && s.groups.values().stream().allMatch(g -> g.settings.copies() == 0)
+        && unheard.stream().allMatch(p -> p.link.lastAvail() <= since && p.helloAt <= since);
   }
 
   /** Votes of a former self are all in earlier epochs. */
   private void voteFromHere() {
     s.voteFloor = s.currentEpoch;
     for (Group g : s.groups.values()) {
-      g.leaderEpoch = Math.max(g.leaderEpoch, s.voteFloor);
+      g.election.skipEpochs(s.voteFloor);
       s.takeTurn(g, s.now + Times.OTHERS_FIRST);
     }
     s.remembers = true;
@@ -285,7 +320,7 @@ final class Election {
     s.currentEpoch = DecidedEpochs.next(s, g);
     if (!s.remembers) {
       voteFromHere();
-      g.leaderEpoch = s.currentEpoch - 1; // nobody else stands in this one
+      g.election.reserveEpoch(s.currentEpoch); // nobody else stands in this one
     }
   }
 
@@ -293,19 +328,18 @@ final class Election {
    * The members too: what every voter forgot in turn while the node was away would be lost for
    * good.
    */
-  private boolean heardEverybody() {
-    return s.peers.values().stream().allMatch(p -> p.heardDirectly)
-        && s.groups.values().stream().allMatch(Election::hasToldAll);
+  private boolean hasToldAll(PeerNode peer) {
+    return peer.heardDirectly && s.groups.values().stream().allMatch(g -> hasToldAll(g, peer));
   }
 
-  private static boolean hasToldAll(Group g) {
-    return g.opinions.values().stream()
-        .allMatch(o -> o.membersTold && (g.settings.copies() == 0 || o.copies != null));
+  private static boolean hasToldAll(Group g, PeerNode peer) {
+    PeerNode.Opinion o = g.opinions.get(peer);
+    return o.membersTold && (g.settings.copies() == 0 || o.copies != null);
   }
 
   boolean mayStandAgain(Group g) {
-    return g.failoverStart == NEVER
-        || s.now - g.failoverStart >= 2 * g.settings.failoverTimeoutMillis();
+    return g.election.backoffSince() == NEVER
+        || s.now - g.election.backoffSince() >= 2 * g.settings.failoverTimeoutMillis();
   }
 
   /** Whether a vote for us cannot be taken for one for somebody else. */

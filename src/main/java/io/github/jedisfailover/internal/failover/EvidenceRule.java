@@ -24,69 +24,56 @@ final class EvidenceRule {
     this.s = state;
   }
 
-  /** Looks at what is known by now; returns whether the master has to be judged anew. */
-  boolean hasNews(Group g) {
-    WatchedNode m = g.master;
-    if (m.endedSince != NEVER) {
-      boolean back = m.link.answers();
-      m.endedSince = back ? NEVER : m.endedSince;
-      return back;
+  /** After each input that concerns the group. */
+  void look(Group g) {
+    MasterTerm term = g.term();
+    if (term.hasExited() && g.master().link.answers()) {
+      term.answerAgain();
+    } else if (!term.hasExited() && s.departures.endedMaster() && !term.isSilent()) {
+      long since = g.master().link.vacantSince(s.now);
+      if (since != NEVER && replicasConfirm(g, since)) {
+        term.exit(since);
+      }
     }
-    return s.departures.endedMaster() && !m.silent && hasEnded(g, m.link.vacantSince(s.now));
   }
 
-  private boolean hasEnded(Group g, long since) {
-    if (since == NEVER) {
-      return false;
-    }
+  private boolean replicasConfirm(Group g, long since) {
     boolean allTold = true;
     boolean lost = false;
     for (WatchedNode r : g.replicas.values()) {
-      if (r.aliasOf != null || !r.usable()) {
+      if (r.aliasOf() != null || !r.usable()) {
         continue;
       }
-      boolean told = r.infoAt >= since;
+      boolean told = r.infoAt() >= since;
       if (told && !copies(g, r)) {
         continue;
       }
-      boolean lostIt = told && !r.info.linkUp() && !r.info.syncing();
+      boolean lostIt = told && !r.info().linkUp() && !r.info().syncing();
       lost |= lostIt && lostSince(r, since);
       if (!lostIt) {
         allTold = false;
         askAgain(r, since);
       }
     }
-    if (allTold && lost) {
-      g.master.endedSince = since;
-    }
+
     return allTold && lost;
   }
 
   private static boolean copies(Group g, WatchedNode r) {
-    return r.member && !r.reportsMaster && g.master.address().equals(r.reportedMaster);
+    return r.member() && !r.reportsMaster() && g.master().address().equals(r.reportedMaster());
   }
 
   /** One that has been without its master for longer knows nothing of this. */
   private boolean lostSince(WatchedNode r, long since) {
-    long seconds = r.info.linkDownSeconds();
+    long seconds = r.info().linkDownSeconds();
     return seconds >= 0 && seconds * 1_000 <= s.now - since + SOON + ROUNDED;
   }
 
   private void askAgain(WatchedNode r, long since) {
     boolean soon = s.now - since < SOON;
     long period = soon ? SentinelCore.TICK_MILLIS : Times.INFO_PERIOD_AWAITED;
-    if (r.infoAskedAt < since || s.now - r.infoAskedAt >= period) {
-      r.infoAskedAt = s.now;
-      s.act(new CoreAction.AskInfo(r.target));
+    if (r.infoAskedAt() < since || s.now - r.infoAskedAt() >= period) {
+      s.askInfo(r);
     }
-  }
-
-  /**
-   * Whether the promotion waits for the same server: one that a supervisor starts again at once is
-   * back before a replica would take its writes.
-   */
-  static boolean mayBeBack(CoreState s, Group g) {
-    long ended = g.master.endedSince;
-    return ended != NEVER && s.now - ended < g.settings.restartGraceMillis();
   }
 }

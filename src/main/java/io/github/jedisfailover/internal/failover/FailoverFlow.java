@@ -1,7 +1,10 @@
 package io.github.jedisfailover.internal.failover;
 
+import io.github.jedisfailover.internal.failover.FailoverAttempt.Trigger;
 import io.github.jedisfailover.internal.failover.Group.Phase;
-import io.github.jedisfailover.internal.failover.InfoReport.Data;
+import io.github.jedisfailover.internal.failover.MasterTable.Decision;
+import io.github.jedisfailover.internal.failover.MasterTable.Row;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 
 /**
@@ -13,10 +16,10 @@ final class FailoverFlow {
   private final Election election;
   private final HelloRule hellos;
   private final HandoverRule handover;
-  private final CandidateRule candidates;
+  private final MasterRule masters;
+  private final RecordExchange records;
   private final ReconfRule reconf;
-  private final SuccessorRule successors;
-  private final UpstreamRule upstreams;
+
   private final WitnessRule witnesses;
   private final RenewalRule renewals;
 
@@ -25,18 +28,17 @@ final class FailoverFlow {
       Election election,
       HelloRule hellos,
       HandoverRule handover,
-      CandidateRule candidates,
-      SuccessorRule successors,
-      UpstreamRule upstreams,
+      MasterRule masters,
+      RecordExchange records,
       WitnessRule witnesses,
       RenewalRule renewals) {
     this.s = state;
     this.election = election;
     this.hellos = hellos;
     this.handover = handover;
-    this.candidates = candidates;
-    this.successors = successors;
-    this.upstreams = upstreams;
+    this.masters = masters;
+    this.records = records;
+
     this.witnesses = witnesses;
     this.renewals = renewals;
     this.reconf = new ReconfRule(state);
@@ -44,18 +46,17 @@ final class FailoverFlow {
 
   void advance(Group g) {
     startIfNeeded(g);
-    if (masterIsBack(g) && g.countsCopies() && g.phase != Phase.WAIT_START) {
-      g.renewing = true; // its replicas were told to copy nobody
-      g.promoted = null;
-      g.enter(Phase.SELECT_SLAVE, s.now);
+    if (masterIsBack(g) && g.countsCopies() && g.failover().phase() != Phase.WAIT_START) {
+      g.failover().renewEpoch(true); // its replicas were told to copy nobody
+      g.failover().selectAgain(s.now);
     } else if (masterIsBack(g)) {
       abort(g, "-failover-abort-master-is-back");
-      g.failoverStart = Times.NEVER; // nothing was tried yet
+      g.election.endBackoff(); // nothing was tried yet
     }
     Phase before;
     do {
-      before = g.phase;
-      switch (g.phase) {
+      before = g.failover().phase();
+      switch (g.failover().phase()) {
         case WAIT_START -> waitStart(g);
         case SELECT_SLAVE -> select(g);
         case HAND_OVER -> handOver(g);
@@ -68,7 +69,7 @@ final class FailoverFlow {
           return;
         }
       }
-    } while (g.phase != before);
+    } while (g.failover().phase() != before);
   }
 
   /**
@@ -77,34 +78,32 @@ final class FailoverFlow {
    */
   private boolean masterIsBack(Group g) {
     boolean early =
-        switch (g.phase) {
+        switch (g.failover().phase()) {
           case WAIT_START, SELECT_SLAVE, SEND_SLAVEOF_NOONE -> true;
           default -> false;
         };
-    boolean planned = g.forced || g.renewing;
+    boolean planned = g.failover().isForced() || g.failover().isRenewing();
     boolean same = !g.countsCopies() || isTheSameProcess(g); // or it is as good as dead
-    return s.departures.livingMaster() && early && !planned && !g.master.sDown && same;
+    return s.departures.livingMaster() && early && !planned && !g.master().sDown() && same;
   }
 
   private void startIfNeeded(Group g) {
-    if (!g.oDown || g.failingOver() || s.now < g.standAt) {
+    if (!g.term().isObjectivelyDown() || g.failingOver() || s.now < g.election.standAt()) {
       return;
     }
-    if (!s.remembers || s.diskFails || !election.mayStand()) {
+    if (!s.remembers || s.diskFails || !election.mayStand() || isUndecided(g)) {
       return;
     }
-    if (g.lacksCandidate) {
-      if (candidates.best(g).isPresent()) {
-        g.lacksCandidate = false;
+    if (g.election.lacksCandidate()) {
+      if (replacement(g, g.term().decision()).isPresent()) {
         election.standAgainSoon(g);
       }
     } else if (election.mayStandAgain(g)) {
-      election.stand(g);
+      election.stand(g, Trigger.FAILURE, Optional.empty());
     } else if (election.isOver(g)) {
       election.standAgainSoon(g);
-    } else if (!g.delayReported) {
-      g.delayReported = true;
-      long wait = g.failoverStart + 2 * g.settings.failoverTimeoutMillis() - s.now;
+    } else if (g.election.reportBackoff()) {
+      long wait = g.election.backoffSince() + 2 * g.settings.failoverTimeoutMillis() - s.now;
       s.act(
           new CoreAction.Note(
               CoreAction.Level.NOTICE,
@@ -117,19 +116,23 @@ final class FailoverFlow {
     }
   }
 
+  /** The table waits: for {@code restartGrace}, for members, or for an operator. */
+  private static boolean isUndecided(Group g) {
+    Row row = g.term().decision().row();
+    return row == Row.UNDECIDED || row == Row.GUARDED;
+  }
+
   /** As {@code SENTINEL FAILOVER}: no ODOWN, no delay, no election; the vote is recorded. */
-  void force(Group g) {
-    g.forced = true;
-    g.aborted = "for a newer configuration";
+  void force(Group g, Trigger trigger, Optional<NodeAddress> wanted) {
     s.act(
         new CoreAction.Note(
             CoreAction.Level.NOTICE, "Executing user requested FAILOVER of " + g.name(), true));
-    election.stand(g);
+    election.stand(g, trigger, wanted);
   }
 
   /** Whether nobody was ordered to lead yet. */
   boolean isRevocable(Group g) {
-    return g.phase == Phase.WAIT_START || g.phase == Phase.SELECT_SLAVE;
+    return g.failover().phase() == Phase.WAIT_START || g.failover().phase() == Phase.SELECT_SLAVE;
   }
 
   /** Ends a failover that is revocable. */
@@ -141,11 +144,8 @@ final class FailoverFlow {
 
   /** In the epoch that is open this node is promoted, whatever it holds. */
   void lead(Group g, WatchedNode next) {
-    g.forced = true;
-    g.aborted = "for a newer configuration";
-    election.lead(g);
-    g.promoted = next;
-    s.warn(g, "+selected-slave", Texts.node(g, next));
+    election.lead(g, Trigger.COMMAND, Optional.of(next.address()));
+    select(g, next);
     readyToLead(g);
   }
 
@@ -157,70 +157,94 @@ final class FailoverFlow {
 
   private void waitStart(Group g) {
     long limit = Math.min(s.period(Period.ELECTION_TIMEOUT), g.settings.failoverTimeoutMillis());
-    boolean ordered = g.forced && g.asked == null && !g.countsCopies();
+    boolean ordered = g.failover().trigger == Trigger.COMMAND && !g.countsCopies();
     if (election.won(g) || ordered) {
       witnesses.begin(g);
       s.warn(g, "+elected-leader", Texts.master(g));
       crashIf(Simulated.CRASH_AFTER_ELECTION);
-      g.enter(Phase.SELECT_SLAVE, s.now);
+      g.failover().elected(s.now);
       s.warn(g, "+failover-state-select-slave", Texts.master(g));
     } else if (s.departures.splitRetry() && election.split(g)) {
       abort(g, "-failover-abort-not-elected");
       election.standAgainSoon(g);
-    } else if (s.now - g.failoverStart > limit) {
+    } else if (s.now - g.election.backoffSince() > limit) {
       abort(g, "-failover-abort-not-elected");
     }
   }
 
   private void select(Group g) {
-    if (g.renewing && !g.master.sDown && !JudgeRule.isDead(g)) {
+    if (g.failover().isRenewing() && !g.master().sDown() && !g.hasUnacceptedMaster()) {
       keepMaster(g);
       return;
     }
-    if (g.countsCopies() && (!g.forced || g.master.sDown) && !mayGuess(g)) {
+    if (g.countsCopies() && (!g.failover().isForced() || g.master().sDown()) && !mayGuess(g)) {
       selectProven(g);
       return;
     }
-    if (s.now - g.phaseSince < Times.FRESH_INFO_WAIT && !offsetsAreFresh(g)) {
+    if (s.now - g.failover().phaseSince() < Times.FRESH_INFO_WAIT && !offsetsAreFresh(g)) {
       return;
     }
-    WatchedNode successor = g.forced ? null : successors.findAnywhere(g);
-    if (successor != null) {
-      g.promoted = successor; // somebody else has promoted it
-      SuccessorRule.keepApart(g, successor);
-      g.promotedProcess = g.promoted.runId;
-      s.warn(g, "+selected-slave", Texts.node(g, g.promoted));
+    Decision decision = g.failover().isForced() ? Decision.UNCHANGED : masters.decide(g);
+    boolean waits = decision.row() == Row.UNDECIDED && s.departures.livingMaster();
+    if (waits
+        || !g.failover().isForced()
+            && s.departures.emptyMaster()
+            && !records.nobodyHasAccepted(g)) {
+      abortAfterTimeout(g);
+      return;
+    }
+    WatchedNode chosen = replacement(g, decision).orElse(null);
+    if (chosen == null) {
+      abortWithoutCandidate(g);
+    } else if (chosen == g.master()) {
+      reinstateMaster(g);
+    } else if (chosen.info().master() && !g.failover().isForced() && s.departures.adoption()) {
+      select(g, chosen); // somebody else has promoted it
       pointOfNoReturn(g);
-      return;
+    } else {
+      promote(g, chosen);
     }
-    if (!g.forced && upstreams.mayLeadAgain(g)) {
-      s.act(new CoreAction.MakeMaster(g.master.target, s.dismisses(g.master)));
-      abort(g, "-failover-abort-master-is-back");
-      g.failoverStart = Times.NEVER;
-      g.standAt = s.now + Times.INFO_PERIOD_IN_TROUBLE; // it tells its new role before
-      return;
+  }
+
+  private Optional<WatchedNode> replacement(Group g, Decision decision) {
+    if (g.failover().isForced()) {
+      return masters.candidate(g, g.failover().wanted);
     }
-    if (!g.forced && EvidenceRule.mayBeBack(s, g)) {
-      return;
+    return decision.row().needsElection()
+        ? decision.node().map(g::node)
+        : masters.table(g).replacement().map(n -> g.node(n.address()));
+  }
+
+  private void select(Group g, WatchedNode next) {
+    g.failover().select(next, g.record());
+    s.warn(g, "+selected-slave", Texts.node(g, next));
+  }
+
+  private void abortWithoutCandidate(Group g) {
+    abort(g, "-failover-abort-no-good-slave");
+    tellThatNobodyCanLead(g);
+    if (s.departures.earlyRetry()) {
+      g.election.awaitCandidate(true);
+      g.election.endBackoff(); // nothing was tried
     }
-    Optional<WatchedNode> chosen = candidates.best(g);
-    if (chosen.isEmpty()) {
-      abort(g, "-failover-abort-no-good-slave");
-      tellThatNobodyCanLead(g);
-      if (s.departures.earlyRetry()) {
-        g.lacksCandidate = true;
-        g.failoverStart = Times.NEVER; // nothing was tried
-      }
-      return;
-    }
-    g.promoted = chosen.get();
-    if (g.countsCopies() && g.master.sDown && mayGuess(g)) {
+  }
+
+  /** The master is a replica, and no member is better. The other monitors ask for its run id. */
+  private void reinstateMaster(Group g) {
+    masters.accept(g);
+    s.act(new CoreAction.MakeMaster(g.master().target, s.dismisses(g.master())));
+    abort(g, "-failover-abort-master-is-back");
+    g.election.retryAt(s.now + Times.INFO_PERIOD_IN_TROUBLE); // it tells its new role before
+  }
+
+  private void promote(Group g, WatchedNode next) {
+    select(g, next);
+    if (g.countsCopies() && g.master().sDown() && mayGuess(g)) {
       witnesses.tellOfGuess(g);
     }
-    s.warn(g, "+selected-slave", Texts.node(g, g.promoted));
     if (handover.begin(g)) {
-      g.enter(Phase.HAND_OVER, s.now);
-    } else if (g.asked != null) {
+      g.failover().enter(Phase.HAND_OVER, s.now);
+    } else if (g.failover().trigger == Trigger.SWITCHOVER) {
       abort(g, "-failover-abort-slave-timeout");
     } else {
       readyToLead(g);
@@ -229,7 +253,7 @@ final class FailoverFlow {
 
   /** It has said so since it can be reached again. */
   private static boolean isTheSameProcess(Group g) {
-    return g.master.isKnownProcess() && !JudgeRule.isDead(g);
+    return g.master().isKnownProcess() && !g.hasUnacceptedMaster();
   }
 
   private void keepMaster(Group g) {
@@ -244,13 +268,13 @@ final class FailoverFlow {
 
   /** People rather lose writes than wait for replicas that may have them. */
   private boolean mayGuess(Group g) {
-    long waited = s.now - g.phaseSince;
+    long waited = s.now - g.failover().phaseSince();
     return g.settings.promotesUncertain() && waited > g.settings.downAfterMillis();
   }
 
   /** For as long as it takes: a leader that is gone is replaced. */
   private void selectProven(Group g) {
-    g.renewing = false;
+    g.failover().renewEpoch(false);
     if (!election.stillOurs(g)) {
       abort(g, "-failover-abort-not-elected");
       return;
@@ -259,8 +283,7 @@ final class FailoverFlow {
         .choose(g)
         .ifPresent(
             next -> {
-              g.promoted = next;
-              s.warn(g, "+selected-slave", Texts.node(g, next));
+              select(g, next);
               readyToLead(g);
             });
   }
@@ -275,11 +298,13 @@ final class FailoverFlow {
 
   /** The replica catches up with a master whose writes wait. */
   private void handOver(Group g) {
-    Handover h = g.handover;
+    Handover h = g.failover().handover();
     if (!election.stillOurs(g)) {
       abort(g, "-failover-abort-not-elected");
-    } else if (!h.refusal.isEmpty() && g.asked == null && !g.countsCopies()) {
-      g.handover = null; // as Sentinel, which never pauses
+    } else if (!h.refusal.isEmpty()
+        && g.failover().trigger == Trigger.COMMAND
+        && !g.countsCopies()) {
+      g.failover().continueWithoutPause(); // as Sentinel, which never pauses
       readyToLead(g);
     } else if (!h.refusal.isEmpty() || s.now > h.orderUntil || handover.inTrouble(g)) {
       abort(g, "-failover-abort-slave-timeout");
@@ -289,18 +314,15 @@ final class FailoverFlow {
   }
 
   private void readyToLead(Group g) {
-    // Not with the order, which is given again if the connection breaks: perhaps to another
-    // process.
-    g.promotedProcess = g.promoted.runId;
-    g.promotedData = g.promoted.copy == null ? Data.UNKNOWN : g.promoted.copy.data();
-    g.enter(Phase.SEND_SLAVEOF_NOONE, s.now);
-    s.notice(g, "+failover-state-send-slaveof-noone", Texts.node(g, g.promoted));
+
+    g.failover().enter(Phase.SEND_SLAVEOF_NOONE, s.now);
+    s.notice(g, "+failover-state-send-slaveof-noone", Texts.node(g, g.failover().promoted()));
   }
 
   private boolean offsetsAreFresh(Group g) {
     return g.replicas.values().stream()
         .filter(WatchedNode::usable)
-        .allMatch(r -> r.infoAt >= freshSince(g));
+        .allMatch(r -> r.infoAt() >= freshSince(g));
   }
 
   /**
@@ -309,47 +331,49 @@ final class FailoverFlow {
    * the pause.
    */
   private static long freshSince(Group g) {
-    if (g.master.endedSince != Times.NEVER) {
-      return g.master.endedSince;
+    if (g.term().hasExited()) {
+      return g.term().exitedSince();
     }
-    if (g.master.sDown) {
-      return g.master.sDownSince;
+    if (g.master().sDown()) {
+      return g.master().progress().downSince();
     }
-    return g.forced ? g.phaseSince : Times.NEVER;
+    return g.failover().isForced() ? g.failover().phaseSince() : Times.NEVER;
   }
 
   private void sendNoOne(Group g) {
     if (!election.stillOurs(g)) {
       abort(g, "-failover-abort-not-elected"); // a later candidate has our vote: it leads now
-    } else if (g.handover != null && s.now > g.handover.orderUntil) {
+    } else if (g.failover().handover() != null && s.now > g.failover().handover().orderUntil) {
       abort(g, "-failover-abort-slave-timeout");
     } else if (hasToldBefore(g)) {
       another(g); // its connection broke: it may be another process
-    } else if (g.promoted.link.up()) {
-      s.act(new CoreAction.MakeMaster(g.promoted.target, s.dismisses(g.promoted)));
-      g.promoted.infoAskedAt = s.now;
-      g.promoted.wasReplica = false;
-      s.persist(); // after a crash of ours: no person has promoted it
-      g.enter(Phase.WAIT_PROMOTION, s.now);
-      s.notice(g, "+failover-state-wait-promotion", Texts.node(g, g.promoted));
+    } else if (g.failover().promoted().link.up()) {
+      s.act(
+          new CoreAction.MakeMaster(
+              g.failover().promoted().target, s.dismisses(g.failover().promoted())));
+      g.failover().promoted().expectInfo(s.now);
+      g.failover().enter(Phase.WAIT_PROMOTION, s.now);
+      s.notice(g, "+failover-state-wait-promotion", Texts.node(g, g.failover().promoted()));
     } else {
       abortAfterTimeout(g);
     }
   }
 
   private static boolean hasToldBefore(Group g) {
-    boolean proven = g.countsCopies() && !g.forced && !g.settings.promotesUncertain();
-    return proven && g.promoted.detached == null;
+    boolean proven =
+        g.countsCopies() && !g.failover().isForced() && !g.settings.promotesUncertain();
+    return proven && g.failover().detached(g.failover().promoted()) == null;
   }
 
   private void waitPromotion(Group g) {
-    if (!ReadinessRule.obeys(g.promoted)) {
+    if (!g.failover().promoted().obeys()) {
       another(g);
     } else if (handover.tooLate(g)) {
       handover.takeBack(g);
       abort(g, "-failover-abort-slave-timeout");
-    } else if (AsideRule.hasUndonePromotion(g)) {
-      WitnessRule.forget(g.promoted);
+    } else if (g.failover().wasPromotionUndone()) {
+      g.failover().forgetDetached(g.failover().promoted());
+      g.failover().select(g.failover().promoted(), g.record());
       readyToLead(g);
     } else {
       abortAfterTimeout(g);
@@ -358,17 +382,16 @@ final class FailoverFlow {
 
   /** It has refused, so it is still what it was. */
   private void another(Group g) {
-    if (g.handover != null) {
+    if (g.failover().handover() != null) {
       abort(g, "-failover-abort-slave-timeout");
     } else {
-      WitnessRule.forget(g.promoted);
-      g.promoted = null;
-      g.enter(Phase.SELECT_SLAVE, s.now);
+      g.failover().forgetDetached(g.failover().promoted());
+      g.failover().selectAgain(s.now);
     }
   }
 
   private void abortAfterTimeout(Group g) {
-    if (s.now - g.phaseSince > g.settings.failoverTimeoutMillis()) {
+    if (s.now - g.failover().phaseSince() > g.settings.failoverTimeoutMillis()) {
       abort(g, "-failover-abort-slave-timeout");
     }
   }
@@ -376,25 +399,23 @@ final class FailoverFlow {
   /** After a stall of ours others may have been elected: what was not begun is not carried out. */
   void expire(Group g) {
     boolean begun =
-        switch (g.phase) {
+        switch (g.failover().phase()) {
           case WAIT_START, SELECT_SLAVE, HAND_OVER, SEND_SLAVEOF_NOONE -> false;
           default -> true;
         };
     if (!begun) {
       abort(g, "-failover-abort-not-elected");
-      g.failoverStart = Times.NEVER;
+      g.election.endBackoff();
     }
   }
 
   private void abort(Group g, String event) {
-    g.aborted = event;
-    if (g.handover != null || g.forced && s.departures.earlyRetry()) {
-      g.failoverStart = Times.NEVER; // nothing was tried yet if the master fails now
+
+    if (g.failover().handover() != null || g.failover().isForced() && s.departures.earlyRetry()) {
+      g.election.endBackoff(); // nothing was tried yet if the master fails now
     }
     s.warn(g, event, Texts.master(g));
-    g.promoted = null;
-    g.forced = false;
-    g.enter(Phase.NONE, s.now);
+    HandoverRule.end(s, g, g.master().address(), event);
   }
 
   /**
@@ -402,20 +423,19 @@ final class FailoverFlow {
    */
   void voteLost(Group g) {
     boolean orderSent =
-        g.phase == Phase.STEP_DOWN || g.phase == Phase.WAIT_PROMOTION && g.phaseSince < s.now;
+        g.failover().phase() == Phase.STEP_DOWN
+            || g.failover().phase() == Phase.WAIT_PROMOTION && g.failover().phaseSince() < s.now;
     if (g.failingOver() && !g.promotionSeen() && !orderSent) {
       abort(g, "-failover-abort-not-elected");
-      g.failoverStart = Times.NEVER; // nobody was asked
+      g.election.endBackoff(); // nobody was asked
     }
   }
 
   /** The promoted replica reports role master. */
-  void leadsNow(Group g) {
-    Data now = g.promoted.info.data();
-    boolean fewer = now.keys() >= 0 && 2 * now.keys() < g.promotedData.keys();
-    boolean emptied = fewer && !now.covers(g.promotedData); // and not just expired
-    boolean another = !g.promoted.runId.equals(g.promotedProcess);
-    g.promotedAnew |= another;
+  private void leadsNow(Group g) {
+    ReplicationStatus chosen = g.failover().chosen();
+    boolean emptied = g.failover().promoted().status(g.record()).isBlank() && chosen.data().some();
+    boolean another = !g.failover().promoted().runId().equals(chosen.info().runId());
     if (s.departures.emptyMaster() && (another || emptied)) {
       another(g); // since it was chosen it was started anew, or has copied an empty master
     } else {
@@ -430,8 +450,8 @@ final class FailoverFlow {
   private void promotionSeen(Group g) {
     if (handover.tooLate(g)) {
       waitPromotion(g);
-    } else if (g.handover != null) {
-      g.enter(Phase.STEP_DOWN, s.now);
+    } else if (g.failover().handover() != null) {
+      g.failover().enter(Phase.STEP_DOWN, s.now);
     } else {
       pointOfNoReturn(g);
     }
@@ -447,35 +467,56 @@ final class FailoverFlow {
   }
 
   private void pointOfNoReturn(Group g) {
-    g.configEpoch = g.failoverEpoch;
-    g.promoted.member = true;
-    LevelRule.promoted(g);
-    PreferenceRule.promoted(g);
-    g.enter(Phase.RECONF_SLAVES, s.now);
+    g.beginEpoch(g.failover().epoch);
+    g.failover().promoted().join();
+    String id = g.failover().promoted().info().data().history();
+    g.record(
+        g.record()
+            .replaceMaster(
+                g.master().address(),
+                g.failover().promoted().address(),
+                g.failover().promoted().runId())
+            .withMasterData(id, g.record().durable()));
+    if (g.settings.copies() > 0) {
+      LevelRule.promoted(g);
+    }
+    g.failover().enter(Phase.RECONF_SLAVES, s.now);
     s.persist();
-    s.warn(g, "+promoted-slave", Texts.node(g, g.promoted));
+    s.warn(g, "+promoted-slave", Texts.node(g, g.failover().promoted()));
     crashIf(Simulated.CRASH_AFTER_PROMOTION);
     s.warn(g, "+failover-state-reconf-slaves", Texts.master(g));
-    s.runReconfigScript(g, "leader", g.master.address(), g.promoted.address());
+    s.runReconfigScript(g, "leader", g.master().address(), g.failover().promoted().address());
     hellos.sayNow(g);
+    HandoverRule.answer(s, g, g.failover().promoted().address(), "");
   }
 
   private void finish(Group g) {
     handover.planDismissal(g);
-    hellos.switchMaster(g, g.promoted.address());
-    g.noteDecision();
+    ReplicationStatus chosen = g.failover().chosen();
+    boolean automatic = !g.failover().isForced() && !chosen.isMaster();
+    MasterSwitch.to(s, g, g.failover().promoted().address());
+    if (automatic && PreferenceRule.hasPreferred(g, chosen.info().priority())) {
+      g.term().awaitPreferredReplica(chosen.info().priority());
+    }
     s.persist();
   }
 
   /** INFO of a node. */
-  void noteProgress(Group g, WatchedNode r) {
-    reconf.noteProgress(g, r);
+  void read(Group g, WatchedNode r) {
+    if (r == g.failover().promoted()
+        && r.reportsMaster()
+        && g.failover().phase() == Phase.WAIT_PROMOTION) {
+      leadsNow(g);
+    } else {
+      reconf.noteProgress(g, r);
+    }
   }
 
   /** Whether the next INFO of this node is being waited for. */
   boolean awaits(Group g, WatchedNode r) {
-    boolean selecting = g.phase == Phase.SELECT_SLAVE && r.infoAt < freshSince(g);
-    boolean promoting = g.phase == Phase.WAIT_PROMOTION && r == g.promoted;
+    boolean selecting = g.failover().phase() == Phase.SELECT_SLAVE && r.infoAt() < freshSince(g);
+    boolean promoting =
+        g.failover().phase() == Phase.WAIT_PROMOTION && r == g.failover().promoted();
     return selecting || promoting || reconf.awaits(g, r);
   }
 }

@@ -6,12 +6,10 @@ import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** One master group: its nodes, what the peers say of it, and its failover. */
@@ -37,10 +35,7 @@ final class Group {
     }
   }
 
-  static final int MAX_HISTORIES = 16;
-
   MasterSettings settings;
-  WatchedNode master;
   final Map<NodeAddress, WatchedNode> replicas = new TreeMap<>();
   final Map<PeerNode, PeerNode.Opinion> opinions = new LinkedHashMap<>();
 
@@ -51,125 +46,93 @@ final class Group {
   final Map<NodeAddress, Long> strangers = new TreeMap<>();
 
   /** More nodes that may belong to the group; see {@link CoreInput.Watch}. */
-  List<NodeAddress> seeds = List.of();
+  final SeedList seeds = new SeedList();
 
-  /** Where the names of seeds led to before. */
-  final Set<NodeAddress> formerSeeds = new HashSet<>();
-
-  boolean oDown;
-  long oDownSince = NEVER;
-  long standAt;
-  long configEpoch;
-
-  /** Whether this voter was there when the present master was chosen, or has it in its state. */
-  boolean witnessed = true;
-
-  /** Whether another voter has had the same configuration as this one. */
-  boolean hadCompany;
-
-  /** Which process is the master. */
-  Judgement judgement = new Judgement("");
-
-  /** Replication ids that the group's masters had, the newest last. */
-  final Set<String> histories = new LinkedHashSet<>();
-
+  final ElectionState election = new ElectionState();
   final Lineage lineage = new Lineage();
-
-  private Attachments attachments = new Attachments(0);
-
-  /** When this voter was elected last. */
-  long electedAt = NEVER;
-
-  /** People were told that too few replicas prove what they have. */
-  boolean witnessTold;
-
-  /** The master was promoted by this voter though another node is preferred. */
-  boolean secondChoice;
-
-  /** This voter stands for election only to open an epoch in which the same master goes on. */
-  boolean renewing;
-
-  /** Whether others, or the nodes, name the same master as the stored state. */
-  boolean confirmed = true;
-
-  /**
-   * When this master was taken for the likeliest, since several seeds were masters and nothing was
-   * stored; {@link Times#NEVER} if it was certain.
-   */
-  long guessedAt = NEVER;
-
-  /** People were told why it is not. */
-  boolean doubtTold;
-
-  /** One of our replicas that somebody else has made the master; {@code null} if there is none. */
-  WatchedNode successor;
-
-  long successorSince = NEVER;
-
-  /** Since when several nodes have taken over from the master. */
-  long severalSince = NEVER;
-
-  boolean severalTold;
-
-  /** Since when the master is a replica that copies no master; {@link Times#NEVER} if it is not. */
-  long headlessSince = NEVER;
-
-  /** Clients wait: it is not certain that the master is the right one. */
-  boolean held;
-
-  String leader = "*";
-  long leaderEpoch;
-
-  Phase phase = Phase.NONE;
-  long phaseSince = NEVER;
-  long failoverEpoch;
-  long failoverStart = NEVER;
-  boolean delayReported;
-
-  /** The last attempt found nobody to promote. */
-  boolean lacksCandidate;
-
-  /** An operator asked for this failover: it needs no election. */
-  boolean forced;
-
-  /** The pause that this failover makes at its healthy master; {@code null} if there is none. */
-  Handover handover;
-
-  /** An order that is answered when this failover has ended; {@code null} if there is none. */
-  Handover.Asked asked;
 
   /** Masters that stepped down, and when their clients are to have left. */
   final Map<NodeAddress, Long> dismissals = new TreeMap<>();
 
-  /** Why the last failover was given up. */
-  String aborted = "";
+  /** What clients in this JVM were told last. */
+  CoreAction.PublishTopology published;
 
-  WatchedNode promoted;
+  /** When a tick last worked on this group. */
+  long tickedAt = NEVER;
 
-  /** Its run id then: it may be started anew before the failover has ended. */
-  String promotedProcess = "";
+  private WatchedNode master;
+  private long configEpoch;
+  private GroupRecord record = GroupRecord.NONE;
+  private Attachments attachments = new Attachments(0);
+  private MasterTerm term;
+  private FailoverAttempt failover = FailoverAttempt.none();
 
-  /** In this failover a promoted one was started anew, perhaps from an old snapshot. */
-  boolean promotedAnew;
-
-  /** What it held when it was chosen. */
-  InfoReport.Data promotedData = InfoReport.Data.UNKNOWN;
-
-  long switchedAt = NEVER;
-
-  TopologySnapshot published = TopologySnapshot.UNKNOWN;
-  MasterProcess publishedProcess = MasterProcess.ANY;
-  String publishedTrouble = "";
-
-  /** Why the master could not be used, until it is known to be well again. */
-  String lastTrouble = "";
-
-  /** Why the master before was replaced, for people; empty if it was well. */
-  String replacedFor = "";
-
-  Group(MasterSettings settings, WatchedNode master) {
+  Group(MasterSettings settings, WatchedNode master, long now) {
     this.settings = settings;
     this.master = master;
+    this.term = new MasterTerm(NEVER, "", now);
+    this.published =
+        new CoreAction.PublishTopology(name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
+  }
+
+  WatchedNode master() {
+    return master;
+  }
+
+  long configEpoch() {
+    return configEpoch;
+  }
+
+  GroupRecord record() {
+    return record;
+  }
+
+  /** The caller stores it. */
+  void record(GroupRecord next) {
+    record = next;
+  }
+
+  MasterTerm term() {
+    return term;
+  }
+
+  FailoverAttempt failover() {
+    return failover;
+  }
+
+  /** An epoch begins in which another node is the master. */
+  void beginEpoch(long epoch) {
+    configEpoch = epoch;
+  }
+
+  void beginFailover(FailoverAttempt attempt) {
+    failover = attempt;
+  }
+
+  /** Only {@link HandoverRule#end} calls this, since it must release a paused master. */
+  void discardFailover() {
+    failover = FailoverAttempt.none();
+  }
+
+  /** Replaces all that was known under the previous master. */
+  void switchMaster(WatchedNode next, String reason, long now) {
+    replicas.put(master.address(), master);
+    replicas.remove(next.address());
+    master = next;
+    beginTerm(new MasterTerm(now, reason, now), now);
+  }
+
+  void beginTerm(MasterTerm next, long now) {
+    term = next;
+    nodes().forEach(n -> n.beginTerm(n == master, now));
+    election.reset();
+    opinions.values().forEach(PeerNode.Opinion::forget);
+  }
+
+  /** These nodes are no longer watched. The caller closes their links. */
+  void forget(Collection<NodeAddress> addresses) {
+    record = record.without(addresses);
+    addresses.forEach(replicas::remove);
   }
 
   String name() {
@@ -206,49 +169,18 @@ final class Group {
     configEpoch = epoch;
   }
 
-  /** Whether its master had any keys, as far as this monitor knows, or a replica has some. */
-  boolean hadData() {
-    return judgement.hadKeys()
-        || master.copy != null && master.copy.data().some()
-        || replicas.values().stream().anyMatch(CandidateRule::has);
-  }
-
-  /** Of its data; empty if none is known. */
-  String lastHistory() {
-    String last = "";
-    for (String history : histories) {
-      last = history;
-    }
-    return last;
-  }
-
   boolean failingOver() {
-    return phase != Phase.NONE;
+    return failover.phase() != Phase.NONE;
   }
 
   /** From here on the failover can only go forward and everybody is told the new address. */
   boolean promotionSeen() {
-    return phase.compareTo(Phase.RECONF_SLAVES) >= 0;
-  }
-
-  /** A new configuration names this master: if it is people's word, all doubt ends. */
-  void noteDecision() {
-    if (DecidedEpochs.is(configEpoch)) {
-      judgement.decide(master.runId);
-      confirmed = true;
-    }
+    return failover.phase().compareTo(Phase.RECONF_SLAVES) >= 0;
   }
 
   /** The address that clients and hellos get. */
   NodeAddress currentMaster() {
-    return promotionSeen() ? promoted.address() : master.address();
-  }
-
-  void enter(Phase next, long now) {
-    promotedAnew &= next != Phase.NONE;
-    renewing &= next != Phase.NONE;
-    phase = next;
-    phaseSince = now;
+    return promotionSeen() ? failover.promoted().address() : master.address();
   }
 
   /** Master first. */
@@ -266,7 +198,7 @@ final class Group {
     }
     NodeAddress told = names.among(replicas.keySet(), address);
     WatchedNode node = replicas.get(told);
-    return node == null || node.aliasOf == null ? told : node.aliasOf;
+    return node == null || node.aliasOf() == null ? told : node.aliasOf();
   }
 
   /** Whether this is our master, by any of its addresses. */
@@ -280,9 +212,41 @@ final class Group {
 
   /** As Sentinel's "master looks sane": it is safe to point others to it. */
   boolean masterLooksSane(long now, Periods periods) {
-    return master.reportsMaster
-        && !master.sDown
-        && !oDown
-        && now - master.infoAt < 2 * periods.get(Period.INFO);
+    return master.reportsMaster()
+        && !master.sDown()
+        && !term.isObjectivelyDown()
+        && now - master.infoAt() < 2 * periods.get(Period.INFO);
+  }
+
+  /** Whether the process that was last seen at the master's address is not the accepted one. */
+  boolean hasUnacceptedMaster() {
+    return !master.runId().isEmpty() && !record.accepts(master.runId());
+  }
+
+  /** Whether the last INFO of the master is that of the process that clients write to. */
+  boolean isMasterInUse() {
+    return master.info() != null
+        && master.info().master()
+        && record.accepts(master.runId())
+        && !failingOver();
+  }
+
+  /** Whether clients wait, because it is not certain that the master is the right one. */
+  boolean isHeld(Departures departures) {
+    MasterTable.Row row = term.decision().row();
+    boolean superseded = term.hasFailed() && row == MasterTable.Row.PROMOTED_ELSEWHERE;
+    boolean unaccepted = departures.emptyMaster() && hasUnacceptedMaster();
+    return !promotionSeen() && (!term.isConfirmed() || superseded || unaccepted);
+  }
+
+  /**
+   * Whether an unknown process answers at an address that no configured node has any more. Such a
+   * process is neither promoted nor overwritten.
+   */
+  boolean isOutsideSeeds(WatchedNode n) {
+    return (seeds.isFormer(n.address()) || seeds.isUnresolved(n.address()))
+        && n.info() != null
+        && record.member(n.runId()).isEmpty()
+        && (n.reportsMaster() || !master.address().equals(n.reportedMaster()));
   }
 }

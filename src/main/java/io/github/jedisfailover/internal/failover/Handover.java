@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.failover;
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.Optional;
 
 /** The pause of a healthy master's writes, while a replica catches up and takes its place. */
 final class Handover {
@@ -11,9 +10,8 @@ final class Handover {
    * An order of which the end is awaited.
    *
    * @param from the master when it was given
-   * @param to the replica to promote; empty for the best one
    */
-  record Asked(long ticket, NodeAddress from, Optional<NodeAddress> to) {}
+  record Asked(long ticket, NodeAddress from) {}
 
   final Target.Redis master;
 
@@ -58,6 +56,8 @@ final class Handover {
   }
 
   boolean caughtUp(WatchedNode replica) {
-    return offset != NEVER && replica.follows(master.address()) && replica.info.offset() >= offset;
+    return offset != NEVER
+        && replica.follows(master.address())
+        && replica.info().offset() >= offset;
   }
 }

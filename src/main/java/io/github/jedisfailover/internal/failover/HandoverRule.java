@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
-import io.github.jedisfailover.internal.failover.Group.Phase;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Optional;
 
 /**
  * A manual failover of a healthy master loses nothing: its writes wait until the replica has all of
@@ -35,19 +35,21 @@ final class HandoverRule {
 
   /** Begins, unless the master is in trouble: then the usual rules apply. */
   boolean begin(Group g) {
-    if (!g.forced || !s.departures.handover() || g.master.sDown || !g.master.link.up()) {
+    if (!g.failover().isForced()
+        || !s.departures.handover()
+        || g.master().sDown()
+        || !g.master().link.up()) {
       return false;
     }
     long millis = Math.min(Times.LONGEST_PAUSE, g.settings.downAfterMillis() * 3 / 4);
-    g.handover = new Handover(g.master.target, s.now, millis);
-    s.act(new CoreAction.PauseWrites(g.master.target, millis));
+    g.failover().pause(new Handover(g.master().target, s.now, millis));
+    s.act(new CoreAction.PauseWrites(g.master().target, millis));
     return true;
   }
 
-  void paused(CoreInput.WritesPaused in) {
-    Group g = s.groups.get(in.target().master());
-    if (g != null && g.handover != null && g.handover.master.equals(in.target())) {
-      g.handover.paused(in.refusal());
+  void paused(Group g, CoreInput.WritesPaused in) {
+    if (g.failover().handover() != null && g.failover().handover().master.equals(in.target())) {
+      g.failover().handover().paused(in.refusal());
       if (!in.refusal().isEmpty()) {
         String text = in.target().address() + " does not pause its writes: " + in.refusal();
         s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
@@ -57,35 +59,38 @@ final class HandoverRule {
 
   /** Asks the replica over and over, and tells whether it has everything. */
   boolean caughtUp(Group g) {
-    boolean there = g.handover.caughtUp(g.promoted);
+    boolean there = g.failover().handover().caughtUp(g.failover().promoted());
     if (!there
-        && g.handover.offset != NEVER
-        && g.promoted.link.up()
-        && s.now - g.promoted.infoAskedAt >= SentinelCore.TICK_MILLIS) {
-      g.promoted.infoAskedAt = s.now;
-      s.act(new CoreAction.AskInfo(g.promoted.target));
+        && g.failover().handover().offset != NEVER
+        && g.failover().promoted().link.up()
+        && s.now - g.failover().promoted().infoAskedAt() >= SentinelCore.TICK_MILLIS) {
+      s.askInfo(g.failover().promoted());
     }
     return there;
   }
 
   /** Whether an order to lead could still be undone, and must be, since the pause is over. */
   boolean tooLate(Group g) {
-    return g.handover != null && s.now > g.handover.pausedUntil && !inTrouble(g);
+    return g.failover().handover() != null
+        && s.now > g.failover().handover().pausedUntil
+        && !inTrouble(g);
   }
 
   /** It answers, and goes on as a master: its own word, after it was asked to step down. */
   boolean stays(Group g) {
-    return s.now > g.handover.pausedUntil && g.handover.stays && !inTrouble(g);
+    return s.now > g.failover().handover().pausedUntil
+        && g.failover().handover().stays
+        && !inTrouble(g);
   }
 
   /** It can be waited for no longer, and may go on to have writes confirmed. */
   boolean isLost(Group g) {
-    boolean failed = g.master.sDown || s.now > g.handover.pausedUntil;
-    return g.countsCopies() && failed && !g.handover.steppedDown;
+    boolean failed = g.master().sDown() || s.now > g.failover().handover().pausedUntil;
+    return g.countsCopies() && failed && !g.failover().handover().steppedDown;
   }
 
   boolean inTrouble(Group g) {
-    return g.master.sDown || !g.master.link.up();
+    return g.master().sDown() || !g.master().link.up();
   }
 
   /**
@@ -93,11 +98,11 @@ final class HandoverRule {
    * same must leave.
    */
   void takeBack(Group g) {
-    Target.Redis promoted = g.promoted.target;
+    Target.Redis promoted = g.failover().promoted().target;
     s.act(
         g.countsCopies()
-            ? new CoreAction.Follow(promoted, AsideRule.NOBODY) // until the voters agree
-            : new CoreAction.MakeReplicaOf(promoted, s.names.shown(g.master.address()), true));
+            ? new CoreAction.Follow(promoted, CoreAction.Detach.NOBODY) // until the voters agree
+            : new CoreAction.MakeReplicaOf(promoted, s.names.shown(g.master().address()), true));
   }
 
   /**
@@ -106,23 +111,23 @@ final class HandoverRule {
    * replicas may go on to confirm its writes.
    */
   boolean steppedDown(Group g) {
-    Handover h = g.handover;
-    boolean failed = g.master.sDown || s.now > h.pausedUntil;
+    Handover h = g.failover().handover();
+    boolean failed = g.master().sDown() || s.now > h.pausedUntil;
     if (h.steppedDown || failed && !g.countsCopies()) {
       return true;
     }
-    if (g.master.link.up() && s.now - h.stepDownAskedAt >= Times.INFO_PERIOD_AWAITED) {
+    if (g.master().link.up() && s.now - h.stepDownAskedAt >= Times.INFO_PERIOD_AWAITED) {
       h.stepDownAskedAt = s.now;
-      NodeAddress next = s.names.shown(g.promoted.address());
-      s.act(new CoreAction.StepDown(h.master, g.countsCopies() ? AsideRule.NOBODY : next));
+      NodeAddress next = s.names.shown(g.failover().promoted().address());
+      s.act(new CoreAction.StepDown(h.master, g.countsCopies() ? CoreAction.Detach.NOBODY : next));
     }
     return false;
   }
 
   /** The clients that follow us have left by then; the others must be made to. */
   void planDismissal(Group g) {
-    if (g.handover != null && g.handover.steppedDown) {
-      g.dismissals.put(g.handover.master.address(), s.now + Times.DISMISSAL);
+    if (g.failover().handover() != null && g.failover().handover().steppedDown) {
+      g.dismissals.put(g.failover().handover().master.address(), s.now + Times.DISMISSAL);
     }
   }
 
@@ -137,32 +142,35 @@ final class HandoverRule {
     }
     if (old != null) {
       s.act(
-          old.reportsMaster
+          old.reportsMaster()
               ? new CoreAction.TakeWrites(old.target) // it leads again, and its clients are right
               : new CoreAction.DismissClients(old.target));
     }
     return true;
   }
 
-  /** However the failover has ended: nobody waits for it any more, and no write does. */
-  void endIfOver(Group g) {
-    if (g.asked != null && (g.phase == Phase.NONE || g.promotionSeen())) {
-      s.act(new CoreAction.AnswerOperator(g.asked.ticket(), result(g)));
-      g.asked = null;
+  /**
+   * Ends the failover, however it went: nobody waits for it any more, and no write does.
+   *
+   * @param master the master from now on
+   * @param why for an operator whose command has not had its effect
+   */
+  static void end(CoreState s, Group g, NodeAddress master, String why) {
+    Handover h = g.failover().handover();
+    answer(s, g, master, why);
+    if (h != null && !h.steppedDown && h.refusal.isEmpty()) {
+      s.act(new CoreAction.ResumeWrites(h.master));
     }
-    if (g.handover != null && g.phase == Phase.NONE) {
-      if (!g.handover.steppedDown && g.handover.refusal.isEmpty()) {
-        s.act(new CoreAction.ResumeWrites(g.handover.master));
-      }
-      g.handover = null;
-    }
+    g.discardFailover();
   }
 
-  private static OrderResult result(Group g) {
-    NodeAddress now = g.currentMaster();
-    if (g.asked.to().map(now::equals).orElse(!now.equals(g.asked.from()))) {
-      return new OrderResult.Done();
+  static void answer(CoreState s, Group g, NodeAddress master, String why) {
+    Optional<NodeAddress> wanted = g.failover().wanted;
+    for (Handover.Asked asked : g.failover().takeAsked().stream().toList()) {
+      boolean done = wanted.map(master::equals).orElse(!master.equals(asked.from()));
+      OrderResult result =
+          done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + why);
+      s.act(new CoreAction.AnswerOperator(asked.ticket(), result));
     }
-    return new OrderResult.Refused("ABORTED " + g.aborted);
   }
 }

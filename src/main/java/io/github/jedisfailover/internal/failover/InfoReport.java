@@ -16,6 +16,7 @@ import java.util.List;
  * @param priority {@code slave_priority}, 100 if absent
  * @param offset {@code slave_repl_offset} of a replica, {@code master_repl_offset} of a master
  * @param announced {@code replica_announced}
+ * @param inFailover whether {@code master_failover_state} shows a {@code FAILOVER} in progress
  * @param raw the whole text
  * @param data what it says of the data
  */
@@ -30,28 +31,11 @@ public record InfoReport(
     int priority,
     long offset,
     boolean announced,
+    boolean inFailover,
     String raw,
     Data data) {
   public InfoReport {
     replicas = List.copyOf(replicas);
-  }
-
-  /** With what it held when it was made a master. */
-  InfoReport whenPromoted() {
-    Data then = new Data(data.former, data.keys, data.loading, data.formerUntil, "", 0, data.loss);
-    return new InfoReport(
-        runId,
-        master,
-        replicas,
-        masterAddress,
-        linkUp,
-        syncing,
-        linkDownSeconds,
-        priority,
-        offset,
-        announced,
-        raw,
-        then);
   }
 
   /**
@@ -65,7 +49,7 @@ public record InfoReport(
    * @param former {@code master_replid2}, the history that this one continues; empty if there is
    *     none
    * @param formerUntil how far it continues that one
-   * @param loss what a restart of this process would lose or has lost
+   * @param startup how this process began
    */
   public record Data(
       String history,
@@ -74,12 +58,11 @@ public record InfoReport(
       long offset,
       String former,
       long formerUntil,
-      Loss loss) {
+      Startup startup) {
     public static final Data UNKNOWN = new Data("", -1, false);
 
-    /** What matters where there is nothing to compare but the number of keys. */
     public Data(String history, long keys, boolean loading) {
-      this(history, keys, loading, 0, "", 0, Loss.UNKNOWN);
+      this(history, keys, loading, 0, "", 0, Startup.UNKNOWN);
     }
 
     boolean empty() {
@@ -100,13 +83,6 @@ public record InfoReport(
           || continues(other) && formerUntil >= other.offset;
     }
 
-    /**
-     * Whether no key was there when the process was started, nor when the last snapshot was made.
-     */
-    boolean hasOnlyNewKeys() {
-      return empty() || keys > 0 && !loss.appendOnly && keys <= loss.changes;
-    }
-
     /** Whether this one continues the other's history, however far. */
     boolean continues(Data other) {
       return !former.isEmpty() && former.equals(other.history);
@@ -115,11 +91,11 @@ public record InfoReport(
 
   /**
    * @param appendOnly whether each write goes to a file that is read at the start
-   * @param changes writes since the last snapshot, or since the start
+   * @param loaded 0 if it started without data: the size of the append-only file, or without one
+   *     the number of keys in the last snapshot that it loaded; -1 if the server does not report it
    * @param uptimeSeconds of the process
-   * @param expiring keys that go by themselves
    */
-  public record Loss(boolean appendOnly, long changes, long uptimeSeconds, long expiring) {
-    public static final Loss UNKNOWN = new Loss(false, 0, 0, 0);
+  public record Startup(boolean appendOnly, long loaded, long uptimeSeconds) {
+    public static final Startup UNKNOWN = new Startup(false, -1, 0);
   }
 }

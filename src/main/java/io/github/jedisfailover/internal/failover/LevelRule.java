@@ -16,20 +16,25 @@ final class LevelRule {
 
   /** After an INFO of any node. */
   void read(Group g) {
-    if (g.settings.copies() == 0 || s.tilt || !isInUse(g)) {
+    if (g.settings.copies() == 0 || s.tilt || !g.isMasterInUse()) {
       return;
     }
-    g.attachments().history = g.master.info.data().history();
+    Attachments a = g.attachments();
+    String id = g.master().info().data().history();
+    boolean changed = !id.equals(a.history);
+    a.history = id;
     for (WatchedNode r : g.replicas.values()) {
-      if (r.info != null && isLevel(g.master, r)) {
-        g.attachments().level.add(r.runId);
-      }
+      changed |= r.info() != null && isLevel(g.master(), r) && a.level.add(r.runId());
+    }
+    if (changed) {
+      s.persist(); // Only a running master can show it, and all monitors may restart after it
+      // fails.
     }
   }
 
   /** Nothing that it holds is proven yet. */
   static boolean isAwaited(Group g, WatchedNode r) {
-    return g.settings.copies() > 0 && !g.attachments().level.contains(r.runId);
+    return g.settings.copies() > 0 && !g.attachments().level.contains(r.runId());
   }
 
   /**
@@ -37,41 +42,32 @@ final class LevelRule {
    */
   static boolean isAwaitedSoon(Group g, WatchedNode n) {
     return g.settings.copies() > 0
-        && (n == g.master
+        && (n == g.master()
             ? g.replicas.values().stream().anyMatch(r -> isAwaitedSoon(g, r))
-            : n.follows(g.master.address()) && isAwaited(g, n));
-  }
-
-  /** Whether the last word of the master is of the process that clients write to. */
-  static boolean isInUse(Group g) {
-    WatchedNode m = g.master;
-    return m.info != null
-        && m.info.master()
-        && !m.runId.isEmpty()
-        && m.runId.equals(g.judgement.accepted)
-        && !g.failingOver();
+            : n.follows(g.master().address()) && isAwaited(g, n));
   }
 
   /** What the master had when it was asked, and the replica's process was there already. */
   private static boolean isLevel(WatchedNode master, WatchedNode r) {
-    Data m = master.info.data();
-    boolean wasThere = master.answered > r.masterAsked;
+    Data m = master.info().data();
+    boolean wasThere = master.process().answered() > r.progress().masterAsked();
     return wasThere
         && r.follows(master.address())
-        && !r.info.syncing()
-        && r.info.data().sameHistory(m)
-        && r.info.data().offset() >= m.offset();
+        && !r.info().syncing()
+        && r.info().data().sameHistory(m)
+        && r.info().data().offset() >= m.offset();
   }
 
   /** The next master is known: those that hold as much as it does begin level with it. */
   static void promoted(Group g) {
-    g.attachments().history = g.promoted.info.data().history();
-    g.attachments().level.add(g.promotedProcess);
-    InfoReport next = g.promoted.detached;
+    g.attachments().history = g.failover().promoted().info().data().history();
+    g.attachments().level.add(g.failover().chosen().info().runId());
+    InfoReport next = g.failover().detached(g.failover().promoted());
     for (WatchedNode r : g.replicas.values()) {
-      boolean told = next != null && r.detached != null && r != g.promoted;
-      if (told && r.detached.data().covers(next.data())) {
-        g.attachments().level.add(r.runId);
+      boolean told =
+          next != null && g.failover().detached(r) != null && r != g.failover().promoted();
+      if (told && g.failover().detached(r).data().covers(next.data())) {
+        g.attachments().level.add(r.runId());
       }
     }
   }

@@ -19,6 +19,9 @@ final class LinkHealth {
   private long lastPong;
   private long lastAvail;
   private String lostBy = "";
+  private boolean lost;
+  private boolean refusesLogin;
+  private long refusesWritesSince = NEVER;
 
   /** The far end has closed the last connection that stood. */
   private boolean closed;
@@ -86,6 +89,7 @@ final class LinkHealth {
     }
     lostBy = reason.endsWith(".") ? reason.substring(0, reason.length() - 1) : reason;
     lostAt = up ? now : lostAt;
+    lost = true;
     up = false;
     pingUnsent = false;
     if (actPing == NEVER) {
@@ -120,6 +124,31 @@ final class LinkHealth {
       actPing = NEVER;
       pingUnsent = false;
     }
+  }
+
+  /** What the last reply to PING showed of a Redis node. */
+  void replied(long now, boolean noLogin, boolean noDisk) {
+    refusesLogin = noLogin;
+    refusesWritesSince = !noDisk ? NEVER : takesWrites() ? now : refusesWritesSince;
+  }
+
+  /** Whether it answers only that this monitor is not authenticated. */
+  boolean refusesLogin() {
+    return refusesLogin;
+  }
+
+  /** {@code false} while it rejects writes because it cannot save. */
+  boolean takesWrites() {
+    return refusesWritesSince == NEVER;
+  }
+
+  long refusesWritesSince() {
+    return refusesWritesSince;
+  }
+
+  /** Whether it is connected, or the first attempt to connect has not ended. */
+  boolean isExpected() {
+    return up || !lost;
   }
 
   /** Milliseconds without the answer that is due; 0 if nothing is due. */

@@ -1,7 +1,5 @@
 package io.github.jedisfailover.internal.failover;
 
-import static io.github.jedisfailover.internal.failover.Times.NEVER;
-
 /** What comes of links: up, down, pings and their answers, and connections that only seem to be. */
 final class LinkRule {
   private static final String NO_DISK = "MISCONF";
@@ -32,15 +30,19 @@ final class LinkRule {
     } else if (input instanceof CoreInput.HelloSaid in) {
       WatchedNode n = node(in.target());
       if (n != null) {
-        n.helloAt = s.now;
+        n.helloSaid(s.now);
+      }
+    } else if (input instanceof CoreInput.SavePointsRead in) {
+      WatchedNode n = node(in.target());
+      if (n != null) {
+        n.savePointsRead(in.configured());
       }
     } else if (input instanceof CoreInput.InfoRead in) {
       WatchedNode n = node(in.target());
       if (n != null) {
-        boolean before = n.rebooted;
-        n.answered = in.number();
-        infos.read(s.groups.get(n.target.master()), n, in.info());
-        if (n.rebooted && !before) {
+        boolean before = n.process().isRebooting();
+        infos.read(s.groups.get(n.target.master()), n, in.info(), in.number());
+        if (n.process().isRebooting() && !before) {
           ping(n.link, n.target); // whether it loads its data
         }
       }
@@ -57,21 +59,16 @@ final class LinkRule {
     if (n == null) {
       return;
     }
-    n.refusesLogin = in.reply().startsWith(NO_LOGIN);
     boolean refusesWrites = in.reply().startsWith(NO_DISK);
-    if (!refusesWrites) {
-      n.refusesWritesSince = NEVER;
-    } else if (n.refusesWritesSince == NEVER) {
-      n.refusesWritesSince = s.now;
-    }
+    link.replied(s.now, in.reply().startsWith(NO_LOGIN), refusesWrites);
     boolean pong = in.reply().startsWith("PONG");
     if (pong && n.loads()) {
-      infos.ask(n); // what it has
+      s.askInfo(n); // what it has
     }
     if (refusesWrites || pong) {
-      n.rebooted = false; // it has loaded its data
-    } else if (in.reply().startsWith("BUSY") && n.sDown && !n.scriptKillSent) {
-      n.scriptKillSent = true;
+      n.process().endReboot(); // it has loaded its data
+    } else if (in.reply().startsWith("BUSY") && n.sDown() && !n.progress().scriptKillSent()) {
+      n.progress().killScript();
       s.act(new CoreAction.KillScript(n.target, in.reply().contains("FUNCTION KILL")));
     }
   }
@@ -84,11 +81,12 @@ final class LinkRule {
         || reply.startsWith(NO_DISK) && s.departures.fullDisk();
   }
 
-  void pingAll() {
-    for (Group g : s.groups.values()) {
-      long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
-      g.nodes().forEach(n -> pingIfDue(n.link, n.target, often));
-    }
+  void pingNodes(Group g) {
+    long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
+    g.nodes().forEach(n -> pingIfDue(n.link, n.target, often));
+  }
+
+  void pingPeers() {
     s.peers.values().forEach(p -> pingIfDue(p.link, p.target, patience(p)));
   }
 
@@ -118,14 +116,17 @@ final class LinkRule {
    * As Sentinel: a connection that has been silent for half the patience is made anew, once it is
    * old enough. The far end may have lost it without a word.
    */
-  void cutHalfOpen() {
+  void cutHalfOpen(Group g) {
     long age = s.period(Period.MIN_LINK_RECONNECT);
-    for (Group g : s.groups.values()) {
-      long silence = g.settings.downAfterMillis() / 2;
-      g.nodes().stream()
-          .filter(n -> n.link.seemsHalfOpen(s.now, age, silence))
-          .forEach(n -> cut(n.link, n.target));
+    for (WatchedNode n : g.nodes()) {
+      if (n.link.seemsHalfOpen(s.now, age, g.settings.downAfterMillis() / 2)) {
+        cut(n.link, n.target);
+      }
     }
+  }
+
+  void cutHalfOpenPeers() {
+    long age = s.period(Period.MIN_LINK_RECONNECT);
     for (PeerNode p : s.peers.values()) {
       if (p.link.seemsHalfOpen(s.now, age, patience(p) / 2)) {
         cut(p.link, p.target);
@@ -147,9 +148,8 @@ final class LinkRule {
     ping(link, target);
     WatchedNode n = node(target);
     if (n != null) {
-      n.helloAskedAt = NEVER;
-      n.triedAt = NEVER; // it may be another process, with another configuration
-      infos.ask(n);
+      n.connected();
+      infos.ask(s.groups.get(n.target.master()), n);
     } else if (target instanceof Target.Peer peer) {
       PeerNode p = s.peers.get(peer.address());
       s.groups.values().stream()
@@ -177,21 +177,13 @@ final class LinkRule {
           "-cmd-link-reconnection",
           Texts.node(g, n) + " #" + in.reason());
     }
-    WitnessRule.forget(n);
-    // What was sent on the broken connection may be lost; both commands can be sent again.
-    if (n == g.promoted && g.phase == Group.Phase.WAIT_PROMOTION) {
-      g.phase = Group.Phase.SEND_SLAVEOF_NOONE;
-    }
-    if (n.reconf == WatchedNode.Reconf.SENT) {
-      n.reconf = WatchedNode.Reconf.NONE;
-    }
+    g.failover().linkLost(n);
   }
 
-  void hint(CoreInput.Hint in) {
-    Group g = s.groups.get(in.masterName());
-    WatchedNode n = g == null ? null : g.node(in.node());
-    if (n != null && n.link.up() && s.now - n.infoAskedAt >= Times.INFO_PERIOD_AWAITED) {
-      infos.ask(n);
+  void hint(Group g, CoreInput.Hint in) {
+    WatchedNode n = g.node(in.node());
+    if (n != null && n.link.up() && s.now - n.infoAskedAt() >= Times.INFO_PERIOD_AWAITED) {
+      s.askInfo(n);
       ping(n.link, n.target);
     }
   }

@@ -3,33 +3,31 @@ package io.github.jedisfailover.internal.failover;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Why a master cannot be used or was replaced, for people, in words that follow its address. */
+/** Describes why a master cannot be used or was replaced, in words that follow its address. */
 final class MasterTrouble {
   private MasterTrouble() {}
 
-  /** Empty if it is well, or steps down as it was asked to. */
+  /** Empty if the master is healthy, or steps down in a switchover. */
   static String of(CoreState s, Group g) {
-    WatchedNode m = g.master;
+    WatchedNode m = g.master();
     List<String> details = new ArrayList<>();
     String why = "";
-    if (g.judgement.inferior) {
-      why = "was started anew and lacks data that a replica has";
-    } else if (!m.link.up() || m.silent || seemsSilent(s, g)) {
+    if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
       why = "does not answer";
       details.add(m.link.up() ? "" : m.link.lostBy());
-      details.add(m.endedSince == Times.NEVER ? "" : "its replicas have lost it too");
-    } else if (JudgeRule.isDead(g)) {
-      why = "was started anew and may lack confirmed writes";
-    } else if (g.judgement.open()) {
+      details.add(g.term().hasExited() ? "its replicas have lost it too" : "");
+    } else if (!ofRestart(g).isEmpty()) {
+      why = ofRestart(g);
+    } else if (m.isDetached()) {
+      why = "is a replica that is detached from replication";
+    } else if (m.process().isRebooting() && m.loads()) {
+      why = "has restarted and is loading its data";
+    } else if (g.hasUnacceptedMaster()) {
       why = "is compared with its replicas before it is used";
-    } else if (AsideRule.isAside(m)) {
-      why = "is a replica that copies nobody";
-    } else if (m.rebooted) {
-      why = "was started anew and loads its data";
-    } else if (m.sDown && m.refusesWritesSince != Times.NEVER) {
+    } else if (m.sDown() && !m.link.takesWrites()) {
       why = "cannot save its data and refuses writes";
     }
-    if (g.oDown) {
+    if (g.term().isObjectivelyDown()) {
       long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
       details.add(agreeing + " of " + s.voters(g) + " voters agree");
     }
@@ -37,30 +35,41 @@ final class MasterTrouble {
     return why.isEmpty() || details.isEmpty() ? why : why + " (" + String.join(", ", details) + ")";
   }
 
-  /** It may answer again by the time that its successor is known. */
-  static String ofReplaced(CoreState s, Group g) {
-    String now = of(s, g);
-    return now.isEmpty() ? g.lastTrouble : now;
+  /** Why a restarted master is not accepted; empty if that is not the case. */
+  static String ofRestart(Group g) {
+    return switch (g.term().decision().row()) {
+      case BEHIND, GUARDED -> "has restarted and lacks data that a replica has";
+      case UNPROVEN -> "has restarted from a snapshot of unknown age";
+      case LOST_WITH_COPIES ->
+          g.hasUnacceptedMaster() ? "has restarted and may lack acknowledged writes" : "";
+      default -> "";
+    };
   }
 
-  /** After each input. */
+  /** The master may answer again by the time that its successor is known. */
+  static String ofReplaced(CoreState s, Group g) {
+    String now = of(s, g);
+    return now.isEmpty() ? g.term().trouble() : now;
+  }
+
+  /** After each input that concerns the group. */
   static void remember(CoreState s, Group g) {
-    WatchedNode m = g.master;
-    boolean election = g.failingOver() || s.now - g.failoverStart < Times.ROLE_TOLD;
+    WatchedNode m = g.master();
+    boolean election = g.failingOver() || s.now - g.election.backoffSince() < Times.ROLE_TOLD;
     boolean restarted =
-        m.formerSeenAt != Times.NEVER
-            && m.runIdSince > Math.max(g.switchedAt, s.now - Times.ROLE_TOLD);
-    if (m.sDown || !m.link.up()) {
-      g.lastTrouble = ofReplaced(s, g);
+        m.process().restarted
+            && m.process().since > Math.max(g.term().switchedAt, s.now - Times.ROLE_TOLD);
+    if (m.sDown() || !m.link.up()) {
+      g.term().rememberTrouble(ofReplaced(s, g));
     } else if (restarted) {
-      g.lastTrouble = "was started anew";
+      g.term().rememberTrouble("has restarted");
     } else if (m.isKnownProcess() && !election) {
-      g.lastTrouble = "";
+      g.term().rememberTrouble("");
     }
   }
 
-  /** Others may have called it down, and replaced it, before this voter would have. */
+  /** Other monitors may have replaced the master before this one would consider it down. */
   private static boolean seemsSilent(CoreState s, Group g) {
-    return g.master.link.silence(s.now) > g.settings.downAfterMillis() / 4;
+    return g.master().link.silence(s.now) > g.settings.downAfterMillis() / 4;
   }
 }

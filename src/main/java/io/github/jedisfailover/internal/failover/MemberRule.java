@@ -11,12 +11,10 @@ package io.github.jedisfailover.internal.failover;
 final class MemberRule {
   private final CoreState s;
   private final InfoRule infos;
-  private final Election election;
 
-  MemberRule(CoreState state, InfoRule infos, Election election) {
+  MemberRule(CoreState state, InfoRule infos) {
     this.s = state;
     this.infos = infos;
-    this.election = election;
   }
 
   void askIfDue(Group g) {
@@ -52,19 +50,15 @@ final class MemberRule {
     if (peer != null && !s.remembers) {
       peer.currentEpoch = Math.max(peer.currentEpoch, in.epoch());
       peer.heardDirectly = true;
-      election.remember();
     }
   }
 
-  void told(CoreInput.MembersTold in) {
-    Group g = s.groups.get(in.masterName());
-    PeerNode peer = s.peers.get(in.peer().address());
-    PeerNode.Opinion opinion = g == null || peer == null ? null : g.opinions.get(peer);
+  void told(Group g, CoreInput.MembersTold in) {
+    PeerNode.Opinion opinion = g.opinions.get(s.peers.get(in.peer().address()));
     if (opinion == null || opinion.membersTold) {
       return; // only what was asked for: later changes come by INFO
     }
     opinion.membersTold = true;
     in.replicas().forEach(a -> infos.discover(g, a));
-    election.remember();
   }
 }

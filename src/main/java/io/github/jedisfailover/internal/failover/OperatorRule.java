@@ -16,7 +16,7 @@ final class OperatorRule {
   private final CoreState s;
   private final GroupRule groups;
   private final FailoverFlow flow;
-  private final CandidateRule candidates;
+  private final MasterRule masters;
   private final SettleRule settling;
   private final AttachRule attaching;
   private final SetOrder sets;
@@ -26,7 +26,7 @@ final class OperatorRule {
       CoreState state,
       GroupRule groups,
       FailoverFlow flow,
-      CandidateRule candidates,
+      MasterRule masters,
       SettleRule settling,
       AttachRule attaching) {
     this.attaching = attaching;
@@ -34,7 +34,7 @@ final class OperatorRule {
     this.s = state;
     this.groups = groups;
     this.flow = flow;
-    this.candidates = candidates;
+    this.masters = masters;
     this.sets = new SetOrder(state);
     this.configs = new ConfigOrder(state);
   }
@@ -74,7 +74,7 @@ final class OperatorRule {
       refuse(ticket, obstacle.get());
     } else {
       answer(ticket, new OrderResult.Done());
-      flow.force(g);
+      flow.force(g, FailoverAttempt.Trigger.COMMAND, Optional.empty());
     }
   }
 
@@ -86,13 +86,13 @@ final class OperatorRule {
       refuse(ticket, obstacle.get());
     } else if (s.tilt) {
       refuse(ticket, "TILT this monitor stood still and does nothing for now, ask another one");
-    } else if (g.master.sDown || !g.master.link.up()) {
+    } else if (g.master().sDown() || !g.master().link.up()) {
       refuse(ticket, "ERR the master cannot be reached, it will be failed over if that lasts");
     } else if (!s.departures.handover()) {
       refuse(ticket, "ERR without the handover a switchover could lose writes: it is switched off");
     } else {
-      g.asked = new Handover.Asked(ticket, g.master.address(), to);
-      flow.force(g);
+      flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, to);
+      g.failover().answerWhenEnded(new Handover.Asked(ticket, g.master().address()));
     }
   }
 
@@ -126,7 +126,7 @@ final class OperatorRule {
       return Optional.of("ERR this monitor does not know its earlier votes yet, try again");
     } else if (s.diskFails) {
       return Optional.of("ERR this monitor cannot store its votes, see its log, and ask another");
-    } else if (candidates.best(g, to).isEmpty()) {
+    } else if (masters.candidate(g, to).isEmpty()) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
     return Optional.empty();

@@ -2,8 +2,6 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
-import java.util.Map;
-
 /** Another voter. The link is shared by all groups, its opinions are kept by each group. */
 final class PeerNode {
   Target.Peer target;
@@ -20,6 +18,9 @@ final class PeerNode {
   boolean missed;
 
   long epochAskedAt = NEVER;
+
+  /** When its last hello was heard, also through a node. */
+  long helloAt = NEVER;
 
   /** The newest epoch it told. */
   long currentEpoch;
@@ -51,14 +52,11 @@ final class PeerNode {
 
     long membersAskedAt = NEVER;
 
-    /** Whose data it would keep, by run id. */
-    Map<String, Doubt> doubts = Map.of();
+    /** Whether it could vote when it last told its record. */
+    boolean votes = true;
 
-    /** Whether it judges the processes of a master. */
-    boolean judges;
-
-    long doubtsToldAt = NEVER;
-    long doubtsAskedAt = NEVER;
+    long recordToldAt = NEVER;
+    long recordAskedAt = NEVER;
 
     /** What it knows of copies; {@code null} before it has told. */
     CopyNews copies;

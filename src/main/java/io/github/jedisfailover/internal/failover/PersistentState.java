@@ -2,7 +2,9 @@ package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What must survive a restart: the facts of a {@code sentinel.conf}. */
 public record PersistentState(
@@ -28,7 +30,7 @@ public record PersistentState(
    * One master group.
    *
    * @param leaderEpoch epoch of the last vote given in it
-   * @param processes those that hold the group's data, as last seen; empty if that is not known
+   * @param nodes what is known of its servers
    * @param settings empty if they come from a configuration and not from the stored state
    * @param attached replicas that may have confirmed writes of this master, where copies are
    *     counted
@@ -41,7 +43,7 @@ public record PersistentState(
       List<NodeAddress> replicas,
       List<KnownPeer> peers,
       Optional<MasterSettings> settings,
-      List<Process> processes,
+      Nodes nodes,
       List<NodeAddress> attached) {
     public Group(
         String name,
@@ -61,30 +63,19 @@ public record PersistentState(
         List<NodeAddress> replicas,
         List<KnownPeer> peers,
         Optional<MasterSettings> settings) {
-      this(name, master, configEpoch, leaderEpoch, replicas, peers, settings, List.of(), List.of());
-    }
-
-    public Group(
-        String name,
-        NodeAddress master,
-        long configEpoch,
-        long leaderEpoch,
-        List<NodeAddress> replicas,
-        List<KnownPeer> peers,
-        Optional<MasterSettings> settings,
-        List<Process> processes) {
-      this(name, master, configEpoch, leaderEpoch, replicas, peers, settings, processes, List.of());
+      this(
+          name, master, configEpoch, leaderEpoch, replicas, peers, settings, Nodes.NONE, List.of());
     }
 
     public Group {
       replicas = List.copyOf(replicas);
       peers = List.copyOf(peers);
-      processes = List.copyOf(processes);
+
       attached = List.copyOf(attached);
     }
 
     /** With what is known of its servers' processes. */
-    public Group with(List<Process> known) {
+    public Group with(Nodes known) {
       return new Group(
           name, master, configEpoch, leaderEpoch, replicas, peers, settings, known, attached);
     }
@@ -92,16 +83,27 @@ public record PersistentState(
     /** With the replicas that may have confirmed writes. */
     public Group withAttached(List<NodeAddress> all) {
       return new Group(
-          name, master, configEpoch, leaderEpoch, replicas, peers, settings, processes, all);
+          name, master, configEpoch, leaderEpoch, replicas, peers, settings, nodes, all);
     }
   }
 
   /**
-   * The server process at the address of a node.
+   * What is known of the servers of a group in one configuration epoch. A monitor that has lost it
+   * learns it again.
    *
-   * @param replica its role, as last seen
+   * @param level with {@code copies}, the run ids of the processes that have caught up
+   * @param levelId the replication ID that they have caught up with; empty if it is not known
+   * @param names the address that each host name among the seeds resolved to last
    */
-  public record Process(NodeAddress address, String runId, boolean replica) {}
+  public record Nodes(
+      GroupRecord record, Set<String> level, String levelId, Map<NodeAddress, NodeAddress> names) {
+    public static final Nodes NONE = new Nodes(GroupRecord.NONE, Set.of(), "", Map.of());
+
+    public Nodes {
+      level = Set.copyOf(level);
+      names = Map.copyOf(names);
+    }
+  }
 
   /** A voter and the id it last used. */
   public record KnownPeer(NodeAddress address, String id) {}

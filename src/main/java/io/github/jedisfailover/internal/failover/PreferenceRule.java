@@ -1,54 +1,53 @@
 package io.github.jedisfailover.internal.failover;
 
+import java.util.Optional;
+
 /**
- * Where copies are counted, the replica that has most becomes the master, whatever its priority. If
- * another one is preferred, it takes over in a planned switch as soon as it has everything.
+ * Switches over to the preferred replica after a failover that promoted another one. A failover
+ * takes the replica that is ahead, whatever its priority.
  */
 final class PreferenceRule {
-  /** After a failover, so that clients are not moved twice at once. */
-  private static final long CALM = 5_000;
+  /** The delay after a failover, so that clients are not moved twice in quick succession. */
+  private static final long DELAY_MILLIS = 5_000;
 
   private final CoreState s;
   private final FailoverFlow flow;
+  private final MasterRule masters;
 
-  PreferenceRule(CoreState state, FailoverFlow flow) {
+  PreferenceRule(CoreState state, FailoverFlow flow, MasterRule masters) {
     this.s = state;
     this.flow = flow;
+    this.masters = masters;
   }
 
-  /** A replica is about to become the master, without anybody's order. */
-  static void promoted(Group g) {
-    int priority = g.promoted.info.master() ? priorityBefore(g) : g.promoted.info.priority();
-    g.secondChoice =
-        g.countsCopies()
-            && !g.forced
-            && g.replicas.values().stream()
-                .anyMatch(r -> r != g.promoted && isPreferred(r, priority));
-  }
-
-  /** A master does not tell it. */
-  private static int priorityBefore(Group g) {
-    return g.promoted.detached == null ? 0 : g.promoted.detached.priority();
+  /** Whether a member is preferred to a node with this priority. */
+  static boolean hasPreferred(Group g, int priority) {
+    return g.replicas.values().stream().anyMatch(r -> isPreferred(r, priority));
   }
 
   private static boolean isPreferred(WatchedNode r, int priority) {
-    boolean may = r.member && r.info != null && r.info.priority() != 0 && ReadinessRule.obeys(r);
-    return may && (priority == 0 || r.info.priority() < priority);
+    boolean known = r.member() && r.usable() && r.info() != null && !r.info().master();
+    return known && r.info().priority() != 0 && (priority == 0 || r.info().priority() < priority);
   }
 
-  /** With each tick of the voter that has led the failover. */
+  /** With each tick. Only the monitor that led the failover acts, and it tries once. */
   void look(Group g) {
-    boolean calm = s.now - g.switchedAt >= CALM && g.masterLooksSane(s.now, s.periods);
-    if (!g.secondChoice || g.failingOver() || g.held || !calm || s.tilt) {
+    int priority = g.term().promotedPriority();
+    if (priority < 0 || s.now - g.term().switchedAt < DELAY_MILLIS || !s.departures.handover()) {
       return;
     }
+    boolean calm = g.isMasterInUse() && g.masterLooksSane(s.now, s.periods) && !s.tilt;
     boolean level =
         g.replicas.values().stream()
-            .filter(r -> r.member && r.usable())
-            .allMatch(r -> g.attachments().level.contains(r.runId));
-    if (level) {
-      g.secondChoice = false;
-      flow.force(g);
+            .filter(r -> r.member() && r.usable())
+            .noneMatch(r -> LevelRule.isAwaited(g, r));
+    Optional<WatchedNode> next =
+        masters
+            .candidate(g, Optional.empty())
+            .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
+    if (calm && level && next.isPresent()) {
+      g.term().endPreference();
+      flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next.map(WatchedNode::address));
     }
   }
 }

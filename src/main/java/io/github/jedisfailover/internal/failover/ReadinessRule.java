@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.failover;
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
 import io.github.jedisfailover.internal.failover.Need.Refusal;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,63 +22,62 @@ final class ReadinessRule {
   private static final long PERIOD_IN_TROUBLE = 60_000;
 
   private final CoreState s;
-  private final CandidateRule candidates;
+  private final MasterRule masters;
 
-  ReadinessRule(CoreState state, CandidateRule candidates) {
+  ReadinessRule(CoreState state, MasterRule masters) {
     this.s = state;
-    this.candidates = candidates;
+    this.masters = masters;
   }
 
   void askIfDue(Group g) {
-    if (!s.departures.triesOrders() || s.tilt || g.master.sDown || g.failingOver()) {
+    if (!s.departures.triesOrders() || s.tilt || g.master().sDown() || g.failingOver()) {
       return;
     }
     for (WatchedNode n : g.nodes()) {
-      long period = n.refusals != null && obeys(n) ? PERIOD : PERIOD_IN_TROUBLE;
+      long period = n.process().refusals() != null && n.obeys() ? PERIOD : PERIOD_IN_TROUBLE;
       boolean ready = n.link.up() && n.isKnownProcess() && !n.loads();
-      if (ready && n.member && s.now - n.triedAt >= period) {
-        n.triedAt = s.now;
+      if (ready && n.member() && s.now - n.process().triedAt() >= period) {
+        n.process().tryCommands(s.now);
         s.act(new CoreAction.TryOrders(n.target));
       }
     }
   }
 
   /** Also after an order that was not obeyed: another replica is promoted then. */
-  void told(CoreInput.OrdersTried in) {
-    Group g = s.groups.get(in.target().master());
-    WatchedNode n = g == null ? null : g.node(in.target().address());
+  void told(Group g, CoreInput.OrdersTried in) {
+    WatchedNode n = g.node(in.target().address());
     if (n == null || !s.departures.triesOrders()) {
       return;
     }
-    Map<Need, Refusal> before = n.refusals == null ? Map.of() : n.refusals;
-    n.refusals = in.refusals();
-    n.refusals.forEach(
-        (need, why) -> {
-          if (before.get(need) != why) {
-            String text = need.told(why, List.of(shown(n))) + ".";
-            s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
-          }
-        });
-  }
-
-  /** Whether it would take a new role, as far as is known. */
-  static boolean obeys(WatchedNode n) {
-    return n.refusals == null || n.refusals.keySet().stream().noneMatch(Need::vital);
+    Map<Need, Refusal> before = n.process().refusals() == null ? Map.of() : n.process().refusals();
+    n.process().rejects(in.refusals());
+    n.process()
+        .refusals()
+        .forEach(
+            (need, why) -> {
+              if (before.get(need) != why) {
+                String text = need.told(why, List.of(shown(n))) + ".";
+                s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+              }
+            });
   }
 
   Readiness of(Group g) {
-    if (!s.departures.triesOrders()) {
-      return Readiness.FULL;
-    }
     List<String> obstacles = new ArrayList<>();
     List<String> limits = new ArrayList<>();
     List<String> besides = new ArrayList<>();
+    awaitedOperator(g).ifPresent(obstacles::add);
+    g.replicas.values().forEach(r -> leftAlone(g, r).ifPresent(limits::add));
+    if (!s.departures.triesOrders()) {
+      return new Readiness(obstacles, limits, besides);
+    }
     for (Need need : Need.values()) {
       List<String> where = need.vital() ? obstacles : need.besides() ? besides : limits;
       for (Refusal why : Refusal.values()) {
         List<String> nodes =
             g.nodes().stream()
-                .filter(n -> n.refusals != null && n.refusals.get(need) == why)
+                .filter(
+                    n -> n.process().refusals() != null && n.process().refusals().get(need) == why)
                 .map(this::shown)
                 .toList();
         if (!nodes.isEmpty()) {
@@ -91,9 +91,42 @@ final class ReadinessRule {
     return new Readiness(obstacles, limits, besides);
   }
 
+  /** Why clients wait although a node answers at the master's address. */
+  private Optional<String> awaitedOperator(Group g) {
+    MasterTable.Decision decision = g.term().decision();
+    if (decision.row() == MasterTable.Row.GUARDED) {
+      return Optional.of(
+          "Clients wait because master "
+              + shown(g.master())
+              + " has restarted without data and no replica that has data can be promoted. Start"
+              + " the missing nodes, or choose the master with jedis-failover settle");
+    }
+    boolean unconfirmed = !g.term().isConfirmed() && g.master().info() != null;
+    if (unconfirmed && s.now - g.term().unconfirmedSince() >= Times.JUDGEMENT) {
+      return Optional.of(
+          "Clients wait because "
+              + ConfirmRule.rivals(g)
+              + " may have replaced the stored master "
+              + shown(g.master())
+              + ", and no majority of the voters has confirmed it. Start the other voters, or"
+              + " choose the master with jedis-failover settle");
+    }
+    return Optional.empty();
+  }
+
+  private Optional<String> leftAlone(Group g, WatchedNode n) {
+    String why = ReplicaRule.whyLeftAlone(s, g, n);
+    NodeAddress master = s.names.shown(g.currentMaster());
+    return why.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "Node %s is not made a replica because %s. If its data may be deleted, run REPLICAOF %s %d on it"
+                .formatted(shown(n), why, master.host(), master.port()));
+  }
+
   private Optional<String> withoutDisk(Group g) {
     List<String> nodes =
-        g.nodes().stream().filter(n -> n.refusesWritesSince != NEVER).map(this::shown).toList();
+        g.nodes().stream().filter(n -> !n.link.takesWrites()).map(this::shown).toList();
     return nodes.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -112,12 +145,12 @@ final class ReadinessRule {
    */
   private Optional<String> noCandidate(Group g) {
     List<WatchedNode> known =
-        g.replicas.values().stream().filter(r -> r.member && r.infoAt != NEVER).toList();
-    boolean follows = known.stream().anyMatch(r -> r.usable() && r.follows(g.master.address()));
+        g.replicas.values().stream().filter(r -> r.member() && r.infoAt() != NEVER).toList();
+    boolean follows = known.stream().anyMatch(r -> r.usable() && r.follows(g.master().address()));
     if (known.isEmpty()
         || g.failingOver()
-        || !follows && !g.master.sDown
-        || candidates.best(g, Optional.empty()).isPresent()) {
+        || !follows && !g.master().sDown()
+        || masters.candidate(g, Optional.empty()).isPresent()) {
       return Optional.empty();
     }
     return Optional.of(
@@ -127,19 +160,19 @@ final class ReadinessRule {
 
   private String obstacle(Group g, WatchedNode r) {
     String node = shown(r);
-    if (r.info.priority() == 0) {
+    if (r.info().priority() == 0) {
       return "On " + node + " CONFIG SET replica-priority 100, then CONFIG REWRITE";
     } else if (!r.usable()) {
       return node + " does not answer: start it";
-    } else if (!obeys(r)) {
+    } else if (!r.obeys()) {
       return node + " does not take a new role: see there";
-    } else if (r.info.linkDownSeconds() < 0 || r.info.syncing()) {
+    } else if (r.info().linkDownSeconds() < 0 || r.info().syncing()) {
       return node + " has no whole copy of the data: it needs its master";
-    } else if (r.info.data().empty()) {
+    } else if (r.info().data().empty()) {
       return node + " is empty while others hold data: look into its log";
     }
     return node
-        + (g.master.sDown
+        + (g.master().sDown()
             ? " lost its master long before the others did: if it has what you need, promote it"
                 + " by hand"
             : " was not heard of lately: look at its load");

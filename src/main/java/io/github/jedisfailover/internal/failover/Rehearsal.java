@@ -128,7 +128,7 @@ public final class Rehearsal {
     boolean leads = node.address().equals(copied);
     boolean fed = dead == null && copied.equals(master);
     InfoReport.Data data =
-        new InfoReport.Data(GROUP, 1, false, 1, "", 0, new InfoReport.Loss(false, 0, LONGEST, 0));
+        new InfoReport.Data(GROUP, 1, false, 1, "", 0, new InfoReport.Startup(false, 1, LONGEST));
     return new InfoReport(
         node.address().host(),
         leads,
@@ -140,6 +140,7 @@ public final class Rehearsal {
         100,
         1,
         true,
+        false,
         "",
         data);
   }
@@ -168,7 +169,7 @@ public final class Rehearsal {
     } else if (action instanceof CoreAction.AskAttach ask) {
       tell(voter, new CoreInput.AttachAnswered(ask.peer(), GROUP, ask.epoch(), ask.node(), true));
     } else if (action instanceof CoreAction.AskDoubts ask) {
-      tell(voter, new CoreInput.DoubtsTold(ask.peer(), GROUP, Map.of(), ""));
+      tell(voter, new CoreInput.DoubtsTold(ask.peer(), GROUP, RecordReply.NONE));
     }
   }
 }

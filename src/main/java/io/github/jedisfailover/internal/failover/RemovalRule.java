@@ -40,7 +40,7 @@ final class RemovalRule {
     a.removals.leftAt = null;
     for (NodeAddress node : a.nodes) {
       WatchedNode r = g.node(node);
-      if (r == null || !r.usable() || !r.follows(g.master.address())) {
+      if (r == null || !r.usable() || !r.follows(g.master().address())) {
         a.removals.leaving.add(node);
       }
     }
@@ -50,15 +50,25 @@ final class RemovalRule {
   void read(Group g) {
     Attachments a = g.attachments();
     Removals removals = a.removals;
-    if (removals.leaving.isEmpty() || s.tilt || !LevelRule.isInUse(g)) {
+    if (a.nodes.isEmpty() || s.tilt || !g.isMasterInUse()) {
       return;
     }
-    g.master.info.replicas().forEach(listed -> removals.leaving.remove(g.known(s.names, listed)));
+    for (NodeAddress listed : g.master().info().replicas()) {
+      WatchedNode n = g.node(g.known(s.names, listed));
+      boolean counted = n != null && a.nodes.contains(n.address());
+      if (counted && AliasRule.isTranslated(g, n, s.now) && removals.leaving.add(n.address())) {
+        removals.leftAt = null; // It was counted before the replicas behind it had answered.
+      }
+    }
+    removals.leaving.removeAll(AttachRule.connectedReplicas(s, g));
+    if (removals.leaving.isEmpty()) {
+      return;
+    }
     if (removals.leftAt == null) {
-      removals.leftAt = g.master.info.data();
+      removals.leftAt = g.master().info().data();
     }
     long heirs = g.replicas.values().stream().filter(r -> hasWhatTheyHad(g, r)).count();
-    if (!removals.leaving.isEmpty() && heirs >= g.settings.copies()) {
+    if (heirs >= g.settings.copies()) {
       remove(g, a);
     }
   }
@@ -68,10 +78,10 @@ final class RemovalRule {
     Attachments a = g.attachments();
     return a.agreed.contains(r.address())
         && !a.removals.leaving.contains(r.address())
-        && a.level.contains(r.runId)
-        && r.follows(g.master.address())
-        && !r.info.syncing()
-        && r.info.data().covers(a.removals.leftAt);
+        && a.level.contains(r.runId())
+        && r.follows(g.master().address())
+        && !r.info().syncing()
+        && r.info().data().covers(a.removals.leftAt);
   }
 
   private void remove(Group g, Attachments a) {

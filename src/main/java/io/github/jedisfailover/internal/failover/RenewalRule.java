@@ -1,7 +1,5 @@
 package io.github.jedisfailover.internal.failover;
 
-import io.github.jedisfailover.internal.failover.Group.Phase;
-
 /**
  * Opens a new epoch in which the same master goes on. Where copies are counted, nobody agrees that
  * a replica copies the master once there was a vote for a later leader: that one may be about to
@@ -24,36 +22,33 @@ final class RenewalRule {
   void look(Group g) {
     long since = g.attachments().refusedSince;
     boolean may = s.remembers && !s.diskFails && !s.tilt && election.mayStand();
-    boolean well = !g.master.sDown && !g.held && g.masterLooksSane(s.now, s.periods);
+    boolean well =
+        !g.master().sDown() && !g.isHeld(s.departures) && g.masterLooksSane(s.now, s.periods);
     if (g.settings.copies() == 0 || since == Times.NEVER || g.failingOver() || !may || !well) {
       return;
     }
     long turn = s.turn(g, s.rank(g)) * Times.SPLIT_RETRY;
-    if (s.now - since >= Times.ROLE_TOLD + turn && s.now >= g.standAt) {
+    if (s.now - since >= Times.ROLE_TOLD + turn && s.now >= g.election.standAt()) {
       g.attachments().refusedSince = Times.NEVER;
-      g.renewing = true;
-      election.stand(g);
+      election.standForRenewal(g);
     }
   }
 
   /** This voter leads, and there is no reason to replace the master. */
   void keepMaster(Group g) {
-    g.renew(g.failoverEpoch);
-    g.renewing = false;
-    g.promoted = null;
-    g.forced = false;
-    g.enter(Phase.NONE, s.now);
-    g.failoverStart = Times.NEVER;
+    g.renew(g.failover().epoch);
+    HandoverRule.end(s, g, g.master().address(), "because the master is back");
+    g.election.endBackoff();
     s.persist();
     s.act(
         new CoreAction.Note(
             CoreAction.Level.NOTICE,
             "master "
-                + g.master.address()
+                + g.master().address()
                 + " of "
                 + g.name()
                 + " stays: its replicas follow it again (epoch "
-                + g.configEpoch
+                + g.configEpoch()
                 + ")"));
     hellos.sayNow(g);
   }

@@ -1,100 +1,79 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeMap;
 
 /**
- * Seeds are names that people chose, and servers come back under them with other addresses, as pods
- * and containers do. Then the group is found again at its seeds. Sentinel has none.
+ * Follows the configured nodes to their current addresses. Pods and containers return under the
+ * same host name with another address, and another server may get the previous one.
  */
 final class SeedRule {
   private final CoreState s;
-  private final InfoRule infos;
 
-  SeedRule(CoreState state, InfoRule infos) {
+  SeedRule(CoreState state) {
     this.s = state;
-    this.infos = infos;
   }
 
-  /** The names were looked up again, or there are others. */
-  void told(CoreInput.Seeds in) {
-    Group g = s.groups.get(in.masterName());
-    if (g == null) {
-      return;
+  /**
+   * Takes the result of a lookup. A node stays a member when its name moves.
+   *
+   * @param names the address of each host name that resolves now
+   */
+  void update(Group g, List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
+    Map<NodeAddress, NodeAddress> stored = g.seeds.lastResolved();
+    Map<NodeAddress, NodeAddress> moved = g.seeds.update(seeds, names);
+    seeds.forEach(a -> s.watch(g, g.known(s.names, a)));
+    moved.forEach(
+        (from, to) -> {
+          WatchedNode before = g.node(g.known(s.names, from));
+          if (before != null && (before.member() || before.named())) {
+            s.watch(g, g.known(s.names, to)).joinOnFirstInfo();
+          }
+        });
+    if (!stored.equals(g.seeds.lastResolved())) {
+      s.persist();
     }
-    Set<NodeAddress> gone = new HashSet<>(g.seeds);
-    in.seeds().forEach(gone::remove);
-    g.formerSeeds.addAll(gone);
-    in.seeds().forEach(g.formerSeeds::remove);
-    g.seeds = in.seeds();
-    g.seeds.forEach(a -> infos.lookAt(g, g.known(s.names, a)));
   }
 
-  /** Nobody comes back to an address that its name has left; somebody else may get it. */
-  void forgetFormer(Group g) {
-    if (g.formerSeeds.isEmpty() || g.failingOver()) {
+  /** With each tick. */
+  void look(Group g) {
+    if (g.failingOver()) {
       return;
     }
-    for (NodeAddress address : List.copyOf(g.formerSeeds)) {
-      WatchedNode node = g.replicas.get(address);
-      if (node != null && node.sDown) {
-        g.replicas.remove(address);
-        s.act(new CoreAction.CloseLink(node.target));
+    if (g.term().isSilent() && hasMovedAsAWhole(g)) {
+      g.seeds.retire(g.master().address());
+      g.seeds.addresses().forEach(a -> s.watch(g, g.known(s.names, a)).joinOnFirstInfo());
+    }
+    for (WatchedNode n : List.copyOf(g.replicas.values())) {
+      if (g.seeds.isFormer(n.address()) && (n.sDown() || g.isOutsideSeeds(n))) {
+        g.forget(List.of(n.address()));
+        s.act(new CoreAction.CloseLink(n.target));
         s.persist();
       }
-      if (g.node(address) == null) {
-        g.formerSeeds.remove(address);
-      }
     }
+    g.seeds.retainFormer(address -> g.node(address) != null);
+  }
+
+  /** Whether no member answers or is configured any more, while a configured node answers. */
+  private boolean hasMovedAsAWhole(Group g) {
+    List<WatchedNode> seeds =
+        g.seeds.addresses().stream().map(a -> s.watch(g, g.known(s.names, a))).toList();
+    return g.nodes().stream().noneMatch(n -> n.member() && n.usable())
+        && seeds.stream().noneMatch(n -> n.member() || n.named())
+        && seeds.stream().anyMatch(WatchedNode::hasFreshInfo);
   }
 
   /**
-   * Whether a node that was only named so far is one of ours: a server that came back without its
-   * data, or with a copy of the group's, and copies nobody who is there.
+   * Whether a configured node that has never replicated from the group becomes a member. Unlike a
+   * member, it needs evidence: a mistake in the list of nodes must not cost another server's data.
    */
-  static boolean belongs(CoreState s, Group g, WatchedNode n) {
-    InfoReport.Data data = n.info.data();
+  boolean belongs(Group g, WatchedNode n) {
+    boolean inUse = g.isMasterInUse() && !g.isHeld(s.departures);
     return g.seeds.contains(n.address())
-        && !g.held
-        && g.master.link.up()
-        && g.masterLooksSane(s.now, s.periods)
-        && !data.loading()
-        && (n.reportsMaster || !n.info.linkUp() && !n.info.syncing())
-        && (data.empty() || KinRule.related(g, n));
-  }
-
-  /**
-   * The master that the seeds name when ours is gone; {@code null} if there is none. It must hold
-   * what the others hold. As long as one that we know answers, the usual failover will do, unless
-   * this one has the group's data. An empty one is taken only if no seed is left that may have
-   * them.
-   */
-  static WatchedNode newMaster(CoreState s, Group g) {
-    Map<NodeAddress, InfoReport> words = new TreeMap<>();
-    boolean known = false;
-    for (WatchedNode n : g.replicas.values()) {
-      if (n.aliasOf == null && n.usable() && n.info != null) {
-        words.put(n.address(), n.info);
-        known |= n.member;
-      }
-    }
-    NodeAddress decided = g.seeds.isEmpty() ? null : BootRule.decide(words).master();
-    WatchedNode next = decided == null ? null : g.replicas.get(decided);
-    if (next == null || next.member || !next.reportsMaster || next.info.data().loading()) {
-      return null;
-    }
-    boolean allAnswered = g.seeds.stream().allMatch(a -> words.containsKey(g.known(s.names, a)));
-    boolean lost = next.info.data().empty() && g.hadData();
-    boolean waited = !lost && s.now - g.master.sDownSince > g.settings.failoverTimeoutMillis();
-    boolean complete =
-        words.keySet().stream()
-            .map(g.replicas::get)
-            .allMatch(n -> n == next || Coverage.of(next, n) == Coverage.FULL);
-    boolean ours = !known || KinRule.related(g, next);
-    return ours && complete && (allAnswered || waited) ? next : null;
+        && !n.loads()
+        && (n.reportsMaster() || !n.info().linkUp() && !n.info().syncing())
+        && (inUse || n.status(g.record()).hasRecordedId())
+        && ReplicaRule.row(s, g, n) == MemberTable.KNOWN;
   }
 }

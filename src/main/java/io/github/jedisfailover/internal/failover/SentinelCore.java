@@ -1,8 +1,11 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The Sentinel state machine: inputs and the time go in, actions come out. It reacts to each input
@@ -11,6 +14,9 @@ import java.util.List;
 public final class SentinelCore implements MonitorCore {
   /** Period of {@link CoreInput.Tick}. */
   public static final long TICK_MILLIS = 25;
+
+  /** Longest time between two ticks of a group in which nothing is wrong. */
+  private static final long IDLE_TICK_MILLIS = 200;
 
   private final CoreState s;
   private final Detection detection;
@@ -27,14 +33,10 @@ public final class SentinelCore implements MonitorCore {
   private final OperatorRule operators;
   private final SnapshotRule snapshots;
   private final ReadinessRule readiness;
-  private final KinRule kin;
-  private final ConsentRule consents;
-  private final JudgeRule judge;
-  private final SuccessorRule successors;
-  private final UpstreamRule upstreams;
+  private final MasterRule masters;
+  private final RecordExchange records;
   private final ConfirmRule confirmations;
   private final VoterWatch watch;
-  private final MissedElection missed;
   private final AliasRule aliases;
   private final SeedRule seeds;
   private final AttachRule attaching;
@@ -85,43 +87,33 @@ public final class SentinelCore implements MonitorCore {
         s.peers.put(voter, new PeerNode(new Target.Peer(voter), 0));
       }
     }
-    successors = new SuccessorRule(s);
-    kin = new KinRule(s);
-    consents = new ConsentRule(s);
-    DemotionRule demotions = new DemotionRule(s, kin, consents);
-    AsideRule aside = new AsideRule(s);
-    judge = new JudgeRule(s, kin, demotions, aside);
-    upstreams = new UpstreamRule(s, kin, aside);
+    records = new RecordExchange(s);
+    masters = new MasterRule(s, records);
     confirmations = new ConfirmRule(s);
-    detection = new Detection(s, successors, upstreams);
+    detection = new Detection(s);
     evidence = new EvidenceRule(s);
     IdentityRule identities = new IdentityRule(s);
     election = new Election(s, identities);
     PeerRule peers = new PeerRule(s);
     watch = new VoterWatch(s);
-    missed = new MissedElection(s);
-    hellos = new HelloRule(s, election, peers, watch, identities, missed);
+    hellos = new HelloRule(s, peers, watch, identities);
     handovers = new HandoverRule(s);
-    CandidateRule candidates = new CandidateRule(s);
     attaching = new AttachRule(s);
     witnesses = new WitnessRule(s);
     renewals = new RenewalRule(s, election, hellos, witnesses);
-    flow =
-        new FailoverFlow(
-            s, election, hellos, handovers, candidates, successors, upstreams, witnesses, renewals);
-    preferences = new PreferenceRule(s, flow);
+    flow = new FailoverFlow(s, election, hellos, handovers, masters, records, witnesses, renewals);
+    preferences = new PreferenceRule(s, flow, masters);
     tilt = new TiltRule(s, detection, flow);
     aliases = new AliasRule(s);
-    LevelRule levels = new LevelRule(s);
-    infos = new InfoRule(s, flow, hellos, judge, demotions, successors, upstreams, aliases, levels);
-    seeds = new SeedRule(s, infos);
+    seeds = new SeedRule(s);
+    infos = new InfoRule(s, flow, masters, new ReplicaRule(s, hellos, aliases), aliases, seeds);
     links = new LinkRule(s, infos, hellos);
-    members = new MemberRule(s, infos, election);
-    groups = new GroupRule(s, infos, hellos, peers);
-    SettleRule settling = new SettleRule(s, election, flow, hellos, infos);
-    operators = new OperatorRule(s, groups, flow, candidates, settling, attaching);
+    members = new MemberRule(s, infos);
+    groups = new GroupRule(s, seeds, peers);
+    SettleRule settling = new SettleRule(s, election, flow, hellos, masters);
+    operators = new OperatorRule(s, groups, flow, masters, settling, attaching);
     snapshots = new SnapshotRule(s);
-    readiness = new ReadinessRule(s, candidates);
+    readiness = new ReadinessRule(s, masters);
   }
 
   @Override
@@ -137,74 +129,13 @@ public final class SentinelCore implements MonitorCore {
       s.storing = false;
     }
     tilt.notice(input instanceof CoreInput.Tick);
-    if (input instanceof CoreInput.Tick) {
-      tick();
-    } else if (input instanceof CoreInput.Watch in) {
-      groups.watch(in);
-    } else if (input instanceof CoreInput.Seeds in) {
-      seeds.told(in);
-    } else if (input instanceof CoreInput.HostResolved in) {
-      s.names.resolved(in.host(), in.ip());
-    } else if (input instanceof CoreInput.Operator in) {
-      operators.carryOut(in.ticket(), in.order());
-    } else if (input instanceof CoreInput.HelloHeard in) {
-      hellos.heard(in.hello(), in.direct());
-      infos.lookAtMasterOf(in.hello());
-    } else if (input instanceof CoreInput.PeerAsked in) {
-      election.asked(in);
-    } else if (input instanceof CoreInput.PeerAnswered in) {
-      election.answered(in);
-    } else if (input instanceof CoreInput.MembersTold in) {
-      members.told(in);
-    } else if (input instanceof CoreInput.DoubtsTold in) {
-      consents.told(in);
-      missed.told(in);
-    } else if (input instanceof CoreInput.EpochTold in) {
-      members.told(in);
-    } else if (input instanceof CoreInput.CopiesTold in) {
-      witnesses.told(in);
-      election.remember();
-    } else if (input instanceof CoreInput.AttachAnswered in) {
-      attaching.told(in);
-    } else if (input instanceof CoreInput.Detached in) {
-      witnesses.detached(in);
-    } else if (input instanceof CoreInput.WritesPaused in) {
-      handovers.paused(in);
-    } else if (input instanceof CoreInput.OrdersTried in) {
-      readiness.told(in);
-    } else if (input instanceof CoreInput.KeysPicked in) {
-      kin.picked(in);
-    } else if (input instanceof CoreInput.KeysCounted in) {
-      kin.counted(in);
-      judge.lookAgain(in.master().master());
-    } else if (input instanceof CoreInput.PersistFailed) {
-      persistFailed();
-    } else if (input instanceof CoreInput.Hint in) {
-      links.hint(in);
-    } else {
-      links.take(input);
+    Collection<Group> concerned = take(input);
+    if (election.remember()) {
+      s.groups.values().forEach(hellos::sayNow);
     }
-    for (Group g : s.groups.values()) {
-      successors.look(g);
-      upstreams.look(g);
-      confirmations.look(g);
-      missed.look(g);
-      boolean judged = !g.judgement.open() && !g.judgement.isAwaited();
-      boolean doubtful = !judged || !g.confirmed || successors.stands(g);
-      g.held = doubtful && !g.promotionSeen();
-    }
-    if (!s.tilt) {
-      for (Group g : s.groups.values()) {
-        if (evidence.hasNews(g)) {
-          judge(g);
-        }
-        detection.checkObjectively(g);
-        flow.advance(g);
-      }
-    }
-    s.groups.values().forEach(handovers::endIfOver);
+    concerned.forEach(this::advance);
     attaching.holdBack();
-    s.groups.values().forEach(snapshots::publishIfChanged);
+    concerned.forEach(snapshots::publishIfChanged);
     if (input instanceof CoreInput.PersistFailed) {
       s.storing = false; // nobody would tell of a second failure
     } else if (s.diskFails && s.now - s.storedAt >= Times.DISK_RETRY) {
@@ -229,32 +160,131 @@ public final class SentinelCore implements MonitorCore {
       s.act(new CoreAction.UseGlobals(s.global, s.periods));
       groups.restore();
     }
-    election.remember();
   }
 
-  private void tick() {
-    for (Group g : s.groups.values()) {
-      hellos.sayIfDue(g);
-      infos.askIfDue(g);
-      members.askIfDue(g);
-      readiness.askIfDue(g);
-      witnesses.askIfDue(g);
-      attaching.look(g);
-      renewals.look(g);
-      preferences.look(g);
-      handovers.dismissIfDue(g);
-      seeds.forgetFormer(g);
+  /** Returns the groups that the input concerns. A step works on no other group. */
+  private Collection<Group> take(CoreInput input) {
+    if (input instanceof CoreInput.Tick) {
+      return tick();
+    } else if (input instanceof CoreInput.PeerAsked in) {
+      Optional<Group> g =
+          s.groups.values().stream().filter(x -> x.isMaster(s.names, in.master())).findFirst();
+      election.asked(g.orElse(null), in);
+      return g.stream().toList();
+    } else if (input instanceof CoreInput.Operator in) {
+      operators.carryOut(in.ticket(), in.order());
+      return s.groups.values();
+    } else if (input instanceof CoreInput.PersistFailed) {
+      persistFailed();
+      return s.groups.values();
+    } else if (input instanceof CoreInput.Watch in) {
+      groups.watch(in);
+    } else if (input instanceof CoreInput.HostResolved in) {
+      s.names.resolved(in.host(), in.ip());
+    } else if (input instanceof CoreInput.HelloHeard in) {
+      hellos.heard(in.hello(), in.direct());
+      infos.lookAtMasterOf(in.hello());
+    } else if (input instanceof CoreInput.EpochTold in) {
+      members.told(in);
+    } else {
+      links.take(input);
     }
-    links.pingAll();
+    Group g = s.groups.get(input.masterName());
+    if (g == null) {
+      return List.of();
+    }
+    take(g, input);
+    return List.of(g);
+  }
+
+  private void take(Group g, CoreInput input) {
+    if (input instanceof CoreInput.Seeds in) {
+      seeds.update(g, in.seeds(), in.names());
+    } else if (input instanceof CoreInput.PeerAnswered in) {
+      election.answered(g, in);
+    } else if (input instanceof CoreInput.MembersTold in) {
+      members.told(g, in);
+    } else if (input instanceof CoreInput.DoubtsTold in) {
+      records.told(g, in);
+    } else if (input instanceof CoreInput.CopiesTold in) {
+      witnesses.told(g, in);
+    } else if (input instanceof CoreInput.AttachAnswered in) {
+      attaching.told(g, in);
+    } else if (input instanceof CoreInput.Detached in) {
+      witnesses.detached(g, in);
+    } else if (input instanceof CoreInput.WritesPaused in) {
+      handovers.paused(g, in);
+    } else if (input instanceof CoreInput.OrdersTried in) {
+      readiness.told(g, in);
+    } else if (input instanceof CoreInput.Hint in) {
+      links.hint(g, in);
+    }
+  }
+
+  /** Draws the conclusions from what an input has changed. */
+  private void advance(Group g) {
+    boolean wasFailed = g.term().hasFailed();
+    if (!s.tilt) {
+      evidence.look(g);
+      if (g.term().isSilent() && g.master().link.answers()) {
+        judge(g);
+      }
+    }
+    masters.review(g);
+    confirmations.look(g);
+    if (!s.tilt) {
+      if (g.term().hasFailed() != wasFailed) {
+        judge(g);
+      }
+      detection.checkObjectively(g);
+      flow.advance(g);
+    }
+  }
+
+  private List<Group> tick() {
+    links.pingPeers();
     tilt.endIfOver();
     if (!s.tilt) {
-      judge();
+      links.cutHalfOpenPeers();
     }
+    List<Group> due = new ArrayList<>();
+    for (Group g : s.groups.values()) {
+      if (isDue(g)) {
+        tick(g);
+        due.add(g);
+      }
+    }
+    return due;
   }
 
-  private void judge() {
-    links.cutHalfOpen();
-    for (Group g : s.groups.values()) {
+  /**
+   * The timers of a healthy group need no precision. A monitor spends about one tick per
+   * millisecond on such groups, so that hundreds of them cost little.
+   */
+  private boolean isDue(Group g) {
+    long idle = Math.min(s.groups.size(), IDLE_TICK_MILLIS);
+    return s.now - g.tickedAt >= Math.min(idle, g.settings.downAfterMillis() / 10)
+        || g.failingOver()
+        || !g.master().link.up()
+        || g.term().decision().row() != MasterTable.Row.UNCHANGED;
+  }
+
+  private void tick(Group g) {
+    g.tickedAt = s.now;
+    hellos.sayIfDue(g);
+    infos.askIfDue(g);
+    members.askIfDue(g);
+    records.askIfDue(g);
+    readiness.askIfDue(g);
+    witnesses.askIfDue(g);
+    attaching.look(g);
+    renewals.look(g);
+    preferences.look(g);
+    handovers.dismissIfDue(g);
+    seeds.look(g);
+    links.pingNodes(g);
+    if (!s.tilt) {
+      links.cutHalfOpen(g);
       detection.checkPeers(g);
       watch.look(g);
       judge(g);
@@ -262,9 +292,9 @@ public final class SentinelCore implements MonitorCore {
   }
 
   private void judge(Group g) {
-    boolean wasDown = g.master.sDown;
+    boolean wasDown = g.master().sDown();
     detection.checkNodes(g);
-    election.askPeers(g, g.master.sDown && !wasDown);
+    election.askPeers(g, g.master().sDown() && !wasDown);
   }
 
   /** A vote that is not on disk is never told, and the failover that rests on it ends here. */
@@ -273,7 +303,7 @@ public final class SentinelCore implements MonitorCore {
     operators.notStored();
     election.abstain();
     for (Group g : s.groups.values()) {
-      g.leader = "*";
+      g.election.forgetLeader();
       flow.voteLost(g);
     }
   }

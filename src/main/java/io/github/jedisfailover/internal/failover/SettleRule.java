@@ -4,52 +4,52 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 
 /**
- * People decide which node's data count, where the monitors cannot or must not: a majority of them
- * is gone, nothing tells which of two data sets is newer, or a backup was restored. No election is
- * held and no offset compared. The new configuration has an epoch that tells so, and everybody
- * follows it as any other.
+ * Executes {@code SENTINEL SETTLE}: an operator chooses the master where the monitors cannot, for
+ * example without a majority or after restoring a backup. No election is held and no offset is
+ * compared. The new configuration has an epoch that shows this, and all monitors follow it.
  */
 final class SettleRule {
   private final CoreState s;
   private final Election election;
   private final FailoverFlow flow;
   private final HelloRule hellos;
-  private final InfoRule infos;
+  private final MasterRule masters;
 
   SettleRule(
-      CoreState state, Election election, FailoverFlow flow, HelloRule hellos, InfoRule infos) {
+      CoreState state, Election election, FailoverFlow flow, HelloRule hellos, MasterRule masters) {
     this.s = state;
     this.election = election;
     this.flow = flow;
     this.hellos = hellos;
-    this.infos = infos;
+    this.masters = masters;
   }
 
   /**
-   * @return why it is not done; empty if it is done or begun
+   * @return why the command is rejected; empty if it was executed or has begun
    */
   Optional<String> settle(Group g, NodeAddress address, long ticket) {
     NodeAddress known = g.known(s.names, address);
-    infos.lookAt(g, known);
-    WatchedNode node = g.node(known);
-    if (g.asked != null || g.failingOver() && !flow.isRevocable(g)) {
+    WatchedNode node = s.watch(g, known);
+    boolean switchover = g.failover().trigger == FailoverAttempt.Trigger.SWITCHOVER;
+    if (switchover || g.failingOver() && !flow.isRevocable(g)) {
       return Optional.of("INPROG Failover already in progress");
-    } else if (!node.link.up() || node.info == null) {
+    } else if (!node.link.up() || !node.isKnownProcess()) {
       return Optional.of("INPROG " + known + " has not answered this monitor yet");
-    } else if (node.info.data().loading() || node.info.syncing()) {
+    } else if (node.loads() || node.info().syncing()) {
       return Optional.of("NOGOODSLAVE " + known + " has not all its data yet");
     }
     s.act(
         new CoreAction.Note(
             CoreAction.Level.WARNING,
-            "People have decided that " + known + " is the master of " + g.name()));
-    g.asked = new Handover.Asked(ticket, g.master.address(), Optional.of(known));
+            "An operator has decided that " + known + " is the master of " + g.name()));
     flow.giveUp(g);
     election.leap(g);
-    if (node == g.master) {
+    if (node == g.master()) {
       keep(g);
+      s.act(new CoreAction.AnswerOperator(ticket, new OrderResult.Done()));
     } else {
       flow.lead(g, node);
+      g.failover().answerWhenEnded(new Handover.Asked(ticket, g.master().address()));
     }
     return Optional.empty();
   }
@@ -57,8 +57,11 @@ final class SettleRule {
   private void keep(Group g) {
     election.voteForUs(g);
     g.renew(s.currentEpoch);
-    g.noteDecision();
-    s.persist();
+    g.term().confirm();
+    masters.accept(g);
+    if (!g.master().reportsMaster()) {
+      s.act(new CoreAction.MakeMaster(g.master().target, s.dismisses(g.master())));
+    }
     hellos.sayNow(g);
   }
 }

@@ -12,6 +12,9 @@ import java.util.List;
 
 /** What clients in this JVM are told of a group, and when. */
 final class SnapshotRule {
+  /** Longest wait for the first INFO of a master that answers; not every user may run INFO. */
+  private static final long FIRST_INFO_WAIT = 1_000;
+
   private final CoreState s;
 
   SnapshotRule(CoreState state) {
@@ -24,38 +27,55 @@ final class SnapshotRule {
     NodeAddress current = g.currentMaster();
     boolean asked = false;
     for (WatchedNode n : g.nodes()) {
-      asked |= n.infoAt != NEVER;
-      if (n.member) {
+      asked |= n.infoAt() != NEVER;
+      if (n.member()) {
         nodes.add(n.address().equals(current) ? master(g, n) : replica(g, n, current));
       }
     }
-    TopologySnapshot.Version before = g.published.version();
-    MasterProcess process = ProcessRule.usable(s, g);
+    TopologySnapshot snapshot = g.published.snapshot();
+    TopologySnapshot.Version before = snapshot.version();
+    MasterProcess process = usableProcess(s, g);
     boolean same =
-        nodes.equals(g.published.nodes())
-            && process.equals(g.publishedProcess)
-            && g.configEpoch == before.configEpoch();
+        nodes.equals(snapshot.nodes())
+            && process.equals(g.published.process())
+            && g.configEpoch() == before.configEpoch();
     if (asked && !same) { // before the first answer there is nothing but hearsay
-      g.published =
+      snapshot =
           new TopologySnapshot(
-              new TopologySnapshot.Version(g.configEpoch, before.sequence() + 1), nodes);
-      g.publishedProcess = process;
+              new TopologySnapshot.Version(g.configEpoch(), before.sequence() + 1), nodes);
     }
-    String trouble = trouble(g);
-    if (asked && !(same && trouble.equals(g.publishedTrouble))) {
-      g.publishedTrouble = trouble;
-      s.act(new CoreAction.PublishTopology(g.name(), g.published, process, trouble));
+    String trouble = trouble(g, snapshot);
+    if (asked && !(same && trouble.equals(g.published.trouble()))) {
+      g.published = new CoreAction.PublishTopology(g.name(), snapshot, process, trouble);
+      s.act(g.published);
     }
   }
 
+  /**
+   * Which process of the master clients may use. They reconnect to a restarted master before any
+   * monitor notices it, so they compare its run id with this one.
+   */
+  static MasterProcess usableProcess(CoreState s, Group g) {
+    if (g.isHeld(s.departures)) {
+      return MasterProcess.HELD;
+    }
+    if (!s.departures.emptyMaster()) {
+      return MasterProcess.ANY;
+    }
+    WatchedNode m = g.master();
+    boolean awaited = !m.link.up() || s.now - m.link.connectedAt() < FIRST_INFO_WAIT;
+    boolean unknown = g.record().runId().isEmpty() && m.info() == null && !g.promotionSeen();
+    return unknown && awaited ? MasterProcess.HELD : MasterProcess.of(g.record().runId());
+  }
+
   /** The leader tells of the new master before it has left the old one. */
-  private String trouble(Group g) {
+  private String trouble(Group g, TopologySnapshot snapshot) {
     MasterTrouble.remember(s, g);
     if (g.promotionSeen()) {
       return MasterTrouble.ofReplaced(s, g);
     }
-    boolean usable = g.published.master().filter(NodeView::reachable).isPresent();
-    return usable || g.switchedAt == s.now ? g.replacedFor : MasterTrouble.of(s, g);
+    boolean usable = snapshot.master().filter(NodeView::reachable).isPresent();
+    return usable || g.term().switchedAt == s.now ? g.term().replacedFor : MasterTrouble.of(s, g);
   }
 
   /**
@@ -63,13 +83,13 @@ final class SnapshotRule {
    * that is held is lost too: to judge a process is no change of the master to anybody.
    */
   private NodeView master(Group g, WatchedNode n) {
-    boolean reachable = !g.held && !n.sDown && n.link.up();
+    boolean reachable = !g.isHeld(s.departures) && !n.sDown() && n.link.up();
     return new NodeView(n.address(), NodeRole.MASTER, reachable, true, false);
   }
 
   /** A node that claims to be master, or follows another one, holds other data than it should. */
   private NodeView replica(Group g, WatchedNode n, NodeAddress current) {
-    boolean syncing = n.info != null && n.info.syncing();
+    boolean syncing = n.info() != null && n.info().syncing();
     return new NodeView(
         n.address(), NodeRole.REPLICA, reachable(n), holdsTheData(g, n, current), syncing);
   }
@@ -80,16 +100,17 @@ final class SnapshotRule {
    * negative time, and so does one that was set aside with all that it has.
    */
   private boolean holdsTheData(Group g, WatchedNode n, NodeAddress current) {
-    if (g.held && AsideRule.isAside(n)) {
-      return n.copy != null && n.copy.data().some();
+    if (g.isHeld(s.departures) && n.isDetached()) {
+      return n.info() != null && n.info().data().some() && !n.loads();
     }
-    boolean masterServes = reachable(g.master) && !g.master.rebooted && !g.held;
+    boolean masterServes =
+        reachable(g.master()) && !g.master().process().isRebooting() && !g.isHeld(s.departures);
     boolean orphan =
         !masterServes
-            && n.info != null
-            && !n.reportsMaster
-            && n.info.linkDownSeconds() >= 0
-            && (g.master.address().equals(n.reportedMaster) || AsideRule.isAside(n));
+            && n.info() != null
+            && !n.reportsMaster()
+            && n.info().linkDownSeconds() >= 0
+            && (g.master().address().equals(n.reportedMaster()) || n.isDetached());
     return orphan && !g.promotionSeen() || n.follows(current) || isOnItsWay(g, n);
   }
 
@@ -98,25 +119,27 @@ final class SnapshotRule {
    * that must see more asks it first.
    */
   private boolean isOnItsWay(Group g, WatchedNode n) {
-    boolean lately = g.switchedAt != NEVER && s.now - g.switchedAt < Times.ON_ITS_WAY;
+    boolean lately = g.term().switchedAt != NEVER && s.now - g.term().switchedAt < Times.ON_ITS_WAY;
     // Its new master may be heard of here before the leader's hello is.
     boolean early =
-        g.master.sDown && n.reportedMaster != null && g.replicas.containsKey(n.reportedMaster);
-    if (!g.promotionSeen() && !lately && !early || n.reportsMaster || n.copy == null) {
+        g.master().sDown()
+            && n.reportedMaster() != null
+            && g.replicas.containsKey(n.reportedMaster());
+    if (!g.promotionSeen() && !lately && !early || n.reportsMaster() || n.info() == null) {
       return false;
     }
     // That it was empty when last asked, seconds before the switch, says nothing of a loss.
-    boolean unasked = lately && n.infoAt <= g.switchedAt;
-    return (unasked || n.copy.data().some()) && serves(g, n.address());
+    boolean unasked = lately && n.infoAt() <= g.term().switchedAt;
+    return (unasked || n.info().data().some()) && serves(g, n.address());
   }
 
   /** Whether clients are told to read from this replica. */
   static boolean serves(Group g, NodeAddress node) {
-    return g.published.replicas().stream()
+    return g.published.snapshot().replicas().stream()
         .anyMatch(view -> view.address().equals(node) && view.fitForReads());
   }
 
   private boolean reachable(WatchedNode n) {
-    return !n.sDown && (n.link.up() || n.link.blinks(s.now));
+    return !n.sDown() && (n.link.up() || n.link.blinks(s.now));
   }
 }

@@ -7,11 +7,11 @@ final class Texts {
   private Texts() {}
 
   static String master(Group g) {
-    return "master " + g.name() + " " + hostPort(g.master.address());
+    return "master " + g.name() + " " + hostPort(g.master().address());
   }
 
   static String node(Group g, WatchedNode node) {
-    if (node == g.master) {
+    if (node == g.master()) {
       return master(g);
     }
     return "slave " + node.name + " " + hostPort(node.address()) + of(g);
@@ -27,6 +27,6 @@ final class Texts {
   }
 
   private static String of(Group g) {
-    return " @ " + g.name() + " " + hostPort(g.master.address());
+    return " @ " + g.name() + " " + hostPort(g.master().address());
   }
 }

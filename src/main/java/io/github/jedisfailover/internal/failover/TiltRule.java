@@ -65,7 +65,7 @@ final class TiltRule {
         g.opinions.values().stream()
             .filter(o -> o.direct != null)
             .filter(o -> o.directAt >= s.tiltSince + Times.HELLO_DELAY_BOUND)
-            .filter(o -> o.direct.configEpoch() <= g.configEpoch)
+            .filter(o -> o.direct.configEpoch() <= g.configEpoch())
             .filter(o -> g.known(s.names, o.direct.master()).equals(g.currentMaster()))
             .count();
     return agreeing > 0 && 1 + agreeing >= s.majority(g);

@@ -23,9 +23,6 @@ final class Times {
    */
   static final long STAGGER = 150;
 
-  /** A voter that knows more of a node's data acts within this time. */
-  static final long OTHERS_ACT = 10_000;
-
   /** The change of a role by another voter is told within this time. */
   static final long ROLE_TOLD = 1_000;
 
@@ -47,9 +44,6 @@ final class Times {
   /** Between two attempts of a voter whose disk refused its state. */
   static final long DISK_RETRY = 5_000;
 
-  /** How old an INFO may be that still tells which process was chosen. */
-  static final long RECENT_INFO = 2_000;
-
   /** Longest wait for the replicas' newest offsets before one is selected. */
   static final long FRESH_INFO_WAIT = 300;
 
@@ -65,6 +59,9 @@ final class Times {
    * voter that was away for longer takes the epoch once a majority has told one as high.
    */
   static final long EPOCH_JUMP = 1_000_000;
+
+  /** A voter that votes without having heard all others skips one to two times this many epochs. */
+  static final long EPOCH_SKIP = 10_000;
 
   /** What was refused longer ago may be there again: links try more often. */
   static final long RECENT_REFUSAL = 500;

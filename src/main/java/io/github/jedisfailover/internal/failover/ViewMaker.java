@@ -3,13 +3,16 @@ package io.github.jedisfailover.internal.failover;
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** Copies the state into the read model behind the served commands. */
 final class ViewMaker {
   private final CoreState s;
   private final ReadinessRule readiness;
   private final long now;
+  private final Map<PeerNode, Long> sharing = new HashMap<>();
 
   ViewMaker(CoreState state, ReadinessRule readiness, long now) {
     this.s = state;
@@ -32,16 +35,21 @@ final class ViewMaker {
 
   private CoreView.Master master(Group g) {
     return new CoreView.Master(
-        instance(g, g.master, g.name(), masterFlags(g), g.oDown ? now - g.oDownSince : -1),
+        instance(
+            g,
+            g.master(),
+            g.name(),
+            masterFlags(g),
+            g.term().isObjectivelyDown() ? now - g.term().oDownSince() : -1),
         s.names.shown(g.currentMaster()),
-        ProcessRule.usable(s, g),
-        g.master.link.up(),
-        MissedElection.elected(g),
-        g.failingOver() ? g.phase.wireName : null,
-        redis(g.master),
-        g.configEpoch,
+        SnapshotRule.usableProcess(s, g),
+        g.master().link.up(),
+        g.record(),
+        g.failingOver() ? g.failover().phase().wireName : null,
+        redis(g.master()),
+        g.configEpoch(),
         g.settings,
-        g.replicas.values().stream().filter(r -> r.member).map(r -> replica(g, r)).toList(),
+        g.replicas.values().stream().filter(r -> r.member()).map(r -> replica(g, r)).toList(),
         g.opinions.entrySet().stream().map(e -> peer(g, e.getKey(), e.getValue())).toList(),
         readiness.of(g),
         List.copyOf(g.strangers.keySet()),
@@ -56,19 +64,20 @@ final class ViewMaker {
   }
 
   private CoreView.Replica replica(Group g, WatchedNode r) {
-    InfoReport info = r.info;
+    InfoReport info = r.info();
     boolean known = info != null;
     return new CoreView.Replica(
         instance(g, r, r.name, replicaFlags(g, r), -1),
         redis(r),
         known ? info.linkDownSeconds() * 1_000 : 0,
         known && info.linkUp(),
-        r.reportedMaster == null ? null : s.names.shown(r.reportedMaster),
+        r.reportedMaster() == null ? null : s.names.shown(r.reportedMaster()),
         known ? info.priority() : 100,
         known ? info.offset() : 0,
         !known || info.announced(),
         SnapshotRule.serves(g, r.address()),
-        s.departures.provenDemotion() ? ConsentRule.doubt(g, r) : null);
+        !ReplicaRule.whyLeftAlone(s, g, r).isEmpty(),
+        g.term().decision().detach().contains(r.address()));
   }
 
   private CoreView.Peer peer(Group g, PeerNode p, PeerNode.Opinion o) {
@@ -95,9 +104,10 @@ final class ViewMaker {
         now - o.helloAt,
         o.leader.equals("*") ? "?" : o.leader,
         o.leaderEpoch,
-        (int) s.sharing(p),
+        sharing.computeIfAbsent(p, s::sharing).intValue(),
         o.direct == null ? null : s.names.shown(o.direct.master()),
-        o.direct == null ? 0 : o.direct.configEpoch());
+        o.direct == null ? 0 : o.direct.configEpoch(),
+        o.votes);
   }
 
   private CoreView.Instance instance(
@@ -105,55 +115,55 @@ final class ViewMaker {
     return new CoreView.Instance(
         name,
         s.names.shown(n.address()),
-        n.runId,
+        n.runId(),
         flags,
         0,
         n.link.silence(now),
         now - n.link.lastAvail(),
         now - n.link.lastPong(),
-        n.sDown ? now - n.sDownSince : -1,
+        n.sDown() ? now - n.progress().downSince() : -1,
         oDownMillis,
         g.settings.downAfterMillis());
   }
 
   private CoreView.RedisPart redis(WatchedNode n) {
     return new CoreView.RedisPart(
-        n.infoAt == NEVER ? 0 : now - n.infoAt,
-        n.reportsMaster ? "master" : "slave",
-        now - n.roleSince,
-        n.info == null ? "" : n.info.raw());
+        n.infoAt() == NEVER ? 0 : now - n.infoAt(),
+        n.reportsMaster() ? "master" : "slave",
+        now - n.progress().roleSince(),
+        n.info() == null ? "" : n.info().raw());
   }
 
   private String masterFlags(Group g) {
     List<String> flags = new ArrayList<>();
     // held: some clients look at nothing but this flag
-    add(flags, g.master.sDown || g.held && g.master.link.up(), "s_down");
-    add(flags, g.oDown, "o_down");
+    add(flags, g.master().sDown() || g.isHeld(s.departures) && g.master().link.up(), "s_down");
+    add(flags, g.term().isObjectivelyDown(), "o_down");
     flags.add("master");
-    add(flags, disconnected(g.master), "disconnected");
+    add(flags, disconnected(g.master()), "disconnected");
     add(flags, g.failingOver(), "failover_in_progress");
-    add(flags, g.forced, "force_failover");
-    add(flags, g.master.scriptKillSent, "script_kill_sent");
-    add(flags, g.master.rebooted, "master_reboot");
+    add(flags, g.failover().isForced(), "force_failover");
+    add(flags, g.master().progress().scriptKillSent(), "script_kill_sent");
+    add(flags, g.master().process().isRebooting(), "master_reboot");
     return String.join(",", flags);
   }
 
   private String replicaFlags(Group g, WatchedNode r) {
     List<String> flags = new ArrayList<>();
-    add(flags, r.sDown, "s_down");
+    add(flags, r.sDown(), "s_down");
     flags.add("slave");
     add(flags, disconnected(r), "disconnected");
-    add(flags, r == g.promoted, "promoted");
-    add(flags, r.reconf == WatchedNode.Reconf.SENT, "reconf_sent");
-    add(flags, r.reconf == WatchedNode.Reconf.IN_PROGRESS, "reconf_inprog");
-    add(flags, r.reconf == WatchedNode.Reconf.DONE, "reconf_done");
-    add(flags, r.scriptKillSent, "script_kill_sent");
+    add(flags, r == g.failover().promoted(), "promoted");
+    add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.SENT, "reconf_sent");
+    add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.IN_PROGRESS, "reconf_inprog");
+    add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.DONE, "reconf_done");
+    add(flags, r.progress().scriptKillSent(), "script_kill_sent");
     return String.join(",", flags);
   }
 
   /** Sentinel gives up a subscription that is refused, and one is when the login was. */
   private static boolean disconnected(WatchedNode n) {
-    return !n.link.up() || n.refusesLogin;
+    return !n.link.up() || n.link.refusesLogin();
   }
 
   private static void add(List<String> flags, boolean set, String flag) {

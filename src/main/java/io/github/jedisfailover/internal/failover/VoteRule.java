@@ -11,6 +11,10 @@ package io.github.jedisfailover.internal.failover;
  * that voter tells E or more. Hearing only a majority would not do: the one that was not heard may
  * be the candidate of E. Only a vote for its own former self can be forgotten, and that candidate
  * is gone.
+ *
+ * <p>A voter that never starts would so prevent every failover. After two election timeouts without
+ * any sign of it, a majority suffices: the elections that a forgotten vote took part in are over,
+ * and a random number of epochs is skipped, so that their epochs are very unlikely to be reused.
  */
 final class VoteRule {
   private VoteRule() {}

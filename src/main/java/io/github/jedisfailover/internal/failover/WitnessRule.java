@@ -29,24 +29,14 @@ final class WitnessRule {
 
   /** This voter was elected. */
   void begin(Group g) {
-    g.electedAt = s.now;
-    g.replicas.values().forEach(WitnessRule::forget);
+
     g.opinions.values().forEach(o -> o.copiesAskedAt = Times.NEVER);
-    g.witnessTold = false;
   }
 
-  /** Its words are of a connection that is gone, or of another failover. */
-  static void forget(WatchedNode n) {
-    n.detached = null;
-    n.detachAskedAt = Times.NEVER;
-  }
-
-  void detached(CoreInput.Detached in) {
-    Group g = s.groups.get(in.target().master());
-    WatchedNode n = g == null ? null : g.node(in.target().address());
-    if (n != null && AsideRule.NOBODY.equals(in.info().masterAddress())) {
-      n.detached = in.info();
-      n.asideByUs = true;
+  void detached(Group g, CoreInput.Detached in) {
+    WatchedNode n = g.node(in.target().address());
+    if (n != null && CoreAction.Detach.NOBODY.equals(in.info().masterAddress())) {
+      g.failover().wasDetached(n, in.info());
       g.lineage.learn(in.info().data());
     }
   }
@@ -70,16 +60,14 @@ final class WitnessRule {
         });
   }
 
-  void told(CoreInput.CopiesTold in) {
-    Group g = s.groups.get(in.masterName());
-    PeerNode peer = s.peers.get(in.peer().address());
-    PeerNode.Opinion o = g == null || peer == null ? null : g.opinions.get(peer);
+  void told(Group g, CoreInput.CopiesTold in) {
+    PeerNode.Opinion o = g.opinions.get(s.peers.get(in.peer().address()));
     if (o == null) {
       return;
     }
     o.copies = in.news();
     o.copiesToldAt = s.now;
-    boolean same = in.news().copies() > 0 && in.news().epoch() == g.configEpoch;
+    boolean same = in.news().copies() > 0 && in.news().epoch() == g.configEpoch();
     if (same && g.attachments().nodes.addAll(notRemoved(g, in.news().attached()))) {
       s.persist();
     }
@@ -94,14 +82,14 @@ final class WitnessRule {
     long answers = g.opinions.values().stream().filter(o -> isNews(g, o)).count();
     boolean outdated =
         g.opinions.values().stream()
-            .anyMatch(o -> isNews(g, o) && o.copies.epoch() > g.configEpoch);
+            .anyMatch(o -> isNews(g, o) && o.copies.epoch() > g.configEpoch());
     return 1 + answers >= s.majority(g) && !outdated; // who knows a later one says hello
   }
 
   /** A voter answers in order, so what comes after its vote was said after it. */
   private boolean isNews(Group g, PeerNode.Opinion o) {
-    boolean voted = o.leader.equals(s.myId) && o.leaderEpoch == g.failoverEpoch;
-    return voted && o.copies != null && o.copiesToldAt >= g.electedAt;
+    boolean voted = o.leader.equals(s.myId) && o.leaderEpoch == g.failover().epoch;
+    return voted && o.copies != null && o.copiesToldAt >= g.failover().electedAt();
   }
 
   /** The one to promote; empty while it is not certain who has all. */
@@ -117,7 +105,7 @@ final class WitnessRule {
       if (isNews(g, o)) { // also if it has missed a renewal: it has voted about this master
         attached.addAll(known(g, o.copies.attached()));
       }
-      if (o.copies != null && o.copies.epoch() == g.configEpoch) {
+      if (o.copies != null && o.copies.epoch() == g.configEpoch()) {
         attached.addAll(notRemoved(g, o.copies.attached()));
         level.addAll(o.copies.level());
         history = history.isEmpty() ? o.copies.history() : history;
@@ -125,14 +113,17 @@ final class WitnessRule {
     }
     List<WatchedNode> proven =
         g.replicas.values().stream()
-            .filter(r -> r.detached != null && r.detached.runId().equals(r.runId))
-            .filter(r -> level.contains(r.runId))
+            .filter(
+                r ->
+                    g.failover().detached(r) != null
+                        && g.failover().detached(r).runId().equals(r.runId()))
+            .filter(r -> level.contains(r.runId()))
             .toList();
     Optional<WatchedNode> best = best(g, proven, history);
     List<WatchedNode> covered = coveredBy(g, best, proven, history);
     long witnesses = covered.stream().filter(r -> attached.contains(r.address())).count();
     int needed = attached.size() - g.settings.copies() + 1;
-    if (proven.isEmpty() || witnesses < needed || history.isEmpty() && !isOneHistory(proven)) {
+    if (proven.isEmpty() || witnesses < needed || history.isEmpty() && !isOneHistory(g, proven)) {
       reinstateMaster(g, level, history);
       tell(g, attached, covered, Math.max(1, needed));
       return Optional.empty();
@@ -155,7 +146,7 @@ final class WitnessRule {
             r -> {
               long own = position(g, r, history);
               boolean placed = own != Lineage.UNKNOWN || most == Lineage.UNKNOWN;
-              return (placed ? own : r.detached.data().offset()) <= most;
+              return (placed ? own : g.failover().detached(r).data().offset()) <= most;
             })
         .toList();
   }
@@ -165,16 +156,18 @@ final class WitnessRule {
    * has all that it took; once it leads again, its epoch is renewed.
    */
   private void reinstateMaster(Group g, Set<String> level, String history) {
-    WatchedNode m = g.master;
+    WatchedNode m = g.master();
     boolean intact =
-        AsideRule.isAside(m)
+        m.isDetached()
             && m.link.up()
             && m.isKnownProcess()
-            && level.contains(m.runId)
-            && m.info.data().history().equals(history);
-    boolean due = s.now - Math.max(g.phaseSince, m.commandedAt) >= Times.INFO_PERIOD_AWAITED;
+            && level.contains(m.runId())
+            && m.info().data().history().equals(history);
+    boolean due =
+        s.now - Math.max(g.failover().phaseSince(), m.progress().commandedAt())
+            >= Times.INFO_PERIOD_AWAITED;
     if (intact && due) {
-      m.commandedAt = s.now;
+      m.progress().commanded(s.now);
       s.act(new CoreAction.MakeMaster(m.target, s.dismisses(m)));
     }
   }
@@ -189,24 +182,29 @@ final class WitnessRule {
   }
 
   /** Then offsets tell who has most, whichever it is. */
-  private static boolean isOneHistory(List<WatchedNode> proven) {
-    return proven.stream().map(r -> r.detached.data().history()).distinct().count() == 1;
+  private static boolean isOneHistory(Group g, List<WatchedNode> proven) {
+    return proven.stream().map(r -> g.failover().detached(r).data().history()).distinct().count()
+        == 1;
   }
 
   private void detach(Group g) {
     for (WatchedNode r : g.replicas.values()) {
-      boolean due = s.now - r.detachAskedAt >= Times.INFO_PERIOD_AWAITED;
-      if (r.member && r.detached == null && r.link.up() && due && r.aliasOf == null) {
-        r.detachAskedAt = s.now;
+      boolean due = s.now - g.failover().detachAskedAt(r) >= Times.INFO_PERIOD_AWAITED;
+      if (r.member()
+          && g.failover().detached(r) == null
+          && r.link.up()
+          && due
+          && r.aliasOf() == null) {
+        g.failover().askDetach(r, s.now);
         s.act(new CoreAction.Detach(r.target));
       }
     }
   }
 
   private boolean othersAnswer(Group g) {
-    return s.now - g.phaseSince >= OTHERS_WAIT
+    return s.now - g.failover().phaseSince() >= OTHERS_WAIT
         || g.replicas.values().stream()
-            .allMatch(r -> r.detached != null || !r.member || !r.usable());
+            .allMatch(r -> g.failover().detached(r) != null || !r.member() || !r.usable());
   }
 
   /**
@@ -215,17 +213,17 @@ final class WitnessRule {
    */
   private static Optional<WatchedNode> best(Group g, List<WatchedNode> proven, String history) {
     return proven.stream()
-        .filter(ReadinessRule::obeys)
+        .filter(WatchedNode::obeys)
         .max(
             Comparator.<WatchedNode>comparingLong(r -> position(g, r, history))
-                .thenComparing(r -> r.detached.data().offset())
-                .thenComparing(r -> r.refusesWritesSince == Times.NEVER)
-                .thenComparing(Comparator.comparingInt(r -> -r.detached.priority()))
+                .thenComparing(r -> g.failover().detached(r).data().offset())
+                .thenComparing(r -> r.link.takesWrites())
+                .thenComparing(Comparator.comparingInt(r -> -g.failover().detached(r).priority()))
                 .thenComparing(Comparator.comparing(WatchedNode::address).reversed()));
   }
 
   private static long position(Group g, WatchedNode witness, String history) {
-    return g.lineage.position(witness.detached.data(), history);
+    return g.lineage.position(g.failover().detached(witness).data(), history);
   }
 
   /** The replica that was chosen is not proven to have all. */
@@ -234,15 +232,14 @@ final class WitnessRule {
         String.format(
             "%s is promoted in %s although too few replicas answer, as whenUncertain says:"
                 + " confirmed writes may be lost. They are counted as discarded when %s is back",
-            g.promoted.address(), g.name(), g.master.address());
+            g.failover().promoted().address(), g.name(), g.master().address());
     s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
   }
 
   private void tell(Group g, Set<NodeAddress> attached, List<WatchedNode> proven, int needed) {
-    if (g.witnessTold || s.now - g.phaseSince < Times.ROLE_TOLD) {
+    if (s.now - g.failover().phaseSince() < Times.ROLE_TOLD) {
       return;
     }
-    g.witnessTold = true;
     Set<NodeAddress> there =
         proven.stream().map(WatchedNode::address).collect(Collectors.toCollection(TreeSet::new));
     Set<NodeAddress> missing = new TreeSet<>(attached);
@@ -253,7 +250,10 @@ final class WitnessRule {
                 + " replicas that copied %s are needed, and %d answer with all their data. Left to"
                 + " do: start the others again or, if they are gone for good, choose by"
                 + " jedis-failover settle",
-            g.name(), missing, needed, g.master.address(), there.size());
-    s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+            g.name(), missing, needed, g.master().address(), there.size());
+    if (g.failover().witnessShortage().isEmpty()) {
+      s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+    }
+    g.failover().lackWitnesses(text);
   }
 }

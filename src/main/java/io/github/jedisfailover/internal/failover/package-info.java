@@ -9,6 +9,10 @@
  * every step would give the same repeatability at a cost, since nothing outside can see it but
  * through {@code view()}.
  *
+ * <p>The state is grouped by lifetime, and each group is replaced as a whole: {@code ServerProcess}
+ * for one run of a server, {@code MasterTerm} and {@code NodeProgress} for one master, {@code
+ * FailoverAttempt} for one failover. {@code GroupRecord} is stored.
+ *
  * <p>Where it departs from Redis' sentinel.c, on purpose:
  *
  * <ul>
@@ -21,8 +25,9 @@
  *   <li>A fresh master gets one more {@code down-after-milliseconds} of patience.
  *   <li>A returning old master is demoted as soon as a majority confirms that no newer
  *       configuration can exist; without that, after Sentinel's wait.
- *   <li>A replica that never synchronised, or is empty while others are not, is not promoted; a
- *       master that returns empty is replaced.
+ *   <li>{@code MasterTable} decides which node is master, and {@code MemberTable} which nodes may
+ *       be overwritten. Both depart from Sentinel only where INFO proves that its choice loses
+ *       data.
  *   <li>An epoch far above all known ones needs a majority that tells it.
  *   <li>A vote that cannot be stored is not given.
  *   <li>A master whose process has ended, as its replicas confirm, need not be silent for long.

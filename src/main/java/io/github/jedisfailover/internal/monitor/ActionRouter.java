@@ -98,10 +98,9 @@ final class ActionRouter implements ActionSink {
       links.offer(order.target(), order);
     } else if (action instanceof CoreAction.Follow order) {
       links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.PickKeys order) {
+    } else if (action instanceof CoreAction.AskSavePoints order) {
       links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.CountKeys order) {
-      links.offer(order.target(), order);
+
     } else if (action instanceof CoreAction.StepDown order) {
       links.offer(order.target(), order);
     } else if (action instanceof CoreAction.DismissClients order) {

@@ -219,7 +219,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     SeedScan.Found found =
         (master, addresses, certain) -> {
           seeds.tellNames(names);
-          feed(new CoreInput.Watch(asSentinel, master, addresses, certain));
+          feed(new CoreInput.Watch(asSentinel, master, addresses, certain, names.resolved()));
           seeds.add(name, names);
         };
     groups.named(name, names);

@@ -7,9 +7,11 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -28,6 +30,7 @@ final class SeedNames {
   private final boolean tls;
   private final Lookup lookup;
   private final Map<String, String> found = new ConcurrentHashMap<>();
+  private final Set<String> unresolved = ConcurrentHashMap.newKeySet();
   private volatile List<NodeAddress> given;
 
   SeedNames(FailoverConfig group) {
@@ -71,6 +74,18 @@ final class SeedNames {
     return Map.copyOf(found);
   }
 
+  /** The address of each host name that resolved in the last lookup; with TLS nodes have none. */
+  Map<NodeAddress, NodeAddress> resolved() {
+    Map<NodeAddress, NodeAddress> addresses = new HashMap<>();
+    for (NodeAddress seed : given) {
+      String ip = found.get(seed.host());
+      if (!tls && ip != null && !unresolved.contains(seed.host())) {
+        addresses.put(seed, new NodeAddress(ip, seed.port()));
+      }
+    }
+    return addresses;
+  }
+
   private NodeAddress address(NodeAddress seed) {
     Optional<String> ip = ip(seed.host());
     return tls || ip.isEmpty() ? seed : new NodeAddress(ip.get(), seed.port());
@@ -84,10 +99,12 @@ final class SeedNames {
     String before = found.get(host);
     try {
       List<String> now = lookup.addresses(host);
+      unresolved.remove(host);
       if (before == null || !now.contains(before)) {
         found.put(host, now.get(0));
       }
     } catch (UnknownHostException e) {
+      unresolved.add(host);
       log.debug("{} cannot be resolved, it is {} as before: {}", host, before, e.getMessage());
     }
     return Optional.ofNullable(found.get(host));

@@ -2,8 +2,6 @@ package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.topology.NodeAddress;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
@@ -18,7 +16,7 @@ final class SeedWatch implements Runnable {
 
   private final Consumer<CoreInput> core;
   private final Map<String, SeedNames> groups = new ConcurrentHashMap<>();
-  private final Map<String, List<NodeAddress>> told = new ConcurrentHashMap<>();
+  private final Map<String, CoreInput.Seeds> told = new ConcurrentHashMap<>();
   private final Map<String, String> toldNames = new ConcurrentHashMap<>();
 
   SeedWatch(Consumer<CoreInput> core) {
@@ -38,10 +36,10 @@ final class SeedWatch implements Runnable {
   }
 
   void look(String masterName, SeedNames names) {
-    List<NodeAddress> seeds = names.lookUp();
+    CoreInput.Seeds seeds = new CoreInput.Seeds(masterName, names.lookUp(), names.resolved());
     tellNames(names);
     if (!seeds.equals(told.put(masterName, seeds))) {
-      core.accept(new CoreInput.Seeds(masterName, seeds));
+      core.accept(seeds);
     }
   }
 

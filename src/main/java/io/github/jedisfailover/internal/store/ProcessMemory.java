@@ -1,21 +1,18 @@
 package io.github.jedisfailover.internal.store;
 
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.failover.PersistentState.Process;
 import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Which server processes hold the data of the groups, in a file beside the votes, whose own format
- * has no room for it. It counts only together with the configuration epoch that it was written in;
- * without it nothing is known, which is not the same as that nothing has happened.
+ * Stores {@link PersistentState.Nodes} in a file beside the votes, whose own format has no room for
+ * it. A line counts only in the configuration epoch that it was written in. Missing or damaged
+ * lines are skipped, and the monitor learns their content again.
  */
 public final class ProcessMemory implements VoteStore {
   private static final Log log = Log.of(ProcessMemory.class);
@@ -61,34 +58,19 @@ public final class ProcessMemory implements VoteStore {
     return groups.stream()
         .map(
             group -> {
-              List<Process> known = new ArrayList<>();
               String begin = begin(group);
-              lines.stream()
-                  .filter(line -> line.startsWith(begin))
-                  .forEach(line -> process(line.substring(begin.length())).ifPresent(known::add));
-              return group.with(known);
+              List<String> own =
+                  lines.stream()
+                      .filter(line -> line.startsWith(begin))
+                      .map(line -> line.substring(begin.length()))
+                      .toList();
+              return group.with(NodeLines.decode(group.master(), own));
             })
         .toList();
   }
 
   private static String begin(PersistentState.Group group) {
     return group.name() + " " + group.configEpoch() + " ";
-  }
-
-  /** Empty if it is damaged: that node is not known then. */
-  private static Optional<Process> process(String text) {
-    String[] word = text.split(" ");
-    try {
-      return word.length == 4 && (word[0].equals("master") || word[0].equals("replica"))
-          ? Optional.of(
-              new Process(
-                  new NodeAddress(word[1], Integer.parseInt(word[2])),
-                  word[3],
-                  word[0].equals("replica")))
-          : Optional.empty();
-    } catch (IllegalArgumentException e) {
-      return Optional.empty();
-    }
   }
 
   /** The votes first: they are what an answer waits for. */
@@ -115,10 +97,8 @@ public final class ProcessMemory implements VoteStore {
   private static String text(PersistentState state) {
     StringBuilder text = new StringBuilder(FIRST).append('\n');
     for (PersistentState.Group group : state.groups()) {
-      for (Process p : group.processes()) {
-        text.append(begin(group)).append(p.replica() ? "replica " : "master ");
-        text.append(p.address().host()).append(' ').append(p.address().port());
-        text.append(' ').append(p.runId()).append('\n');
+      for (String line : NodeLines.encode(group.master(), group.nodes())) {
+        text.append(begin(group)).append(line).append('\n');
       }
     }
     return text.toString();

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -162,9 +161,20 @@ public final class NodeInfo {
     return field("aof_enabled").equals("1");
   }
 
-  /** Writes since the last snapshot, or since the start. */
-  public OptionalLong changes() {
-    return number("rdb_changes_since_last_save");
+  /** The size of the append-only file. */
+  public OptionalLong appendOnlyBytes() {
+    return number("aof_current_size");
+  }
+
+  /** The number of keys in the last snapshot that it loaded; empty before Redis 7.0. */
+  public OptionalLong keysLoaded() {
+    return number("rdb_last_load_keys_loaded");
+  }
+
+  /** Whether a {@code FAILOVER} command is in progress. */
+  public boolean inFailover() {
+    String state = field("master_failover_state");
+    return !state.isEmpty() && !state.equals("no-failover");
   }
 
   /** Since the start of the process. */
@@ -250,28 +260,12 @@ public final class NodeInfo {
     return text.contains("# Keyspace") ? OptionalLong.of(sum("keys")) : OptionalLong.empty();
   }
 
-  /** Keys that have a time to live, in all databases. */
-  public long expiring() {
-    return sum("expires");
-  }
-
   /** The numbers of those that have keys. */
   public List<Integer> databases() {
     return fields().keySet().stream()
         .filter(DATABASE)
         .map(name -> (int) Parsed.number(name.substring(2)).orElse(0))
         .toList();
-  }
-
-  /** The number of the database with the most keys; 0 if there is none. */
-  public int largestDatabase() {
-    return fields().entrySet().stream()
-        .filter(f -> DATABASE.test(f.getKey()))
-        .max(
-            Comparator.comparingLong(
-                f -> Parsed.number(parts(f.getValue()).getOrDefault("keys", "")).orElse(0)))
-        .map(f -> (int) Parsed.number(f.getKey().substring(2)).orElse(0))
-        .orElse(0);
   }
 
   private long sum(String part) {

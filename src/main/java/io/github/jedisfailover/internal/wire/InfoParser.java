@@ -29,6 +29,7 @@ public final class InfoParser {
         (int) Math.min(Integer.MAX_VALUE, Math.max(0, replica.priority().orElse(100))),
         (info.master() ? info : replica).offset().orElse(0),
         replica.announced(),
+        info.inFailover(),
         info.text(),
         data(info));
   }
@@ -41,10 +42,9 @@ public final class InfoParser {
         info.written().orElse(0),
         info.formerHistory(),
         Math.max(0, info.formerUntil().orElse(0) - 1),
-        new InfoReport.Loss(
+        new InfoReport.Startup(
             info.appendOnly(),
-            info.changes().orElse(0),
-            info.uptimeSeconds().orElse(0),
-            info.expiring()));
+            (info.appendOnly() ? info.appendOnlyBytes() : info.keysLoaded()).orElse(-1),
+            info.uptimeSeconds().orElse(0)));
   }
 }

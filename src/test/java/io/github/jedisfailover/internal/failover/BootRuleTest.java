@@ -25,13 +25,26 @@ class BootRuleTest {
         100,
         0,
         true,
+        false,
         "",
         InfoReport.Data.UNKNOWN);
   }
 
   private static InfoReport replicaOf(NodeAddress master) {
     return new InfoReport(
-        "", false, List.of(), master, true, false, 0, 100, 0, true, "", InfoReport.Data.UNKNOWN);
+        "",
+        false,
+        List.of(),
+        master,
+        true,
+        false,
+        0,
+        100,
+        0,
+        true,
+        false,
+        "",
+        InfoReport.Data.UNKNOWN);
   }
 
   @Test

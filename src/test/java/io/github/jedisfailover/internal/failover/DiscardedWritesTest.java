@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
-import io.github.jedisfailover.internal.failover.InfoReport.Loss;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import org.junit.jupiter.api.Test;
 
 class DiscardedWritesTest {
@@ -11,7 +11,7 @@ class DiscardedWritesTest {
   private static final Data MASTER = data("new", 5_000, "old", 1_000);
 
   private static Data data(String history, long offset, String former, long until) {
-    return new Data(history, 7, false, offset, former, until, Loss.UNKNOWN);
+    return new Data(history, 7, false, offset, former, until, Startup.UNKNOWN);
   }
 
   @Test

@@ -199,14 +199,14 @@ class EvidenceRuleTest {
   }
 
   @Test
-  void theGraceDelaysThePromotionAndNothingElse() {
+  void theGraceDelaysTheElection() {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
     masterEnds();
-    agree("*");
-    agree("me");
     s.run(GRACE - 100);
-    assertThat(s.events()).contains("+elected-leader").doesNotContain("+selected-slave");
+    agree("*");
+    assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
     s.run(200);
+    agree("me");
     assertThat(s.events()).contains("+selected-slave");
   }
 
@@ -214,15 +214,14 @@ class EvidenceRuleTest {
   void aMasterThatIsBackWithinTheGraceStays() {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
     masterEnds();
-    agree("*");
-    agree("me");
     s.run(GRACE / 2);
+    agree("*");
     s.silent.clear();
     s.restarts.put(MASTER, 1);
     s.linkDown.clear();
     s.give(new CoreInput.LinkUp(redis(MASTER)));
     s.run(2 * GRACE);
-    assertThat(s.events()).contains("-failover-abort-master-is-back", "+reboot");
+    assertThat(s.events()).contains("+odown", "+reboot").doesNotContain("+try-failover");
     assertThat(s.all(CoreAction.MakeMaster.class)).isEmpty();
     assertThat(s.published().master().orElseThrow().reachable()).isTrue();
   }

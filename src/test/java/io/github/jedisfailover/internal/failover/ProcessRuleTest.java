@@ -10,7 +10,7 @@ import static io.github.jedisfailover.internal.failover.Script.redis;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
-import io.github.jedisfailover.internal.failover.InfoReport.Loss;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -43,13 +43,15 @@ class ProcessRuleTest {
   private void watch(boolean certain) {
     MasterSettings settings = new MasterSettings(GROUP, 2, 1_000, 5_000, 1);
     give(new CoreInput.Watch(settings, MASTER, List.of(REPLICA_1), certain));
+    give(new CoreInput.LinkDown(Script.peer(PEER_1), "refused"));
+    give(new CoreInput.LinkDown(Script.peer(PEER_2), "refused"));
     give(new CoreInput.LinkUp(redis(REPLICA_1)));
     say(REPLICA_1, 500);
   }
 
   private void say(NodeAddress node, long uptime) {
     boolean master = node.equals(MASTER);
-    Data data = new Data("h", 7, false, 0, "", 0, new Loss(false, 0, uptime, 0));
+    Data data = new Data("h", 7, false, 0, "", 0, new Startup(false, 7, uptime));
     InfoReport info =
         new InfoReport(
             "run-" + node.host(),
@@ -62,6 +64,7 @@ class ProcessRuleTest {
             100,
             0,
             true,
+            false,
             "",
             data);
     give(new CoreInput.InfoRead(redis(node), info));

@@ -11,7 +11,7 @@ import static io.github.jedisfailover.internal.failover.Witnesses.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
-import io.github.jedisfailover.internal.failover.InfoReport.Loss;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Set;
@@ -140,6 +140,6 @@ class RemovalRuleTest {
   }
 
   private static Data at(long offset) {
-    return new Data("one", 7, false, offset, "", 0, Loss.UNKNOWN);
+    return new Data("one", 7, false, offset, "", 0, Startup.UNKNOWN);
   }
 }

@@ -10,7 +10,7 @@ import static io.github.jedisfailover.internal.failover.Witnesses.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
-import io.github.jedisfailover.internal.failover.InfoReport.Loss;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -55,7 +55,7 @@ class RenewedEpochTest {
   }
 
   private void answers(NodeAddress node) {
-    Data data = new Data("one", 7, false, 500, "", 0, Loss.UNKNOWN);
+    Data data = new Data("one", 7, false, 500, "", 0, Startup.UNKNOWN);
     s.give(Witnesses.detached(node, process(node), data));
   }
 }

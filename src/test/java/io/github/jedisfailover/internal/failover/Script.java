@@ -21,6 +21,8 @@ final class Script {
 
   private static final MasterSettings SETTINGS = new MasterSettings(GROUP, 2, 1_000, 5_000, 1);
 
+  private static final InfoReport.Data USUAL = new InfoReport.Data("one", -1, false);
+
   final SentinelCore core;
   final List<CoreAction> actions = new ArrayList<>();
   final List<NodeAddress> silent = new ArrayList<>();
@@ -50,20 +52,17 @@ final class Script {
   /** Whom a node copies, if not {@link #followed}; its link is down then. */
   final Map<NodeAddress, NodeAddress> strays = new HashMap<>();
 
-  /** What nodes hold, by address; unknown if absent. */
+  /** What nodes hold, by address; one replication ID and an unknown number of keys if absent. */
   final Map<NodeAddress, InfoReport.Data> data = new HashMap<>();
 
-  /** What the peers would not have overwritten, by run id. */
-  final Map<String, Doubt> doubts = new HashMap<>();
+  /** What the peers reply when they are asked for their record. */
+  RecordReply peersRecord = RecordReply.NONE;
 
-  /** Run id of the process that the peers have seen elected. */
-  String elected = "";
+  /** What the nodes reply to {@code CONFIG GET save}. */
+  boolean savePoints = true;
 
   /** {@code master_link_down_since_seconds}: -1 for one that never was in step. */
   final Map<NodeAddress, Long> linkDown = new HashMap<>();
-
-  /** Nobody else knows their keys. */
-  final List<NodeAddress> strangers = new ArrayList<>();
 
   final Map<NodeAddress, Long> offsets = new HashMap<>();
   final Map<NodeAddress, Integer> priorities = new HashMap<>();
@@ -196,14 +195,10 @@ final class Script {
         strays.put(a.target().address(), a.master());
       }
       info(a.target());
-    } else if (action instanceof CoreAction.PickKeys a) {
-      give(new CoreInput.KeysPicked(a.target(), new KeySample(0, List.of(new byte[1]))));
+    } else if (action instanceof CoreAction.AskSavePoints a) {
+      give(new CoreInput.SavePointsRead(a.target(), savePoints));
     } else if (action instanceof CoreAction.AskDoubts a && !silent.contains(a.peer().address())) {
-      give(new CoreInput.DoubtsTold(a.peer(), a.masterName(), doubts, elected));
-    } else if (action instanceof CoreAction.CountKeys a) {
-      boolean empty = data.getOrDefault(a.target().address(), InfoReport.Data.UNKNOWN).empty();
-      int known = empty || strangers.contains(a.of()) ? 0 : 1;
-      give(new CoreInput.KeysCounted(a.target(), a.of(), 1, known));
+      give(new CoreInput.DoubtsTold(a.peer(), a.masterName(), peersRecord));
     } else if (action instanceof CoreAction.SayHello a
         && a.target() instanceof Target.Redis r
         && !silent.contains(r.address())) {
@@ -236,8 +231,9 @@ final class Script {
                 priorities.getOrDefault(a, 100),
                 offsets.getOrDefault(a, 1_000L),
                 true,
+                false,
                 "",
-                data.getOrDefault(a, InfoReport.Data.UNKNOWN)),
+                data.getOrDefault(a, USUAL)),
             number));
   }
 

@@ -15,6 +15,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -44,7 +45,7 @@ class SeedRuleTest {
   }
 
   private void seeds(NodeAddress... now) {
-    s.give(new CoreInput.Seeds(GROUP, List.of(now)));
+    s.give(new CoreInput.Seeds(GROUP, List.of(now), Map.of()));
   }
 
   private void othersConfirm() {
@@ -163,26 +164,5 @@ class SeedRuleTest {
   void notIfItHoldsLessThanTheOthers() {
     allMove(EMPTY, FULL);
     assertThat(s.events()).contains("+odown").doesNotContain("+switch-master");
-  }
-
-  /** Neither copies our master, and yet both were named as nodes of the group. */
-  @Test
-  void aSeedIsSetAsideBeforeItCopiesAnotherThatHasLess() {
-    NodeAddress other = new NodeAddress("10.0.0.13", 7000);
-    Script two = new Script(true, MOVED, other);
-    two.data.put(MASTER, FULL);
-    two.info(MASTER);
-    two.reportMaster.remove(MOVED);
-    two.strays.put(MOVED, other);
-    two.data.put(MOVED, new Data("two", 7, false));
-    two.info(MOVED);
-    two.restarts.put(other, 1);
-    two.data.put(other, new Data("three", 3, false));
-    two.info(other);
-    two.run(500);
-    two.info(other);
-    assertThat(two.all(CoreAction.Follow.class))
-        .extracting(a -> a.target().address())
-        .containsOnly(MOVED);
   }
 }

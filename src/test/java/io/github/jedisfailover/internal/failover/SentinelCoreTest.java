@@ -11,6 +11,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SentinelCoreTest {
@@ -198,7 +200,10 @@ class SentinelCoreTest {
   @Test
   void leavesASeedAloneThatNeverCopiedTheGroup() {
     NodeAddress stranger = new NodeAddress("10.0.0.9", 7000);
-    Script s = new Script(true, stranger);
+    Script s = new Script(true);
+    s.reportMaster.add(stranger);
+    s.data.put(stranger, new InfoReport.Data("other", 7, false));
+    s.give(new CoreInput.Seeds(Script.GROUP, List.of(MASTER, stranger), Map.of()));
     for (int i = 0; i < 8; i++) {
       s.hello(PEER_1, 0, MASTER, 0);
       s.hello(PEER_2, 0, MASTER, 0);

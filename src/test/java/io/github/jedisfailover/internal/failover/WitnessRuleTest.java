@@ -11,7 +11,7 @@ import static io.github.jedisfailover.internal.failover.Witnesses.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
-import io.github.jedisfailover.internal.failover.InfoReport.Loss;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Set;
@@ -73,7 +73,7 @@ class WitnessRuleTest {
 
   @Test
   void aWitnessThatNeverCopiedThisMasterVouchesForOneThatDid() {
-    answers(REPLICA_2, process(REPLICA_2), new Data("zero", 7, false, 400, "", 0, Loss.UNKNOWN));
+    answers(REPLICA_2, process(REPLICA_2), new Data("zero", 7, false, 400, "", 0, Startup.UNKNOWN));
     assertThat(promoted()).containsExactly(REPLICA_1);
   }
 
@@ -82,9 +82,9 @@ class WitnessRuleTest {
   void aMasterThatWasSetAsideLeadsAgainOnlyWithAllThatItTook(
       int restarts, String history, boolean leads) {
     s.reportMaster.remove(MASTER);
-    s.strays.put(MASTER, AsideRule.NOBODY);
+    s.strays.put(MASTER, CoreAction.Detach.NOBODY);
     s.restarts.put(MASTER, restarts);
-    s.data.put(MASTER, new Data(history, 7, false, 900, "", 0, Loss.UNKNOWN));
+    s.data.put(MASTER, new Data(history, 7, false, 900, "", 0, Startup.UNKNOWN));
     s.give(new CoreInput.LinkUp(redis(MASTER)));
     s.info(MASTER);
     s.run(500);
@@ -103,11 +103,11 @@ class WitnessRuleTest {
   }
 
   private static Data continuing(String former, String history, long offset) {
-    return new Data(history, 7, false, offset, former, offset, Loss.UNKNOWN);
+    return new Data(history, 7, false, offset, former, offset, Startup.UNKNOWN);
   }
 
   private void answers(NodeAddress node, String runId, long offset) {
-    answers(node, runId, new Data("one", 7, false, offset, "", 0, Loss.UNKNOWN));
+    answers(node, runId, new Data("one", 7, false, offset, "", 0, Startup.UNKNOWN));
   }
 
   private void answers(NodeAddress node, String runId, Data data) {

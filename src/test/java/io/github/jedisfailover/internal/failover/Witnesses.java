@@ -30,13 +30,14 @@ final class Witnesses {
             runId,
             false,
             List.of(),
-            AsideRule.NOBODY,
+            CoreAction.Detach.NOBODY,
             false,
             false,
             1,
             100,
             data.offset(),
             true,
+            false,
             "",
             data);
     return new CoreInput.Detached(Script.redis(node), info);

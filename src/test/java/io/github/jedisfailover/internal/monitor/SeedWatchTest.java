@@ -42,8 +42,16 @@ class SeedWatchTest {
     return nameServer.get(host);
   }
 
-  private static CoreInput seeds(String... addresses) {
-    return new CoreInput.Seeds(GROUP, List.of(addresses).stream().map(NodeAddress::parse).toList());
+  /**
+   * @param names pairs of a host name and its address
+   */
+  private static CoreInput seeds(List<String> addresses, String... names) {
+    Map<NodeAddress, NodeAddress> resolved = new HashMap<>();
+    for (int i = 0; i < names.length; i += 2) {
+      resolved.put(new NodeAddress(names[i], 1), new NodeAddress(names[i + 1], 1));
+    }
+    List<NodeAddress> seeds = addresses.stream().map(host -> new NodeAddress(host, 1)).toList();
+    return new CoreInput.Seeds(GROUP, seeds, resolved);
   }
 
   private List<CoreInput> news(SeedNames names) {
@@ -59,13 +67,23 @@ class SeedWatchTest {
         .containsExactlyInAnyOrder(
             new CoreInput.HostResolved("redis1", "10.0.0.1"),
             new CoreInput.HostResolved("redis2", "10.0.0.2"),
-            seeds("10.0.0.1:1", "10.0.0.2:1", "10.0.0.3:1"));
+            seeds(
+                List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"),
+                "redis1",
+                "10.0.0.1",
+                "redis2",
+                "10.0.0.2"));
     assertThat(news(names)).isEmpty();
     nameServer.put("redis2", List.of("10.0.0.9"));
     assertThat(news(names))
         .containsExactly(
             new CoreInput.HostResolved("redis2", "10.0.0.9"),
-            seeds("10.0.0.1:1", "10.0.0.9:1", "10.0.0.3:1"));
+            seeds(
+                List.of("10.0.0.1", "10.0.0.9", "10.0.0.3"),
+                "redis1",
+                "10.0.0.1",
+                "redis2",
+                "10.0.0.9"));
   }
 
   /** While a pod is away its name may lead nowhere. */
@@ -74,7 +92,8 @@ class SeedWatchTest {
     SeedNames names = names(false);
     news(names);
     nameServer.remove("redis1");
-    assertThat(news(names)).isEmpty();
+    assertThat(news(names))
+        .containsExactly(seeds(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), "redis2", "10.0.0.2"));
   }
 
   /** Name servers tell several addresses in turns. */
@@ -90,7 +109,7 @@ class SeedWatchTest {
   void withTlsSeedsKeepTheNamesOfTheirCertificates() {
     assertThat(news(names(true)))
         .contains(new CoreInput.HostResolved("redis1", "10.0.0.1"))
-        .contains(seeds("redis1:1", "redis2:1", "10.0.0.3:1"));
+        .contains(seeds(List.of("redis1", "redis2", "10.0.0.3")));
   }
 
   @Test
@@ -98,6 +117,6 @@ class SeedWatchTest {
     SeedNames names = names(false);
     news(names);
     names.replace(List.of(new NodeAddress("10.0.0.5", 1)));
-    assertThat(news(names)).containsExactly(seeds("10.0.0.5:1"));
+    assertThat(news(names)).containsExactly(seeds(List.of("10.0.0.5")));
   }
 }

@@ -2,10 +2,10 @@ package io.github.jedisfailover.internal.listener.commands;
 
 import io.github.jedisfailover.internal.failover.CopyNews;
 import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Doubt;
 import io.github.jedisfailover.internal.failover.Numbers;
 import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.internal.wire.Epochs;
+import io.github.jedisfailover.internal.wire.RecordCodec;
 import io.github.jedisfailover.internal.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
@@ -30,7 +30,7 @@ final class SentinelCommands {
     all.put("myid", new Command(2, r -> r.answer(new Reply.Bulk(r.server().view().myId()))));
     all.put(
         "epoch", new Command(2, r -> r.answer(new Reply.Int(r.server().view().currentEpoch()))));
-    all.put("doubts", new Command(3, r -> ofMaster(r, SentinelCommands::doubts)));
+    all.put("doubts", new Command(3, SentinelCommands::doubts));
     all.put("copies", new Command(3, r -> ofMaster(r, SentinelCommands::copies)));
     all.put("get-master-addr-by-name", new Command(3, SentinelCommands::address));
     all.put("is-master-down-by-addr", new Command(6, SentinelCommands::isMasterDown));
@@ -57,18 +57,13 @@ final class SentinelCommands {
             master.replicas().stream().filter(CoreView.Replica::announced).map(reply).toList());
   }
 
-  /**
-   * Run ids of nodes that must not be overwritten, each with the reason; and the master's, if what
-   * it lacks was given up.
-   */
-  private static Reply doubts(CoreView.Master master) {
-    Stream<String> elected =
-        master.elected().isEmpty() ? Stream.of() : Stream.of(master.elected(), Doubt.ELECTED);
-    Stream<String> doubts =
-        master.replicas().stream()
-            .filter(r -> r.doubt() != null)
-            .flatMap(r -> Stream.of(r.instance().runId(), r.doubt().word()));
-    return Reply.bulks(Stream.concat(elected, doubts).toArray(String[]::new));
+  /** The group's record, which other monitors ask for. */
+  private static Served doubts(Request request) {
+    CoreView view = request.server().view();
+    boolean votes = view.canVote() && request.server().diskTrouble().isEmpty();
+    return view.master(request.arg(2))
+        .map(m -> request.answer(Reply.bulks(RecordCodec.encode(m, votes).toArray(String[]::new))))
+        .orElseGet(() -> request.error(NO_SUCH_MASTER));
   }
 
   /**

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.connection.Connections;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.failover.KeySample;
 import io.github.jedisfailover.internal.failover.Need;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.monitor.link.RoleChange.Order;
@@ -31,7 +30,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   private final Target.Redis target;
   private final LinkAccess access;
   private final Consumer<CoreInput> core;
-  private final NodeKeys keys;
+
   private final LateWrites lateWrites;
   private final OrderTrial trial;
 
@@ -43,7 +42,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
     this.target = target;
     this.access = access;
     this.core = core;
-    this.keys = new NodeKeys(this::called);
+
     this.lateWrites = new LateWrites(this::called);
     this.trial = new OrderTrial(this::called);
   }
@@ -66,12 +65,8 @@ final class NodeDialogue implements CommandLink.Dialogue {
       follow(connection, order.master(), List.of(), change -> {});
     } else if (action instanceof CoreAction.Detach) {
       detach(connection);
-    } else if (action instanceof CoreAction.PickKeys) {
-      core.accept(new CoreInput.KeysPicked(target, keys.pick(connection)));
-    } else if (action instanceof CoreAction.CountKeys order) {
-      KeySample sample = order.sample();
-      int known = keys.count(connection, sample);
-      core.accept(new CoreInput.KeysCounted(target, order.of(), sample.keys().size(), known));
+    } else if (action instanceof CoreAction.AskSavePoints) {
+      core.accept(new CoreInput.SavePointsRead(target, hasSavePoints(connection)));
     } else if (action instanceof CoreAction.PauseWrites order) {
       pauseWrites(connection, order.millis());
     } else if (action instanceof CoreAction.ResumeWrites) {
@@ -123,6 +118,19 @@ final class NodeDialogue implements CommandLink.Dialogue {
       core.accept(new CoreInput.WritesPaused(target, String.valueOf(e.getMessage())));
     }
     readInfo(connection);
+  }
+
+  /** The permission is optional: a node that rejects the command is assumed to have some. */
+  private boolean hasSavePoints(Connection connection) {
+    try {
+      connection.sendCommand(called(Command.CONFIG), "GET", "save");
+      return !(connection.getOne() instanceof List<?> pair
+          && pair.size() == 2
+          && Connections.text(pair.get(1)).isEmpty());
+    } catch (JedisDataException e) {
+      log.debug("[{}] {} rejects CONFIG GET save: {}", owner, target.address(), e.getMessage());
+      return true;
+    }
   }
 
   private void readInfo(Connection connection) {

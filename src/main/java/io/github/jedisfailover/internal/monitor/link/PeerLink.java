@@ -6,15 +6,14 @@ import io.github.jedisfailover.internal.connection.LinkConfig;
 import io.github.jedisfailover.internal.failover.CopyNews;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Doubt;
+import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.wire.Epochs;
+import io.github.jedisfailover.internal.wire.RecordCodec;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;
@@ -124,24 +123,17 @@ public final class PeerLink implements CommandLink.Dialogue {
     }
   }
 
-  /** Redis Sentinels and older versions do not know the question: they have no doubts. */
+  /** Redis Sentinels and the first release do not know the command: they have no record. */
   private void askDoubts(Connection connection, String masterName) {
-    Map<String, Doubt> doubts = new HashMap<>();
-    String elected = null;
+    RecordReply record = RecordReply.NONE;
     try {
       connection.sendCommand(access.command(Command.SENTINEL, masterName), "DOUBTS", masterName);
       List<?> words = connection.getOne() instanceof List<?> reply ? reply : List.of();
-      elected = "";
-      for (int i = 0; i + 1 < words.size(); i += 2) {
-        String runId = Connections.text(words.get(i));
-        String word = Connections.text(words.get(i + 1));
-        elected = Doubt.ELECTED.equals(word) ? runId : elected;
-        Doubt.of(word).ifPresent(d -> doubts.put(runId, d));
-      }
+      record = RecordCodec.decode(words.stream().map(Connections::text).toList());
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} tells no doubts: {}", owner, target.address(), e.getMessage());
+      log.debug("[{}] voter {} has no record: {}", owner, target.address(), e.getMessage());
     }
-    core.accept(new CoreInput.DoubtsTold(target, masterName, doubts, elected));
+    core.accept(new CoreInput.DoubtsTold(target, masterName, record));
   }
 
   /** Anything but integer, string, integer is ignored, as Sentinel does. */

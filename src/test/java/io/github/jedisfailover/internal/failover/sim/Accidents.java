@@ -60,18 +60,28 @@ final class Accidents {
       return false;
     }
     w.tell("%s %s: %s", node, clean ? "is shut down" : "is killed", node.data);
-    w.losses.ended(node);
+
     node.end(w.now, clean);
     w.connections.changed(node.address);
     return true;
   }
 
+  void removeForGood(SimRedis node) {
+    if (nodes().stream().noneMatch(n -> n.removed)) {
+      w.tell("%s is gone for good", node);
+      node.removed = true;
+      end(node, false);
+    }
+  }
+
   void start(SimRedis node) {
-    if (!node.alive && w.nodes.get(node.address) == node) {
+    start(node, w.random.nextInt(3) == 0 ? w.random.nextInt(1_500) : 0);
+  }
+
+  void start(SimRedis node, int loadingMillis) {
+    if (!node.alive && !node.removed && w.nodes.get(node.address) == node) {
       node.start(w.now);
-      if (node.data.keys() > 0 && w.random.nextInt(3) == 0) {
-        node.loadingUntil = w.now + w.random.nextInt(1_500);
-      }
+      node.loadingUntil = node.data.keys() > 0 ? w.now + loadingMillis : 0;
       String role = node.master() ? "a master" : "a replica of " + node.masterAddress.host();
       w.tell("%s starts as %s: %s", node, role, node.data);
       w.connections.changed(node.address);
@@ -110,7 +120,7 @@ final class Accidents {
   void flush(SimRedis master) {
     if (master.alive) {
       w.tell("an application deletes all at %s", master);
-      master.flush(w.now);
+      master.data.flush();
     }
   }
 
@@ -125,7 +135,8 @@ final class Accidents {
     if (nodes().stream().anyMatch(n -> n.foreign) || !end(node, false)) {
       return;
     }
-    SimRedis next = new SimRedis(node.address, null, Timeline.first(20 + dice.nextInt(200), true));
+    SimRedis next =
+        new SimRedis(node.address, null, Timeline.first(20 + dice.nextInt(200), Workload.GROWING));
     next.foreign = true;
     next.data.id = next.newHistory();
     next.incarnation = node.incarnation;
@@ -160,7 +171,7 @@ final class Accidents {
       return;
     }
     w.tell("people make %s a master: %s", next, next.data);
-    w.losses.chosenByPeople(next);
+
     next.lead(SimRedis.Order.PEOPLE, w.now);
     w.clients.byHand = next;
     for (SimRedis n : nodes()) {
@@ -219,13 +230,13 @@ final class Accidents {
       forgetMonitors();
     }
     for (SimMonitor m : w.monitors) {
-      later(away + w.random.nextInt(1_000), () -> start(m));
+      later(away + Math.floorMod(w.seed * 331 * (m.index + 1), 1_000), () -> start(m));
     }
   }
 
   void forgetMonitors() {
     w.invariants.forget();
-    w.losses.forgetEpochs();
+    w.audit.forgetEpochs();
     w.monitors.forEach(m -> m.disk = null);
   }
 

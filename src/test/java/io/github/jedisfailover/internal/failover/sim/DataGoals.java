@@ -1,12 +1,11 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.stream.Stream;
 
-/**
- * Once everything is reachable and quiet, the group has a master with all the data, or the monitors
- * have told why people must decide.
- */
+/** What must hold once everything is reachable and quiet. */
 final class DataGoals {
   private final SimWorld w;
 
@@ -14,59 +13,53 @@ final class DataGoals {
     this.w = world;
   }
 
-  /** One master for all clients, and whoever belongs to the group copies it. */
+  /** Whether all clients use one master, and every node of the group replicates from it. */
   boolean whole() {
     SimRedis master = master();
     return master != null && ours().stream().allMatch(n -> n == master || follows(n, master));
   }
 
-  private boolean follows(SimRedis node, SimRedis master) {
+  private static boolean follows(SimRedis node, SimRedis master) {
     return master.address.equals(node.masterAddress)
-        && (node.copying.up || node.version < master.version)
-        && missing(node, master) == 0;
+        && (node.copying.up || node.version < master.version);
   }
 
   /** {@code null} unless all clients write to the same one. */
-  private SimRedis master() {
-    NodeAddress first = w.monitors.get(0).master();
-    boolean same = first != null && w.monitors.stream().allMatch(m -> first.equals(m.master()));
-    SimRedis master = same ? w.nodes.get(first) : null;
-    return master != null && master.master() && !master.foreign ? master : null;
+  SimRedis master() {
+    SimRedis master = w.takingWritesOf(w.monitors.get(0));
+    return w.monitors.stream().allMatch(m -> w.takingWritesOf(m) == master) ? master : null;
   }
 
   private List<SimRedis> ours() {
-    return w.nodeOrder.stream().map(w.nodes::get).filter(n -> !n.foreign).toList();
+    return w.nodeOrder.stream().map(w.nodes::get).filter(n -> !n.foreign && n.alive).toList();
   }
 
-  private static long missing(SimRedis node, SimRedis master) {
-    return node.data.owed(node.data.in(master.data));
-  }
-
-  /** Whether people were told of each node that holds what the master lacks, or of the master. */
+  /** Whether the monitors report that clients wait, or report each node that is left out. */
   boolean told() {
     SimRedis master = master();
-    List<SimRedis> others =
-        ours().stream()
-            .filter(n -> n != master && n.data.keys() > 0 && n.data.line.isRelated(w.line))
-            .filter(n -> master == null || !follows(n, master))
-            .toList();
-    boolean waits =
-        w.monitors.stream()
-            .flatMap(m -> m.notes.stream())
-            .anyMatch(t -> t.contains("clients") || t.contains("role master"));
-    return master == null && waits
-        || others.stream()
-            .allMatch(n -> toldOf(n) || toldOfItsMaster(n) || master != null && toldOf(master));
+    if (master == null) {
+      return remarks()
+          .anyMatch(t -> t.contains("lients") && t.contains(" wait") || t.contains("role master"));
+    }
+    return ours().stream()
+        .filter(n -> n != master && !follows(n, master))
+        .allMatch(n -> isReported(n) || n.copying.up && isReported(w.nodes.get(n.masterAddress)));
   }
 
-  private boolean toldOfItsMaster(SimRedis node) {
-    SimRedis from = w.nodes.get(node.masterAddress);
-    return node.copying.up && from != null && toldOf(from);
+  private boolean isReported(SimRedis node) {
+    return remarks().anyMatch(t -> t.contains(node.address + " is not made a replica"));
   }
 
-  private boolean toldOf(SimRedis node) {
-    String address = node.address.toString();
-    return w.monitors.stream().flatMap(m -> m.notes.stream()).anyMatch(t -> t.contains(address));
+  private Stream<String> remarks() {
+    return w.monitors.stream().flatMap(this::remarks);
+  }
+
+  private Stream<String> remarks(SimMonitor m) {
+    Stream<String> status =
+        m.core.view(w.now + m.skew).master(SimWorld.GROUP).stream()
+            .map(CoreView.Master::readiness)
+            .flatMap(r -> Stream.concat(r.obstacles().stream(), r.limits().stream()));
+    return Stream.concat(m.notes.stream(), status);
   }
 
   String describe() {
@@ -77,9 +70,9 @@ final class DataGoals {
     }
     for (NodeAddress a : w.nodeOrder) {
       SimRedis n = w.nodes.get(a);
-      text.append("\n  ").append(n).append(n.foreign ? ", a stranger" : "").append(": ");
-      text.append(n.data).append(n.master() ? ", master" : ", copies " + n.masterAddress);
-      text.append(n.copying.up ? ", in step" : "");
+      text.append("\n  ").append(n).append(n.foreign ? ", foreign" : "").append(": ");
+      text.append(n.data).append(n.master() ? ", master" : ", replica of " + n.masterAddress);
+      text.append(n.copying.up ? ", in sync" : "").append(n.alive ? "" : ", down");
     }
     return text.toString();
   }

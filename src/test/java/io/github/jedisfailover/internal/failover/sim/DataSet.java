@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.failover.sim;
 
 import io.github.jedisfailover.internal.failover.InfoReport;
+import java.util.BitSet;
 
 /** What a node holds, and the replication ids and offsets by which it tells of it. */
 final class DataSet {
   private static final long NONE = -1;
+  private static final int COMMAND_BYTES = 30;
 
   /** The truth, which no server can tell. */
   Timeline line;
@@ -24,8 +26,8 @@ final class DataSet {
   /** Since when the stream is kept for replicas that come back; {@link #NONE} if it is not. */
   private long backlog = NONE;
 
-  /** {@code rdb_changes_since_last_save}. */
-  long changes;
+  /** Up to when keys have expired. A replica expires none itself. */
+  long asOf;
 
   DataSet(Timeline line, long writes, String id) {
     this.line = line;
@@ -39,7 +41,7 @@ final class DataSet {
     formerId = other.formerId;
     formerUntil = other.formerUntil;
     backlog = other.backlog;
-    changes = other.changes;
+    asOf = other.asOf;
   }
 
   DataSet copy() {
@@ -47,26 +49,25 @@ final class DataSet {
   }
 
   long keys() {
-    return line.keys(writes);
+    return keys(asOf);
   }
 
-  /**
-   * @param givenUp whether it may be lost, since another master was chosen already
-   */
-  void write(int count, boolean givenUp) {
-    if (count == 0) {
-      return;
-    }
-    if (!line.goesOn(writes, givenUp)) {
+  long keys(long millis) {
+    return line.keys(writes, millis);
+  }
+
+  BitSet ids() {
+    return line.ids(writes);
+  }
+
+  /** One write of the workload. */
+  void write(int id) {
+    if (line.end != writes) {
       line = line.fork(writes);
-      if (givenUp) {
-        line.giveUpNext();
-      }
     }
-    line.end += count;
-    writes += count;
-    changes += count;
-    stream(count);
+    line.append(id);
+    writes++;
+    stream(1);
   }
 
   void flush() {
@@ -75,9 +76,9 @@ final class DataSet {
   }
 
   /** What is sent to replicas, writes or not; without any, and no backlog, nothing is counted. */
-  void stream(int bytes) {
+  void stream(int commands) {
     if (backlog != NONE) {
-      offset += bytes;
+      offset += (long) commands * COMMAND_BYTES;
     }
   }
 
@@ -111,11 +112,6 @@ final class DataSet {
     return known && backlog != NONE && other.offset >= backlog && other.offset <= offset;
   }
 
-  /** Whether the ids and offsets tell which of the two has more. */
-  boolean comparesWith(DataSet other) {
-    return id.equals(other.id) || formerId.equals(other.id);
-  }
-
   /** What is left when a copy cannot be read: the ids are those of before. */
   void lose(Timeline nothing) {
     line = nothing;
@@ -126,6 +122,7 @@ final class DataSet {
   void copyAll(DataSet master) {
     line = master.line;
     writes = master.writes;
+    asOf = master.asOf;
     id = master.id;
     offset = master.offset;
     formerId = "";
@@ -134,7 +131,7 @@ final class DataSet {
 
   /** The next piece of the stream. */
   void copyNews(DataSet master) {
-    changes += Math.max(0, master.writes - writes);
+
     if (!id.equals(master.id)) {
       formerId = id;
       formerUntil = offset;
@@ -145,6 +142,7 @@ final class DataSet {
     }
     line = master.line;
     writes = master.writes;
+    asOf = master.asOf;
     offset = master.offset;
   }
 
@@ -153,28 +151,12 @@ final class DataSet {
     return Timeline.common(line, writes, other.line, other.writes);
   }
 
-  void giveUp(long kept) {
-    line.giveUp(writes, kept);
-  }
-
-  /** How many writes must not be lost, but for the first {@code had}. */
-  long owed(long had) {
-    return line.owed(writes, had);
-  }
-
   @Override
   public String toString() {
     return writes + " writes, " + keys() + " keys";
   }
 
-  InfoReport.Data info(boolean appendOnly, long uptimeSeconds) {
-    return new InfoReport.Data(
-        id,
-        keys(),
-        false,
-        offset,
-        formerId,
-        formerUntil,
-        new InfoReport.Loss(appendOnly, changes, uptimeSeconds, 0));
+  InfoReport.Data info(InfoReport.Startup startup) {
+    return new InfoReport.Data(id, keys(), false, offset, formerId, formerUntil, startup);
   }
 }

@@ -51,10 +51,7 @@ final class Goals {
       if (w.mixed && !a.equals(master) && !MixedGroup.knownToAnybody(w, a)) {
         continue; // forgotten by all, as Sentinels do
       }
-      if (n.data.keys() > 0 && (NOBODY.equals(n.masterAddress) || w.diskLost && told(w, a))) {
-        continue; // no quorum saw that the master had lost its data: people decide
-      }
-      if (isKept(w, a)) {
+      if (isLeftAlone(w, a)) {
         continue;
       }
       boolean right = a.equals(master) ? n.master() : master.equals(n.masterAddress);
@@ -65,23 +62,13 @@ final class Goals {
     return true;
   }
 
-  /** A monitor would not delete what it holds, and has told people so. */
-  private static boolean isKept(SimWorld w, NodeAddress node) {
-    boolean doubted =
-        w.monitors.stream()
+  /** Rows C and D: the node looks foreign to a monitor, which reports that. */
+  private static boolean isLeftAlone(SimWorld w, NodeAddress node) {
+    return w.diskLost
+        && w.monitors.stream()
             .flatMap(m -> m.core.view(w.now + m.skew).master(SimWorld.GROUP).stream())
             .flatMap(g -> g.replicas().stream())
-            .anyMatch(r -> r.instance().address().equals(node) && r.doubt() != null);
-    return doubted
-        && w.monitors.stream()
-            .flatMap(m -> m.notes.stream())
-            .anyMatch(t -> t.startsWith(node + " is not made a replica"));
-  }
-
-  private static boolean told(SimWorld w, NodeAddress node) {
-    return w.monitors.stream()
-        .flatMap(m -> m.notes.stream())
-        .anyMatch(t -> t.contains(" wait") || t.startsWith(node + " is not made a replica"));
+            .anyMatch(r -> r.instance().address().equals(node) && r.foreign());
   }
 
   /** Everybody's view, for the message of a failed run. */

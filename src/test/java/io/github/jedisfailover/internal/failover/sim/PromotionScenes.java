@@ -52,7 +52,7 @@ final class PromotionScenes {
     boolean taken =
         s.await(
             () -> s.w.monitors.stream().allMatch(m -> next.address.equals(m.master())), LONGEST);
-    s.w.invariants.check(taken, "clients do not follow a master that people have changed");
+    s.expect(taken, "clients do not follow a master that people have changed");
   }
 
   /**

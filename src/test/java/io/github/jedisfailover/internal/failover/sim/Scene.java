@@ -28,9 +28,7 @@ record Scene(String name, Consumer<Stage> script) {
           .toList();
 
   /** One run in four has none. */
-  static boolean play(SimWorld w, Accidents accidents) {
-    Random dice =
-        new Random(w.random.nextLong()); // of its own: what it does must not depend on the group
+  static boolean play(SimWorld w, Accidents accidents, Random dice) {
     if (ONLY.isEmpty() && dice.nextInt(4) == 0) {
       return false;
     }

@@ -7,7 +7,9 @@ import io.github.jedisfailover.topology.NodeAddress;
  * the server process that this monitor knows. People write where they have made a master.
  */
 final class SimClients {
-  private static final int MOST = 3;
+
+  /** The number of the application that writes to a foreign server. */
+  private static final int FOREIGN = 3;
 
   private final SimWorld w;
 
@@ -22,23 +24,27 @@ final class SimClients {
     for (SimMonitor m : w.monitors) {
       SimRedis node = m.alive && !m.stalled(w.now) ? w.nodes.get(m.master()) : null;
       if (node != null && w.connected(m.address, node.address) && m.admits(node)) {
-        write(node, w.losses.outdated(node, m));
+        write(node, m.index, false);
       }
     }
     if (byHand != null && w.monitors.stream().noneMatch(m -> m.alive)) {
-      write(byHand, false);
+      write(byHand, 0, true);
     }
     for (NodeAddress a : w.nodeOrder) {
       if (w.nodes.get(a).foreign) {
-        write(w.nodes.get(a), false);
+        write(w.nodes.get(a), FOREIGN, false);
       }
     }
   }
 
-  private void write(SimRedis node, boolean outdated) {
+  private void write(SimRedis node, int application, boolean byOperator) {
     boolean takes = node.alive && node.master() && !node.frozen(w.now) && !node.loading(w.now);
     if (takes && w.now >= node.pausedUntil) {
-      node.data.write(w.random.nextInt(MOST), outdated);
+      int id = (int) (w.now * Workload.IDS_PER_SECOND / 1_000) + application;
+      node.data.write(id);
+      if (application != FOREIGN) {
+        w.audit.acknowledged(node, id, byOperator);
+      }
     }
   }
 }

@@ -26,6 +26,11 @@ final class SimCopying {
 
   private long copiedAt = NEVER;
 
+  /** Until then it applies nothing although its link is up, or cannot connect. */
+  private long lagsUntil;
+
+  private long cutUntil;
+
   SimCopying(SimRedis node) {
     this.node = node;
   }
@@ -57,9 +62,14 @@ final class SimCopying {
     return up || wasUp && downSince >= when ? source : null;
   }
 
-  /** In this process. */
-  boolean wasFedBy(SimRedis master) {
-    return wasUp && source == master;
+  /** Whether {@code slave_repl_offset} is a position, and not the dummy value 1. */
+  boolean knowsHowFar() {
+    return knowsHowFar;
+  }
+
+  void degrade(boolean lags, long until) {
+    lagsUntil = lags ? until : lagsUntil;
+    cutUntil = lags ? cutUntil : until;
   }
 
   boolean transfers(long now) {
@@ -80,7 +90,7 @@ final class SimCopying {
    * @return whether a whole copy has just replaced what the node held
    */
   boolean step(SimRedis master, long now) {
-    boolean feeds = master != null && !master.loading(now) && master.feeds();
+    boolean feeds = master != null && now >= cutUntil && !master.loading(now) && master.feeds();
     if (!feeds || process != master.incarnation) {
       stop(now);
     }
@@ -90,7 +100,9 @@ final class SimCopying {
     process = master.incarnation;
     if (copiedAt == NEVER) {
       if (knowsHowFar && master.data.continues(node.data)) {
-        node.data.copyNews(master.data);
+        if (!up || now >= lagsUntil) {
+          node.data.copyNews(master.data);
+        }
         linked(master);
         return false;
       }

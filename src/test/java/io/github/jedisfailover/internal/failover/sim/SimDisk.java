@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import java.util.BitSet;
+
 /** What a server finds when it is started, by what its processes before have written. */
 final class SimDisk {
   enum Kind {
@@ -36,13 +38,14 @@ final class SimDisk {
   DataSet load(DataSet last, Timeline nothing, String id, boolean replica, boolean sinceSeven) {
     if (kind == Kind.AOF) {
       DataSet all = new DataSet(last.line, last.writes, id);
-      all.changes = all.keys();
+      all.asOf = last.asOf;
       return all;
     }
     if (snapshot == null) {
       return new DataSet(nothing, 0, id);
     }
     DataSet old = new DataSet(snapshot.line, snapshot.writes, id);
+    old.asOf = snapshot.asOf;
     if (replica) {
       old.id = snapshot.id;
       old.offset = snapshot.offset;
@@ -55,5 +58,11 @@ final class SimDisk {
   /** Whether a replica that was started anew knows how far it is. */
   boolean tellsHowFar() {
     return kind != Kind.AOF && snapshot != null;
+  }
+
+  /** The writes that the next process would load. */
+  BitSet writes(DataSet last) {
+    DataSet stored = kind == Kind.AOF ? last : snapshot;
+    return stored == null ? new BitSet() : stored.ids();
   }
 }

@@ -3,10 +3,11 @@ package io.github.jedisfailover.internal.failover.sim;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Doubt;
+import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.OrderResult;
 import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
@@ -72,16 +73,14 @@ final class SimPeers {
         m,
         peer,
         view -> {
-          Map<String, Doubt> doubts = new HashMap<>();
-          replicas(view)
-              .filter(r -> r.doubt() != null)
-              .forEach(r -> doubts.put(r.instance().runId(), r.doubt()));
-          return new CoreInput.DoubtsTold(peer, SimWorld.GROUP, doubts, elected(view));
+          boolean sentinel = at(peer.address()).departures.equals(Departures.NONE);
+          RecordReply reply =
+              view.master(SimWorld.GROUP)
+                  .filter(g -> !sentinel)
+                  .map(g -> new RecordReply(g.configEpoch(), g.record(), view.canVote()))
+                  .orElse(RecordReply.NONE);
+          return new CoreInput.DoubtsTold(peer, SimWorld.GROUP, reply);
         });
-  }
-
-  private static String elected(CoreView view) {
-    return view.master(SimWorld.GROUP).map(CoreView.Master::elected).orElse("");
   }
 
   void askCopies(SimMonitor m, Target.Peer peer) {

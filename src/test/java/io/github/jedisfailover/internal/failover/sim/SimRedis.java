@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.failover.sim;
 
 import io.github.jedisfailover.internal.failover.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.BitSet;
 import java.util.List;
 
 /** The server at one address: its process, its role, and what INFO says of it. */
@@ -14,9 +15,6 @@ final class SimRedis {
   }
 
   private static final int SEVEN = 7;
-
-  /** So many keys may be written between two looks of a monitor. */
-  private static final int UNSEEN = 100;
 
   final NodeAddress address;
   final SimDisk disk = new SimDisk();
@@ -43,16 +41,15 @@ final class SimRedis {
   long endedAt;
   long loadingUntil;
 
-  /** What it found on its disk. */
-  private long keysAtStart;
+  /** What it found on its disk, or in its last full resynchronization. */
+  private long keysLoaded = 1;
 
-  /** The last process was emptied by an application, and this one has as many keys as it had. */
-  private boolean hasWhatWasLeft;
+  private long writesAtStart = 1;
 
-  /** What an application has deleted, and when: an order may have been on its way. */
-  private long flushed;
+  int priority = 100;
 
-  private long flushedAt = -1_000;
+  /** It never starts again. */
+  boolean removed;
 
   long frozenUntil;
 
@@ -97,8 +94,7 @@ final class SimRedis {
     alive = true;
     incarnation++;
     runId = address + "#" + incarnation;
-    boolean wasFlushed = flushedAt >= startedAt;
-    long left = data.keys();
+
     startedAt = now;
     frozenUntil = 0;
     pausedUntil = 0;
@@ -107,8 +103,9 @@ final class SimRedis {
     ordered(Order.ITS_FILE, now);
     boolean replica = masterAddress != null;
     data = disk.load(data, root.fork(0), newHistory(), replica, version >= SEVEN);
-    keysAtStart = data.keys();
-    hasWhatWasLeft = wasFlushed && keysAtStart >= left - UNSEEN;
+    expireKeys(now);
+    keysLoaded = data.keys();
+    writesAtStart = data.writes;
     copying.start(replica && disk.tellsHowFar());
   }
 
@@ -119,14 +116,9 @@ final class SimRedis {
     data = new DataSet(root.fork(0), 0, data.id);
   }
 
-  void flush(long now) {
-    flushed = Math.max(recentlyFlushed(now), data.keys());
-    flushedAt = now;
-    data.flush();
-  }
-
-  private long recentlyFlushed(long now) {
-    return now - flushedAt < 2_000 ? flushed : 0;
+  /** Only a master does. */
+  void expireKeys(long now) {
+    data.asOf = master() ? now : data.asOf;
   }
 
   String newHistory() {
@@ -142,18 +134,39 @@ final class SimRedis {
     return now < loadingUntil;
   }
 
-  /**
-   * Whether nothing tells people or monitors if this one lacks something: there is no common
-   * history, and it had as many keys.
-   *
-   * @param watched whether anybody knows how many it had when it was started
-   */
-  boolean looksAsFull(SimRedis replica, DataSet held, boolean watched, long now) {
-    long keys = data.keys() + recentlyFlushed(now);
-    return !replica.copying.wasFedBy(this)
-        && !data.comparesWith(held)
-        && !held.comparesWith(data)
-        && ((watched ? keysAtStart : keys) >= held.keys() || watched && hasWhatWasLeft);
+  /** Whether it has been able to execute commands since then. */
+  boolean answersSince(long since) {
+    return alive && readyAt() <= since && frozenUntil <= since;
+  }
+
+  boolean startedWithoutData() {
+    return writesAtStart == 0;
+  }
+
+  /** Redis 6.2 shows the same as after the loss of its volume. */
+  boolean loadedEmptySnapshotWithoutId() {
+    boolean snapshot = disk.kind != SimDisk.Kind.AOF && writesAtStart > 0;
+    return snapshot && version < SEVEN && keysLoaded == 0 && master();
+  }
+
+  /** The writes that it has, or that its next process will load. */
+  BitSet keptWrites() {
+    return alive ? data.ids() : disk.writes(data);
+  }
+
+  /** A master does not report its priority. */
+  int reportedPriority() {
+    return master() ? 100 : priority;
+  }
+
+  long reportedOffset() {
+    return master() || copying.knowsHowFar() ? data.offset : 1;
+  }
+
+  private InfoReport.Startup startup(long now) {
+    boolean appendOnly = disk.kind == SimDisk.Kind.AOF;
+    long loaded = appendOnly ? data.writes : version >= SEVEN ? keysLoaded : -1;
+    return new InfoReport.Startup(appendOnly, loaded, (now - startedAt) / 1_000);
   }
 
   /** When it could take orders first. */
@@ -221,6 +234,7 @@ final class SimRedis {
       data.lose(root.fork(0));
     } else {
       data.copyAll(master.data);
+      keysLoaded = data.keys();
       disk.received(data);
       copying.linked(master);
     }
@@ -233,6 +247,7 @@ final class SimRedis {
 
   InfoReport info(List<NodeAddress> replicas, long now) {
     boolean master = masterAddress == null;
+    expireKeys(now);
     return new InfoReport(
         runId,
         master,
@@ -241,12 +256,11 @@ final class SimRedis {
         copying.up,
         copying.transfers(now),
         master ? 0 : copying.downSeconds(now),
-        100,
-        data.offset,
+        reportedPriority(),
+        reportedOffset(),
         true,
+        false,
         "",
-        loading(now)
-            ? new InfoReport.Data(data.id, 0, true)
-            : data.info(disk.kind == SimDisk.Kind.AOF, (now - startedAt) / 1_000));
+        loading(now) ? new InfoReport.Data(data.id, 0, true) : data.info(startup(now)));
   }
 }

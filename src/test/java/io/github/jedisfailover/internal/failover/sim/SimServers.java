@@ -16,8 +16,6 @@ import java.util.Set;
 final class SimServers {
   private final SimWorld w;
 
-  private final SimKeys keys = new SimKeys();
-
   SimServers(SimWorld world) {
     this.w = world;
   }
@@ -34,17 +32,18 @@ final class SimServers {
       w.invariants.told(a.hello());
     } else if (action instanceof CoreAction.MakeMaster a) {
       target = a.target();
-      w.invariants.promoted(m.index, m.id, SimWorld.GROUP, m.epochOfTry);
+      if (!target.address().equals(m.master()) || m.epochOfTry > m.masterEpoch()) { // else settled
+        w.invariants.promoted(m.index, m.id, SimWorld.GROUP, m.epochOfTry);
+      }
     } else if (action instanceof CoreAction.MakeReplicaOf a) {
       target = a.target();
     } else if (action instanceof CoreAction.Follow a) {
       target = a.target();
     } else if (action instanceof CoreAction.Detach a) {
       target = a.target();
-    } else if (action instanceof CoreAction.PickKeys a) {
+    } else if (action instanceof CoreAction.AskSavePoints a) {
       target = a.target();
-    } else if (action instanceof CoreAction.CountKeys a) {
-      target = a.target();
+
     } else if (action instanceof CoreAction.PauseWrites a) {
       target = a.target();
     } else if (action instanceof CoreAction.ResumeWrites a) {
@@ -71,6 +70,9 @@ final class SimServers {
     } else if (action instanceof CoreAction.AskInfo question) {
       InfoReport info = node.info(replicasOf(node), w.now);
       reply(node, m, life, new CoreInput.InfoRead(target, info, question.number()));
+    } else if (action instanceof CoreAction.AskSavePoints) {
+      boolean configured = node.disk.kind == SimDisk.Kind.RDB;
+      reply(node, m, life, new CoreInput.SavePointsRead(target, configured));
     } else if (!node.loading(w.now)) {
       obey(node, m, life, target, action);
     }
@@ -88,10 +90,7 @@ final class SimServers {
     } else if (action instanceof CoreAction.SayHello a) {
       reply(node, m, life, new CoreInput.HelloSaid(target));
       publish(node, a);
-    } else if (action instanceof CoreAction.PickKeys) {
-      reply(node, m, life, new CoreInput.KeysPicked(target, keys.pick(node.data)));
-    } else if (action instanceof CoreAction.CountKeys a) {
-      reply(node, m, life, keys.count(a, node.data));
+
     } else if (action instanceof CoreAction.PauseWrites a) {
       node.pausedUntil = w.now + a.millis();
       answerInOrder(node, m, life, target, new CoreInput.WritesPaused(target, ""));
@@ -103,9 +102,7 @@ final class SimServers {
   private boolean changesRole(SimRedis node, SimMonitor m, CoreAction action) {
     if (action instanceof CoreAction.MakeMaster) {
       w.tell("%s makes %s the master: %s", m, node, node.data);
-      if (w.copies == null) {
-        w.losses.chosen(node, m.epochOfTry, m);
-      }
+
       node.lead(SimRedis.Order.MONITOR, w.now);
       node.rewrite();
     } else if (action instanceof CoreAction.MakeReplicaOf a) {
@@ -222,11 +219,16 @@ final class SimServers {
       } else if (!w.histories) {
         int written = w.random.nextInt(10);
         boolean used = w.monitors.stream().anyMatch(m -> a.equals(m.master()) && m.admits(node));
-        node.data.write(w.now < node.pausedUntil || !used ? 0 : written, false);
+        for (int i = 0; i < written && used && w.now >= node.pausedUntil; i++) {
+          node.data.write(0);
+        }
+      } else {
+        node.expireKeys(w.now);
       }
     }
     if (w.histories) {
       w.clients.write();
+      w.audit.look();
     }
     if (w.copies != null) {
       w.copies.look();
@@ -243,20 +245,9 @@ final class SimServers {
             && w.connected(node.address, master.address);
     if (node.copying.step(reach ? master : null, w.now)) {
       DataSet before = node.data.copy();
-      SimRedis source = source(master);
-      boolean watched = w.losses.isWatched(source.startedAt);
-      boolean alike = source.looksAsFull(node, before, watched, w.now);
+
       node.takeCopy(master);
       w.tell("%s has copied %s: from %s to %s", node, master, before, node.data);
-      if (w.histories && w.copies == null) {
-        w.losses.copied(node, master, before, alike);
-      }
     }
-  }
-
-  /** Where the data of a chain come from. */
-  private SimRedis source(SimRedis node) {
-    SimRedis from = node.master() ? null : w.nodes.get(node.masterAddress);
-    return from == null || !from.master() ? node : from;
   }
 }

@@ -25,6 +25,13 @@ import java.util.Optional;
 final class SimWorld extends SimNet {
   static final String GROUP = "mymaster";
 
+  /** Changes the settings of the group for a seed. */
+  interface Settings {
+    MasterSettings of(long seed, MasterSettings usual);
+  }
+
+  private static final Settings USUAL = (seed, usual) -> usual;
+
   final long seed;
   final List<SimMonitor> monitors = new ArrayList<>();
   final Map<NodeAddress, SimRedis> nodes = new HashMap<>();
@@ -36,7 +43,7 @@ final class SimWorld extends SimNet {
   /** Whether data sets have histories, and every write is accounted for. */
   final boolean histories;
 
-  final Losses losses = new Losses(this);
+  final DecisionAudit audit = new DecisionAudit(this);
   final SimClients clients = new SimClients(this);
 
   /** The group's data. */
@@ -75,12 +82,16 @@ final class SimWorld extends SimNet {
   }
 
   SimWorld(long seed, boolean mixed, Story story) {
-    this(seed, mixed, false, Departures.ALL, story, 0);
+    this(seed, mixed, false, Departures.ALL, story, 0, USUAL);
   }
 
   /** Data sets with histories. */
   SimWorld(long seed, Departures departures, Story story) {
-    this(seed, false, true, departures, story, 0);
+    this(seed, departures, story, USUAL);
+  }
+
+  SimWorld(long seed, Departures departures, Story story, Settings settings) {
+    this(seed, false, true, departures, story, 0, settings);
   }
 
   /**
@@ -89,7 +100,7 @@ final class SimWorld extends SimNet {
    * @param count how many replicas confirm a write
    */
   static SimWorld counting(long seed, int count, Story story) {
-    return new SimWorld(seed, false, true, Departures.ALL, story, count);
+    return new SimWorld(seed, false, true, Departures.ALL, story, count, USUAL);
   }
 
   private SimWorld(
@@ -98,7 +109,8 @@ final class SimWorld extends SimNet {
       boolean histories,
       Departures departures,
       Story story,
-      int copyCount) {
+      int copyCount,
+      Settings chosen) {
     super(seed);
     this.mixed = mixed;
     this.histories = histories;
@@ -113,10 +125,12 @@ final class SimWorld extends SimNet {
     invariants = new Invariants(monitorCount, quorum);
     copies = copyCount > 0 ? new SimCopies(this, copyCount) : null;
     settings =
-        new MasterSettings(GROUP, quorum, 1_000, 3_000, 1 + random.nextInt(2))
-            .with(MasterOption.COPIES, copyCount);
+        chosen.of(
+            seed,
+            new MasterSettings(GROUP, quorum, 1_000, 3_000, 1 + random.nextInt(2))
+                .with(MasterOption.COPIES, copyCount));
     NodeAddress first = new NodeAddress("10.0.0.1", 7000);
-    line = Timeline.first(100, !histories || random.nextBoolean());
+    line = Timeline.first(100, histories ? Workload.any(random) : Workload.GROWING);
     for (int i = 0; i < nodeCount; i++) {
       NodeAddress a = new NodeAddress("10.0.0." + (i + 1), 7000);
       nodeOrder.add(a);
@@ -258,8 +272,8 @@ final class SimWorld extends SimNet {
         continue;
       }
       perform(m, action);
-      // After a line for the log it would be the same as before the next action.
-      if (faults && !(action instanceof CoreAction.Note) && random.nextInt(20_000) == 0) {
+
+      if (faults && random.nextInt(20_000) == 0) {
         crash(m); // in the middle of a step: the rest of it never happens
         at(random.nextInt(4_000), () -> restart(m));
         return;
@@ -318,6 +332,9 @@ final class SimWorld extends SimNet {
     } else if (action instanceof CoreAction.PublishTopology a) {
       NodeAddress before = m.master();
       m.tell(a.snapshot(), a.process());
+      if (histories && copies == null) {
+        audit.published(m);
+      }
       m.replacedFor = Objects.equals(before, m.master()) ? m.replacedFor : a.trouble();
     } else if (action instanceof CoreAction.Note a) {
       m.notes.add(a.text());
@@ -373,9 +390,7 @@ final class SimWorld extends SimNet {
     } else if (a.name().equals("+promoted-slave")) {
       SimRedis next = nodes.get(NodeAddress.parse(a.payload().split(" ")[1]));
       fence.published(next, m.epochOfTry);
-      if (copies == null) {
-        losses.chosen(next, m.epochOfTry, m);
-      } else {
+      if (copies != null) {
         copies.published(next, m.epochOfTry);
       }
     } else if (a.name().equals("+elected-leader") && copies != null) {
@@ -391,6 +406,11 @@ final class SimWorld extends SimNet {
     SimRedis node = m.alive && !m.stalled(now) ? nodes.get(m.master()) : null;
     boolean serves = node != null && node.alive && node.master() && !node.frozen(now);
     return serves && m.admits(node) && connected(m.address, node.address) ? node : null;
+  }
+
+  /** The longest time from a decision of the monitors to its effect. */
+  long decisionMillis() {
+    return faults ? 2_000 : 300;
   }
 
   boolean allAgreeOnAReachableMaster() {

@@ -80,4 +80,9 @@ final class Stage {
   void forgetMonitors() {
     accidents.forgetMonitors();
   }
+
+  /** What only our monitors guarantee is not expected under Sentinel's policy. */
+  void expect(boolean holds, String what) {
+    w.invariants.check(holds || !w.audit.checks, what);
+  }
 }

@@ -83,7 +83,7 @@ final class StartScenes {
     BooleanSupplier used = () -> next.address.equals(late.master()) && late.admits(next);
     boolean taken = s.await(used, OTHERS_SAY);
     boolean left = s.await(() -> !used.getAsBoolean(), old.frozenUntil - s.w.now + OTHERS_SAY);
-    s.w.invariants.check(
+    s.expect(
         taken && !left, "clients wait for a voter that was away when their master was elected");
   }
 

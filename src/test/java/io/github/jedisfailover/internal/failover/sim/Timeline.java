@@ -1,91 +1,97 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import java.util.Arrays;
+import java.util.BitSet;
+
 /**
- * The writes that one master took, after those of the timeline that it went on from. What a node
- * holds is a timeline up to some write, so two nodes have the same up to where their paths part.
+ * The writes that one master accepted, after those of the timeline that it continued. A node holds
+ * a timeline up to some write, so two nodes have the same writes up to where their paths part.
  */
 final class Timeline {
-  /** Applications that only change what is there have as many keys as this. */
-  private static final long SETTLED = 100;
-
-  private static final long NEVER = Long.MAX_VALUE;
-
   private final Timeline parent;
   private final int depth;
-  private final long keysBefore;
-  private final boolean grows;
+  private final Workload workload;
 
-  /** Writes before the first of this one. */
+  /** The number of writes before the first one of this timeline. */
   private final long begin;
 
-  /** Its newest write, counted from the very first. */
+  /** The number of writes before the last {@code FLUSHALL} or loss of all data; -1 without one. */
+  private final long emptiedAt;
+
+  private int[] ids = new int[0];
+
+  /** The number of writes up to the newest one of this timeline. */
   long end;
 
-  /** Writes after this one were lacking when another master was chosen: they may be lost. */
-  private long givenUpAfter = NEVER;
-
-  private Timeline(Timeline parent, long begin, long keysBefore, boolean grows) {
+  private Timeline(Timeline parent, long begin, long emptiedAt, Workload workload) {
     this.parent = parent;
     this.depth = parent == null ? 0 : parent.depth + 1;
     this.begin = begin;
     this.end = begin;
-    this.keysBefore = keysBefore;
-    this.grows = grows;
+    this.emptiedAt = emptiedAt;
+    this.workload = workload;
   }
 
-  /**
-   * @param grows whether each write makes a new key, for ever
-   */
-  static Timeline first(long writes, boolean grows) {
-    Timeline first = new Timeline(null, 0, 0, grows);
-    first.end = writes;
+  /** A timeline with initial writes, which precede the simulation and have the id 0. */
+  static Timeline first(long writes, Workload workload) {
+    Timeline first = new Timeline(null, 0, -1, workload);
+    for (long i = 0; i < writes; i++) {
+      first.append(0);
+    }
     return first;
   }
 
-  /** Where a master goes on that has {@code writes} of this one. */
+  void append(int id) {
+    int index = (int) (end - begin);
+    if (index == ids.length) {
+      ids = Arrays.copyOf(ids, Math.max(16, 2 * index));
+    }
+    ids[index] = id;
+    end++;
+  }
+
+  /** Where a master continues that has {@code writes} of this timeline. */
   Timeline fork(long writes) {
-    return new Timeline(this, writes, keys(writes), grows);
+    return new Timeline(this, writes, writes == 0 ? 0 : emptiedAt, workload);
   }
 
-  /** The same after {@code FLUSHALL}: that was a write too, so nothing is missing. */
+  /** The same after {@code FLUSHALL}, which loses no write. */
   Timeline flushed(long writes) {
-    return new Timeline(this, writes, 0, grows);
+    return new Timeline(this, writes, writes, workload);
   }
 
-  long keys(long writes) {
-    long keys = keysBefore + writes - begin;
-    return grows ? keys : Math.min(keys, Math.max(keysBefore, SETTLED));
-  }
-
-  /** Whether a master with {@code writes} writes its next one here. */
-  boolean goesOn(long writes, boolean givenUp) {
-    return end == writes && (givenUpAfter <= writes) == givenUp;
-  }
-
-  /** Whether it goes back to the same beginning. */
-  boolean isRelated(Timeline other) {
-    return beginning() == other.beginning();
-  }
-
-  private Timeline beginning() {
-    Timeline t = this;
-    while (t.parent != null) {
-      t = t.parent;
+  /** The number of keys that exist after {@code writes}, at a time. */
+  long keys(long writes, long millis) {
+    long from = Math.max(0, emptiedAt);
+    if (workload.keys() == 0) {
+      return writes - from;
     }
-    return t;
+    int seen = 0;
+    int live = 0;
+    Timeline line = this;
+    for (long write = writes - 1; write >= from && seen + 1 != 1 << workload.keys(); write--) {
+      while (write < line.begin) {
+        line = line.parent;
+      }
+      int id = line.ids[(int) (write - line.begin)];
+      int key = 1 << workload.key(id);
+      live += (seen & key) == 0 && workload.leavesKey(id, millis) ? 1 : 0;
+      seen |= key;
+    }
+    return Math.min(live, workload.capacity()) + (emptiedAt < 0 ? workload.permanent() : 0);
   }
 
-  /** Of the first {@code writes} only the first {@code kept} must still be there in the end. */
-  void giveUp(long writes, long kept) {
+  /** The ids of the first {@code writes}. */
+  BitSet ids(long writes) {
+    BitSet all = new BitSet();
     long until = writes;
-    for (Timeline t = this; t != null && until > kept; t = t.parent) {
-      t.givenUpAfter = Math.min(t.givenUpAfter, Math.max(kept, t.begin));
-      until = Math.min(until, t.begin);
+    for (Timeline line = this; line != null; line = line.parent) {
+      for (long write = line.begin; write < until; write++) {
+        all.set(line.ids[(int) (write - line.begin)]);
+      }
+      until = Math.min(until, line.begin);
     }
-  }
-
-  void giveUpNext() {
-    givenUpAfter = Math.min(givenUpAfter, end);
+    return all;
   }
 
   /** How many writes {@code n} of {@code a} and {@code m} of {@code b} have in common. */
@@ -107,16 +113,5 @@ final class Timeline {
       }
     }
     return x == null ? 0 : Math.min(inX, inY);
-  }
-
-  /** How many of the first {@code writes}, but for the first {@code had}, must not be lost. */
-  long owed(long writes, long had) {
-    long owed = 0;
-    long until = writes;
-    for (Timeline t = this; t != null && until > had; t = t.parent) {
-      owed += Math.max(0, Math.min(until, t.givenUpAfter) - Math.max(had, t.begin));
-      until = Math.min(until, t.begin);
-    }
-    return owed;
   }
 }

@@ -4,14 +4,15 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.github.jedisfailover.internal.failover.CopyNews;
 import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Doubt;
 import io.github.jedisfailover.internal.failover.GlobalSettings;
+import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.MasterSettings;
 import io.github.jedisfailover.internal.failover.Periods;
 import io.github.jedisfailover.internal.failover.Readiness;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
 
 /** A monitor of one group with two replicas, one of them hidden, and another voter. */
 final class KnownServer implements ServerContext {
@@ -44,7 +45,8 @@ final class KnownServer implements ServerContext {
             42,
             true,
             true,
-            Doubt.LACKING);
+            false,
+            true);
     CoreView.Replica hidden =
         new CoreView.Replica(
             instance("127.0.0.1:7002", 7002, "slave", -1),
@@ -56,17 +58,18 @@ final class KnownServer implements ServerContext {
             42,
             false,
             false,
-            null);
+            false,
+            false);
     CoreView.Peer peer =
         new CoreView.Peer(
-            instance(ID, 26380, "sentinel", peerDown ? 5 : -1), 3, null, 0, 1, null, 0);
+            instance(ID, 26380, "sentinel", peerDown ? 5 : -1), 3, null, 0, 1, null, 0, true);
     CoreView.Master master =
         new CoreView.Master(
             instance("mymaster", 7000, "master", -1),
             new NodeAddress("127.0.0.1", 7001),
             process,
             true,
-            "chosen",
+            new GroupRecord("chosen", "id", true, Map.of()),
             null,
             redis,
             7,

@@ -6,8 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.internal.connection.LinkOutlet;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Doubt;
+import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.Login;
+import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import java.util.List;
@@ -24,13 +25,13 @@ class PeerLinkTest {
       delimiter = '~',
       textBlock =
           """
-          a voter that has one ~ *2|$1|r|$7|lacking ~ LACKING ~ ''
-          one that has seen the master elected ~ *4|$1|m|$7|elected|$1|r|$7|foreign ~ FOREIGN ~ m
-          a later version ~ *2|$1|r|$5|other ~ ~ ''
-          a Redis Sentinel ~ -ERR unknown subcommand 'DOUBTS'. Try SENTINEL HELP. ~ ~
-          something else ~ :1 ~ ~ ''
+          this version ~ *4|$1|m|$7|elected|$1|3|$5|epoch ~ m ~ 3
+          the previous release ~ *4|$1|m|$7|elected|$1|r|$7|foreign ~ m ~ -1
+          a later version ~ *2|$1|r|$5|other ~ '' ~ -1
+          a Redis Sentinel ~ -ERR unknown subcommand 'DOUBTS'. Try SENTINEL HELP. ~ '' ~ -1
+          something else ~ :1 ~ '' ~ -1
           """)
-  void doubtsOfAnotherVoter(String who, String answer, Doubt doubt, String elected) {
+  void recordOfAnotherVoter(String who, String answer, String accepted, long epoch) {
     List<CoreInput> inputs = new CopyOnWriteArrayList<>();
     Map<String, String> answers = Map.of("PING", "+PONG", "SENTINEL", answer.replace("|", "\r\n"));
     LinkOutlet plain = new LinkOutlet(Optional.empty(), Optional.empty());
@@ -43,8 +44,8 @@ class PeerLinkTest {
       try (Link link = PeerLink.open(threads, "c".repeat(40), peer, access, timing, inputs::add)) {
         await().until(() -> inputs.contains(new CoreInput.LinkUp(peer)));
         link.offer(new CoreAction.AskDoubts(peer, "m"));
-        Map<String, Doubt> expected = doubt == null ? Map.of() : Map.of("r", doubt);
-        CoreInput told = new CoreInput.DoubtsTold(peer, "m", expected, elected);
+        GroupRecord record = new GroupRecord(accepted, "", true, Map.of());
+        CoreInput told = new CoreInput.DoubtsTold(peer, "m", new RecordReply(epoch, record, true));
         await().until(() -> inputs.contains(told));
         assertThat(far.heard).contains("SENTINEL DOUBTS m");
       }

@@ -1,0 +1,105 @@
+package io.github.jedisfailover.internal.failover;
+
+/**
+ * Exchanges the group's record with the other monitors, through {@code SENTINEL DOUBTS}. Within an
+ * epoch, any monitor's acceptance of the running master process holds for all of them.
+ */
+final class RecordExchange {
+  /** How long a monitor without a record waits for monitors that do not answer. */
+  private static final long ANSWER_WAIT_MILLIS = 1_000;
+
+  /** How long a leader waits for a monitor that may have accepted the master. */
+  private static final long LEADER_WAIT_MILLIS = 100;
+
+  /** How often a monitor is asked whether it can vote, while it could the last time. */
+  private static final long STATUS_PERIOD_MILLIS = 10_000;
+
+  private final CoreState s;
+
+  RecordExchange(CoreState state) {
+    this.s = state;
+  }
+
+  /** With each tick. Monitors that discover their peers ask them only about a restarted master. */
+  void askIfDue(Group g) {
+    if (!s.discovers) {
+      g.opinions.forEach(
+          (peer, o) -> {
+            long period = o.votes ? STATUS_PERIOD_MILLIS : s.period(Period.ASK);
+            ask(g, peer, Math.max(peer.link.connectedAt(), s.now - period));
+          });
+    }
+  }
+
+  private void ask(Group g, PeerNode peer, long unlessAskedSince) {
+    PeerNode.Opinion o = g.opinions.get(peer);
+    if (peer.link.up() && o.recordAskedAt < unlessAskedSince) {
+      o.recordAskedAt = s.now;
+
+      s.act(new CoreAction.AskDoubts(peer.target, g.name()));
+    }
+  }
+
+  /**
+   * Asks the other monitors about a master process that this one has not accepted.
+   *
+   * @return whether all that can be reached have answered, or the wait for them is over
+   */
+  boolean consult(Group g) {
+    long since = g.term().changedAt();
+    boolean recent = s.now - since < Times.JUDGEMENT;
+    long period = recent ? Times.INFO_PERIOD_AWAITED : Times.INFO_PERIOD_IN_TROUBLE;
+    boolean answered = true;
+    for (PeerNode peer : g.opinions.keySet()) {
+      ask(g, peer, Math.max(since, s.now - period));
+      answered &= g.opinions.get(peer).recordToldAt >= since || !peer.link.isExpected();
+    }
+    return answered || s.now - since >= ANSWER_WAIT_MILLIS;
+  }
+
+  /**
+   * Whether the leader may promote. A monitor that has not voted may have accepted a master that
+   * restarted during the election, and its clients then write there. The request follows the
+   * request for its vote on the same connection, so it accepts nothing after its reply.
+   */
+  boolean nobodyHasAccepted(Group g) {
+    FailoverAttempt failover = g.failover();
+    boolean answered = true;
+    for (PeerNode peer : g.opinions.keySet()) {
+      PeerNode.Opinion o = g.opinions.get(peer);
+      boolean agrees = o.masterDown && o.leaderEpoch >= failover.epoch;
+      if (!agrees && peer.link.up() && !o.sDown) {
+        ask(g, peer, failover.electedAt());
+        answered &= o.recordToldAt >= failover.electedAt();
+      }
+    }
+    return answered || s.now - failover.electedAt() >= LEADER_WAIT_MILLIS;
+  }
+
+  void told(Group g, CoreInput.DoubtsTold in) {
+    PeerNode.Opinion o = g.opinions.get(s.peers.get(in.peer().address()));
+    if (o == null) {
+      return;
+    }
+    RecordReply reply = in.reply();
+    o.votes = reply.votes();
+
+    // A monitor with a later epoch is about to name the master in its hello.
+    o.recordToldAt = reply.epoch() > g.configEpoch() ? o.recordToldAt : s.now;
+    String theirs = reply.record().runId();
+    if (theirs.isEmpty() || g.promotionSeen() || theirs.equals(g.record().runId())) {
+      return;
+    }
+    boolean sameEpoch = reply.epoch() == g.configEpoch();
+    boolean sameMaster =
+        o.direct != null && g.isMaster(s.names, o.direct.master()) || g.configEpoch() > 0;
+    if (theirs.equals(g.master().runId())
+        || sameEpoch && sameMaster && g.record().runId().isEmpty()) {
+      g.record(g.record().adopt(g.master().address(), reply.record()));
+      s.persist();
+      g.nodes().forEach(s::askInfo);
+    } else if (sameEpoch && g.failingOver()) {
+      s.askInfo(g.master()); // It may have restarted since this monitor last reached it.
+    }
+  }
+}

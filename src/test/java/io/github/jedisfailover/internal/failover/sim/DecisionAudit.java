@@ -1,0 +1,168 @@
+package io.github.jedisfailover.internal.failover.sim;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Compares each change of the master process with what Redis Sentinel would choose in the same
+ * state. It fails if the change drops an acknowledged write that Sentinel's choice has, unless the
+ * case is one of the documented exceptions, which it collects.
+ */
+final class DecisionAudit {
+  /** A replica in sync may lack two seconds, and the link-down time has a resolution of one. */
+  private static final int TAIL_IDS = 4 * Workload.IDS_PER_SECOND;
+
+  /** A monitor knows its nodes this long after it started or was paused. */
+  private static final long WARM_UP_MILLIS = 1_500;
+
+  private final SimWorld w;
+  private SimRedis master;
+  private String process;
+  private long epoch;
+
+  /** The data of the node that acknowledged the newest write. Other writes are lost already. */
+  private DataSet served;
+
+  private boolean servedByHand;
+  private long unavailableSince;
+
+  final BitSet acknowledged = new BitSet();
+  final List<Verdict> exceptions = new ArrayList<>();
+  int decisions;
+
+  /** Whether decisions are checked; they are not under Sentinel's own policy. */
+  boolean checks;
+
+  DecisionAudit(SimWorld world) {
+    this.w = world;
+  }
+
+  void acknowledged(SimRedis node, int id, boolean byHand) {
+    acknowledged.set(id);
+    served = node.data.copy();
+    servedByHand = byHand;
+  }
+
+  /** Monitors without state begin with the first epoch. */
+  void forgetEpochs() {
+    master = null;
+    epoch = 0;
+  }
+
+  /** With each moment of replication. */
+  void look() {
+    boolean available =
+        master == null
+            || master.answersSince(w.now)
+                && w.monitors.stream().allMatch(m -> w.connected(m.address, master.address));
+    unavailableSince = available ? w.now : unavailableSince;
+  }
+
+  /** A monitor has told its clients which master to use. */
+  void published(SimMonitor by) {
+    SimRedis next = w.nodes.get(by.master());
+    if (next == null || !by.admits(next) || !next.master() || by.masterEpoch() < epoch) {
+      return;
+    }
+    boolean elected = master != null && next.address != master.address && by.masterEpoch() > epoch;
+    boolean restarted = next == master && !next.runId.equals(process);
+    if (checks && served != null && (elected || restarted)) {
+      decisions++;
+      if (elected) {
+        checkReplacement(w.nodes.get(master.address), next, by);
+      } else {
+        checkAcceptance(next, by);
+      }
+    }
+    master = next;
+    process = next.runId;
+    epoch = by.masterEpoch();
+    unavailableSince = elected || restarted ? w.now : unavailableSince;
+    w.clients.byHand = elected ? next : w.clients.byHand;
+  }
+
+  private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
+    long downMillis = w.now - unavailableSince;
+    boolean down = downMillis >= w.settings.downAfterMillis() - 100;
+    Optional<SimRedis> replica = SentinelChoice.among(w, old, by, downMillis);
+    SimRedis theirs = down || old.alive && !old.master() ? replica.orElse(old) : old;
+    BitSet dropped = theirs.keptWrites();
+    dropped.and(served.ids());
+    dropped.andNot(next.data.ids());
+    if (dropped.isEmpty()) {
+      return;
+    }
+    boolean tail = dropped.length() - dropped.nextSetBit(0) <= TAIL_IDS;
+    Optional<Verdict> exception =
+        theirs == old
+            ? excuseForLeaving(old, next, down, tail)
+            : excuseForPassingOver(old, next, theirs);
+    exceptions.add(
+        exception.orElseThrow(
+            () ->
+                new AssertionError(
+                    "%s lacks %d acknowledged writes that Sentinel's choice %s has"
+                        .formatted(next, dropped.cardinality(), theirs))));
+  }
+
+  private Optional<Verdict> excuseForLeaving(
+      SimRedis old, SimRedis next, boolean down, boolean tail) {
+    boolean unobserved = !wasWatchedSince(Math.min(old.endedAt, w.now) - 2 * WARM_UP_MILLIS);
+    if (next.order == SimRedis.Order.PEOPLE) {
+      return Optional.of(Verdict.OPERATOR_PROMOTION);
+    } else if (old.alive && !old.master()) {
+      return Optional.of(Verdict.MASTER_IS_REPLICA);
+    } else if (down) {
+      return Optional.of(Verdict.LATE_MONITORS);
+    } else if (servedByHand && old.alive) {
+      return Optional.of(Verdict.BYPASSING_CLIENTS);
+    } else if (old.alive && old.loadedEmptySnapshotWithoutId()) {
+      return Optional.of(Verdict.EMPTY_SNAPSHOT);
+    } else if (!tail && !unobserved) {
+      return Optional.empty();
+    }
+    boolean justBack = old.alive && w.now - old.readyAt() <= w.decisionMillis();
+    if (old.alive && old.disk.kind != SimDisk.Kind.AOF && old.version < 7) {
+      return Optional.of(Verdict.UNPROVEN_SNAPSHOT);
+    }
+    return !old.alive || justBack ? Optional.of(Verdict.EARLY_FAILOVER) : Optional.empty();
+  }
+
+  private Optional<Verdict> excuseForPassingOver(SimRedis old, SimRedis next, SimRedis theirs) {
+    if (next.order == SimRedis.Order.PEOPLE) {
+      return Optional.of(Verdict.OPERATOR_PROMOTION);
+    } else if (old.alive && !old.master()) {
+      return Optional.of(Verdict.MASTER_IS_REPLICA);
+    } else if (theirs.loadedEmptySnapshotWithoutId()) {
+      return Optional.of(Verdict.EMPTY_SNAPSHOT);
+    }
+    return Optional.empty();
+  }
+
+  /** The protection beyond Sentinel: a master that lost everything does not empty its replicas. */
+  private void checkAcceptance(SimRedis next, SimMonitor by) {
+    if (!next.startedWithoutData() || w.faults || !wasWatchedSince(next.endedAt - WARM_UP_MILLIS)) {
+      return;
+    }
+    for (SimRedis replica : w.nodes.values()) {
+      boolean inSync =
+          !replica.master()
+              && replica.priority != 0
+              && replica.answersSince(next.endedAt)
+              && replica.copying.sourceSince(next.endedAt) == next
+              && replica.data.keys(w.now) > 0
+              && replica.data.in(next.data) == 0
+              && w.connectedSince(by.address, replica.address, next.endedAt);
+      boolean fellThrough = w.now - next.startedAt > w.settings.failoverTimeoutMillis();
+      w.invariants.check(
+          !inSync || fellThrough, next + " is accepted empty, and " + replica + " has the data");
+    }
+  }
+
+  private boolean wasWatchedSince(long since) {
+    return w.monitors.stream()
+        .allMatch(m -> m.alive && m.startedAt <= since && m.stalledUntil <= since);
+  }
+}

@@ -1,0 +1,31 @@
+package io.github.jedisfailover.internal.failover.sim;
+
+import java.util.Comparator;
+import java.util.Optional;
+
+/**
+ * The replica that {@code sentinelSelectSlave} would promote, computed from the true state of the
+ * servers. It shares no code with the monitors.
+ */
+final class SentinelChoice {
+  private SentinelChoice() {}
+
+  /**
+   * @param by the monitor whose view of the network counts
+   * @param downMillis how long the master has been unavailable
+   */
+  static Optional<SimRedis> among(SimWorld w, SimRedis master, SimMonitor by, long downMillis) {
+    long downAfter = w.settings.downAfterMillis();
+    long limit = Math.max(0, downMillis - downAfter) + 10 * downAfter;
+    return w.nodeOrder.stream()
+        .map(w.nodes::get)
+        .filter(n -> !n.address.equals(master.address) && n.answersSince(w.now - 500))
+        .filter(n -> w.connectedSince(by.address, n.address, w.now - 500))
+        .filter(n -> n.reportedPriority() != 0)
+        .filter(n -> n.master() || n.copying.downSeconds(w.now) * 1_000 <= limit)
+        .min(
+            Comparator.comparingInt(SimRedis::reportedPriority)
+                .thenComparingLong(n -> n.master() ? 0 : -n.reportedOffset())
+                .thenComparing(n -> n.runId));
+  }
+}

@@ -1,0 +1,24 @@
+package io.github.jedisfailover.internal.failover.sim;
+
+/** How a history ended, compared with the same history under Sentinel's policy. */
+enum Verdict {
+  BETTER("better"),
+  SAME("same"),
+  CHANCE("worse by chance: no decision dropped a write, a later fault hit another master"),
+  SERVED_SOONER("worse a: only by writes that Sentinel refused"),
+  GUARD("worse b: a persistent group is not started empty, which needs an operator"),
+  EARLY_FAILOVER("worse c: the unreplicated tail of a master that exited (row 4)"),
+  EMPTY_SNAPSHOT("worse d: a Redis 6.2 snapshot without keys looks like a lost volume"),
+  MASTER_IS_REPLICA("worse e: two disks that nothing orders (row 9)"),
+  UNPROVEN_SNAPSHOT("worse f: the unreplicated tail of a snapshot of unknown age (row 7)"),
+  LATE_MONITORS("worse g: a replica fell behind unobserved"),
+  LEFT_ALONE("worse: a node of the group looks foreign (rows C and D)"),
+  OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),
+  BYPASSING_CLIENTS("worse: writes of clients that bypass the monitors (rows 6 and 7)");
+
+  final String text;
+
+  Verdict(String text) {
+    this.text = text;
+  }
+}
