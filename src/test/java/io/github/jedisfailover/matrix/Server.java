@@ -15,12 +15,12 @@ import java.util.Optional;
  * @param program empty if it is not to be had here
  * @param missing why it then is not
  */
-record Server(String name, Optional<Path> program, String missing) {
+public record Server(String name, Optional<Path> program, String missing) {
   /** Where {@code .ci/newer-servers} puts them. */
   private static final Path UNPACKED = Path.of("target", "servers").toAbsolutePath();
 
   /** From the oldest on. */
-  static List<Server> all(Path scratch) {
+  public static List<Server> all(Path scratch) {
     return List.of(
         carried(scratch),
         new Server("Redis 7.0", onPath(), "no redis-server on the PATH"),
