@@ -165,7 +165,7 @@ public final class MonitorConfig {
   }
 
   /**
-   * What happens when too few replicas are left to prove that no such write is missing.
+   * What happens when every available master may lack data.
    *
    * @return the rule
    */
@@ -176,7 +176,7 @@ public final class MonitorConfig {
   /**
    * How long a master whose process has ended may take to come back before it is replaced.
    *
-   * @return zero if it is replaced at once
+   * @return zero if the monitors do not wait for a restart
    */
   public Duration restartGrace() {
     return restartGrace;
@@ -312,9 +312,10 @@ public final class MonitorConfig {
     }
 
     /**
-     * Directory in which this voter keeps its identity, epochs and votes; created if missing. One
-     * directory per voter. Not set: they are kept in memory, and after each start the voter does
-     * not vote until it has heard every other voter's current epoch (see the architecture page).
+     * Directory in which this voter keeps its identity, epochs, votes and its record of the nodes;
+     * created if missing. One directory per voter. If it is not set, they are kept in memory, and
+     * after each start the voter does not vote until it has heard every other voter's current
+     * epoch. Without {@link #copies}, a majority of the voters suffices after 20 s.
      *
      * @param directory the directory
      * @return this builder
@@ -412,8 +413,9 @@ public final class MonitorConfig {
     }
 
     /**
-     * What happens when a master has failed and too few replicas answer to prove that none of those
-     * writes is missing; default {@link WhenUncertain#WAIT}. Counts with {@link #copies}.
+     * What happens when every available master may lack data; default {@link WhenUncertain#WAIT}.
+     * It applies if a persistent group could only continue with a node that started empty and, with
+     * {@link #copies}, if too few replicas answer to prove that no acknowledged write is missing.
      *
      * @param rule the rule
      * @return this builder
@@ -425,8 +427,9 @@ public final class MonitorConfig {
 
     /**
      * How long a master whose process has ended may take to come back before it is replaced, up to
-     * 1 h; default zero. For servers that a supervisor starts again at once, with all their data.
-     * With {@link #copies} above 0 such a master never leads again, and is not waited for.
+     * 1 h; default zero. No election starts during that time, and writes block. For servers that a
+     * supervisor starts again at once, with all their data. With {@link #copies} above 0 such a
+     * master never leads again, and is not waited for.
      *
      * @param grace the duration, in whole milliseconds
      * @return this builder
@@ -441,8 +444,7 @@ public final class MonitorConfig {
      * What the nodes call a command, if their configuration has a {@code rename-command} for it.
      * Call it once for each; default none. The monitors use {@code INFO}, {@code PING}, {@code
      * SLAVEOF}, {@code CONFIG}, {@code CLIENT}, {@code SCRIPT}, {@code MULTI}, {@code EXEC}, {@code
-     * PUBLISH} and {@code SUBSCRIBE}, and to see whose data a node holds {@code SELECT}, {@code
-     * RANDOMKEY} and {@code EXISTS}. Sentinel's {@code rename-command}.
+     * PUBLISH} and {@code SUBSCRIBE}. Sentinel's {@code rename-command}.
      *
      * @param command its usual name
      * @param name what all nodes of the group call it

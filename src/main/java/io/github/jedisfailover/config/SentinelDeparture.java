@@ -7,13 +7,14 @@ package io.github.jedisfailover.config;
  */
 public enum SentinelDeparture {
   /**
-   * A replica that never synchronised, or is empty while another good one is not, is not promoted.
+   * A replica that is provably ahead of Sentinel's choice is promoted instead, and a switchover
+   * takes no replica that has never synchronized. Without it, priority and offset alone decide.
    */
   SYNCED_ONLY,
   /**
-   * A master that was started anew is judged by its data before anybody uses it: if a replica has
-   * more, that one is promoted. Without it a master that comes back empty, or from an old snapshot,
-   * wipes its replicas.
+   * Clients do not use a restarted master until the monitors have accepted it. A replica that is
+   * ahead of it replaces it, and a persistent group is not started empty. Without it, a master that
+   * restarts empty or from an old snapshot overwrites its replicas.
    */
   EMPTY_MASTER,
   /** An epoch far above all known ones is not taken over from one peer alone. */
@@ -49,8 +50,9 @@ public enum SentinelDeparture {
    */
   CLOSER_PINGS,
   /**
-   * A node is made a replica, which deletes what it holds, only if its data are known to be those
-   * of the group. Without it another Redis that got the address of a node is emptied.
+   * A node that appears to belong to another group is not made a replica, which would delete its
+   * data. A master with keys is demoted only after a majority of the voters has confirmed the
+   * epoch. Without it, any server at a member's address is overwritten.
    */
   PROVEN_DEMOTION,
   /**
@@ -100,9 +102,10 @@ public enum SentinelDeparture {
    */
   ALIASES,
   /**
-   * A master whose process has ended is down at once: its connections were closed, new ones are
-   * refused, and its replicas have lost it too. Without it that takes {@code downAfter}, as for one
-   * that is silent; {@link MonitorConfig.Builder#restartGrace} then has no effect.
+   * A master whose process has exited is down at once if the best replica is in sync. It has exited
+   * if its connections were closed, new ones are refused, and its replicas have lost it too.
+   * Without it, the monitors wait for {@code downAfter}, and {@link
+   * MonitorConfig.Builder#restartGrace} has no effect.
    */
   ENDED_MASTER,
 

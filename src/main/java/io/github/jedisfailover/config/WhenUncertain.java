@@ -1,12 +1,15 @@
 package io.github.jedisfailover.config;
 
 /**
- * What the monitors do when a master has failed and too few replicas answer to prove that none of
- * the writes that were confirmed by copies is missing.
+ * What the monitors do when every available master may lack data. That is the case if a persistent
+ * group could only continue with a node that started empty. With {@code copies}, it is also the
+ * case if too few replicas answer to prove that no acknowledged write is missing.
  */
 public enum WhenUncertain {
-  /** Clients wait until enough replicas are back, or people decide. */
+  /** Writes block until the nodes with the data are back, or an operator chooses the master. */
   WAIT,
-  /** The best replica that answers is promoted, and what it lacks is lost. */
+  /**
+   * The best node that answers becomes master, even if it is empty. Data that it lacks are lost.
+   */
   PROMOTE
 }

@@ -3,10 +3,10 @@ package io.github.jedisfailover.internal.failover;
 /**
  * Where this monitor does better than Sentinel; each can be switched off.
  *
- * @param syncedOnly a replica that never synchronised, or is empty while others are not, is not
- *     promoted
- * @param emptyMaster a master that was started anew is judged by its data before it is used, and
- *     counts as down if a replica has more
+ * @param syncedOnly a candidate that is provably ahead replaces Sentinel's choice, and a switchover
+ *     takes no replica that has never synchronized
+ * @param emptyMaster a restarted master is used only once it is accepted, a replica that is ahead
+ *     replaces it (rows 6 and 7), and a persistent group is not started empty
  * @param epochCap an epoch far above all known ones is not taken over from one peer alone
  * @param fastDemotion an old master is made a replica as soon as a majority has confirmed the
  *     configuration: then no newer one can exist
@@ -20,7 +20,8 @@ package io.github.jedisfailover.internal.failover;
  *     of them, and demotes it before anybody is told
  * @param closerPings a node is asked at least twice within {@code down-after-milliseconds}: one
  *     that freezes is noticed after one and a half of them at the latest, and not after two
- * @param provenDemotion a node is made a replica only if its data are known to be the group's
+ * @param provenDemotion a node that appears foreign is not made a replica (rows C and D), and a
+ *     master with keys is demoted only after a majority has confirmed the epoch
  * @param adoption roles that were changed by people are taken over at once
  * @param livingMaster a failover that has not promoted yet ends when the master answers again
  * @param confirmedStart the master of a stored state is used once voters or nodes name it too
@@ -32,7 +33,8 @@ package io.github.jedisfailover.internal.failover;
  *     replica would take them: it has all that the master has
  * @param shortTilt after a stall a monitor judges again once a majority agrees with it
  * @param aliases addresses that lead to one server are one node
- * @param endedMaster a master whose process has ended, as its replicas confirm, is down at once
+ * @param endedMaster a master whose process has ended, as its replicas confirm, is down at once if
+ *     the best candidate is in sync (row 4)
  * @param readersStay clients of a replica keep their connections when it gets another master or
  *     becomes one
  */

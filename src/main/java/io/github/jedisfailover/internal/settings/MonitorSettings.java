@@ -79,7 +79,8 @@ final class MonitorSettings {
                 (d, t) ->
                     d.monitor(t.name())
                         .whenUncertain(t.oneOf(List.of(WhenUncertain.values()), Enum::name)))
-            .about("When too few replicas prove that no such write is missing.", "wait"),
+            .about(
+                "Whether to wait or to promote when every available master may lack data.", "wait"),
         Setting.of(
                 "restartGrace",
                 Duration.class,
