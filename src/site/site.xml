@@ -50,6 +50,7 @@
       <item name="Observability" href="observability.html"/>
       <item name="Command line" href="command-line.html"/>
       <item name="Failure modes" href="failure-modes.html"/>
+      <item name="Failover decisions" href="failover-decisions.html"/>
     </menu>
     <menu name="Inside">
       <item name="Architecture" href="architecture.html"/>
