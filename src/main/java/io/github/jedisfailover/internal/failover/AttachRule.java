@@ -140,7 +140,7 @@ final class AttachRule {
         && s.now - consent.since <= PATIENCE;
   }
 
-  /** With each tick: asks again, and for replicas that copy the master of their own accord. */
+  /** With each tick: asks again. */
   void look(Group g) {
     if (!g.countsCopies()) {
       return;
@@ -155,10 +155,12 @@ final class AttachRule {
             .forEach(p -> ask(g, p, e.getKey()));
       }
     }
-    if (!g.failingOver()
-        && g.master().info() != null
-        && g.master().reportsMaster()
-        && !g.master().sDown()) {
+    }
+
+  /** After an INFO of the master: asks for replicas that have connected by themselves. */
+  void read(Group g) {
+    Attachments a = g.attachments();
+    if (g.countsCopies() && !g.failingOver() && g.master().reportsMaster() && !g.master().sDown()) {
       for (NodeAddress node : connectedReplicas(s, g)) {
         if (!a.agreed.contains(node) && !a.open.containsKey(node)) {
           ask(g, node, null);

@@ -13,6 +13,7 @@ final class InfoRule {
   private final ReplicaRule replicas;
   private final AliasRule aliases;
   private final SeedRule seeds;
+  private final AttachRule attaching;
   private final LevelRule levels;
   private final RemovalRule removals;
 
@@ -22,13 +23,15 @@ final class InfoRule {
       MasterRule masters,
       ReplicaRule replicas,
       AliasRule aliases,
-      SeedRule seeds) {
+      SeedRule seeds,
+      AttachRule attaching) {
     this.s = state;
     this.flow = flow;
     this.masters = masters;
     this.replicas = replicas;
     this.aliases = aliases;
     this.seeds = seeds;
+    this.attaching = attaching;
     this.levels = new LevelRule(state);
     this.removals = new RemovalRule(state);
   }
@@ -117,6 +120,7 @@ final class InfoRule {
     levels.read(g);
     removals.read(g);
     if (n == g.master()) {
+      attaching.read(g);
       g.replicas.values().stream().filter(r -> isAwaitedNow(g, r)).forEach(s::askInfo);
     }
     if (n == g.master() && g.failover().handover() != null) {

@@ -97,8 +97,9 @@ record ReplicationStatus(
       return true;
     }
     boolean syncedFromOther = other.isMaster() && data().sameHistory(other.data());
-    // Without persistence, a file is what some earlier full resynchronization left behind.
-    if (syncedFromOther || isBlank() || isUnsynced() && !record.durable()) {
+    // Without persistence, a snapshot is what some earlier full resynchronization left behind.
+    boolean leftOver = isUnsynced() && !record.durable() && !data().startup().appendOnly();
+    if (syncedFromOther || isBlank() || leftOver) {
       return false;
     }
     boolean hasRecorded = isOnRecordedId();

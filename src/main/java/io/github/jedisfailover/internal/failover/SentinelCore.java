@@ -106,7 +106,8 @@ public final class SentinelCore implements MonitorCore {
     tilt = new TiltRule(s, detection, flow);
     aliases = new AliasRule(s);
     seeds = new SeedRule(s);
-    infos = new InfoRule(s, flow, masters, new ReplicaRule(s, hellos, aliases), aliases, seeds);
+    ReplicaRule replicas = new ReplicaRule(s, hellos, aliases);
+    infos = new InfoRule(s, flow, masters, replicas, aliases, seeds, attaching);
     links = new LinkRule(s, infos, hellos);
     members = new MemberRule(s, infos);
     groups = new GroupRule(s, seeds, peers);

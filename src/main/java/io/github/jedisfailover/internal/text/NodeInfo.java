@@ -1,16 +1,17 @@
 package io.github.jedisfailover.internal.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What a Redis server says of itself in a reply to {@code INFO}, or in a section of it. Each field
@@ -20,11 +21,15 @@ import java.util.stream.Stream;
 public final class NodeInfo {
   public static final NodeInfo NONE = parse("");
 
-  private static final Predicate<String> REPLICA = Pattern.compile("slave\\d+").asMatchPredicate();
-  private static final Predicate<String> DATABASE = Pattern.compile("db\\d+").asMatchPredicate();
-
   private final String text;
-  private volatile Map<String, String> fields; // null as long as single ones will do
+
+  /** Three offsets into the text for each field: its start, its colon and its end. */
+  private final int[] index;
+
+  /** The part of the index that this instance uses. */
+  private final int first;
+
+  private final int end;
 
   /**
    * A replica as its master lists it.
@@ -33,37 +38,47 @@ public final class NodeInfo {
    */
   public record Replica(NodeAddress address, String state, long lagSeconds) {}
 
-  private NodeInfo(String text, Map<String, String> fields) {
+  private NodeInfo(String text, int[] index, int first, int end) {
     this.text = text;
-    this.fields = fields;
+    this.index = index;
+    this.first = first;
+    this.end = end;
   }
 
-  /** Never fails. */
+  /** Never fails. Indexes the lines in one pass, and creates strings only for fields that are read. */
   public static NodeInfo parse(String text) {
-    return new NodeInfo(text, null);
-  }
-
-  private static Map<String, String> all(String text) {
-    Map<String, String> fields = new LinkedHashMap<>();
-    text.lines()
-        .forEach(
-            line -> {
-              int colon = line.indexOf(':');
-              if (colon > 0) {
-                fields.put(line.substring(0, colon), line.substring(colon + 1));
-              }
-            });
-    return Collections.unmodifiableMap(fields);
+    byte[] chars = text.getBytes(StandardCharsets.ISO_8859_1);
+    if (chars.length != text.length()) { // a surrogate pair became one byte
+      chars = new byte[text.length()];
+      for (int i = 0; i < chars.length; i++) {
+        chars[i] = (byte) Math.min(text.charAt(i), Byte.MAX_VALUE);
+      }
+    }
+    int[] index = new int[3 * (chars.length / 20 + 1)];
+    int size = 0;
+    int start = 0;
+    int colon = -1;
+    for (int i = 0; i <= chars.length; i++) {
+      int c = i < chars.length ? chars[i] : '\n';
+      if (c == ':' && colon < 0) {
+        colon = i;
+      } else if (c == '\n' || c == '\r') {
+        if (colon > start) {
+          index = size < index.length ? index : Arrays.copyOf(index, 2 * size);
+          index[size++] = start;
+          index[size++] = colon;
+          index[size++] = i;
+        }
+        start = i + 1;
+        colon = -1;
+      }
+    }
+    return new NodeInfo(text, index, 0, size);
   }
 
   /** What stands behind this field; for those who read line by line, as Sentinel does. */
   public NodeInfo after(String name) {
-    Map<String, String> rest = new LinkedHashMap<>();
-    fields().entrySet().stream()
-        .dropWhile(f -> !f.getKey().equals(name))
-        .skip(1)
-        .forEach(f -> rest.put(f.getKey(), f.getValue()));
-    return new NodeInfo(text, Collections.unmodifiableMap(rest));
+    return new NodeInfo(text, index, Math.min(find(name) + 3, end), end);
   }
 
   /** The reply as it came. */
@@ -73,37 +88,51 @@ public final class NodeInfo {
 
   /** By name, in the order of the reply. */
   public Map<String, String> fields() {
-    Map<String, String> known = fields;
-    if (known == null) {
-      known = all(text);
-      fields = known;
+    Map<String, String> fields = new LinkedHashMap<>();
+    for (int i = first; i < end; i += 3) {
+      fields.put(name(i), value(i));
     }
-    return known;
+    return Collections.unmodifiableMap(fields);
   }
 
   /** Empty if there is none of this name. */
   public String field(String name) {
-    Map<String, String> known = fields;
-    return known == null ? find(name) : known.getOrDefault(name, "");
+    int i = find(name);
+    return i < end ? value(i) : "";
   }
 
-  /** Some reads wait for this: they need a few fields, and no map. */
-  private String find(String name) {
-    for (int line = 0; line >= 0 && line < text.length(); line = next(line)) {
-      int colon = line + name.length();
-      if (text.startsWith(name, line) && colon < text.length() && text.charAt(colon) == ':') {
-        int end = next(line) < 0 ? text.length() : next(line) - 1;
-        boolean windows = end > colon + 1 && text.charAt(end - 1) == '\r';
-        return text.substring(colon + 1, windows ? end - 1 : end);
+  private int find(String name) {
+    int length = name.length();
+    int i = first;
+    while (i < end && (index[i + 1] - index[i] != length || !text.startsWith(name, index[i]))) {
+      i += 3;
+    }
+    return i;
+  }
+
+  private String name(int i) {
+    return text.substring(index[i], index[i + 1]);
+  }
+
+  private String value(int i) {
+    return text.substring(index[i + 1] + 1, index[i + 2]);
+  }
+
+  /** The fields whose name is this prefix and a number, such as {@code db0}. */
+  private Map<String, String> numbered(String prefix) {
+    Map<String, String> found = new LinkedHashMap<>();
+    for (int i = first; i < end; i += 3) {
+      int digits = index[i + 1];
+      while (digits > index[i] && text.charAt(digits - 1) >= '0' && text.charAt(digits - 1) <= '9') {
+        digits--;
+      }
+      if (digits < index[i + 1]
+          && digits - index[i] == prefix.length()
+          && text.startsWith(prefix, index[i])) {
+        found.put(name(i), value(i));
       }
     }
-    return "";
-  }
-
-  /** Where the line after this one begins; negative if it is the last. */
-  private int next(int line) {
-    int end = text.indexOf('\n', line);
-    return end < 0 ? -1 : end + 1;
+    return found;
   }
 
   public OptionalLong number(String name) {
@@ -190,7 +219,7 @@ public final class NodeInfo {
   /** The one before, which this one continues: whose copy a promoted replica was. */
   public String formerHistory() {
     String id = field("master_replid2");
-    return id.chars().allMatch(c -> c == '0') ? "" : id;
+    return id.replace("0", "").isEmpty() ? "" : id;
   }
 
   /** The first offset that is not in the former history. */
@@ -233,7 +262,9 @@ public final class NodeInfo {
 
   /** Those that can be named. */
   public List<Replica> replicas() {
-    return values(REPLICA).flatMap(line -> replica(line).stream()).toList();
+    List<Replica> replicas = new ArrayList<>();
+    numbered("slave").values().forEach(line -> replica(line).ifPresent(replicas::add));
+    return List.copyOf(replicas);
   }
 
   /** The second connection over which a replica of Redis 8 or Valkey 8 gets its copy is none. */
@@ -257,27 +288,26 @@ public final class NodeInfo {
 
   /** In all databases; empty if the reply is without that section. */
   public OptionalLong keys() {
-    return text.contains("# Keyspace") ? OptionalLong.of(sum("keys")) : OptionalLong.empty();
+    return text.lastIndexOf("# Keyspace") >= 0 ? OptionalLong.of(sum("keys")) : OptionalLong.empty();
   }
+
+
 
   /** The numbers of those that have keys. */
   public List<Integer> databases() {
-    return fields().keySet().stream()
-        .filter(DATABASE)
+    return numbered("db").keySet().stream()
         .map(name -> (int) Parsed.number(name.substring(2)).orElse(0))
         .toList();
   }
 
-  private long sum(String part) {
-    return values(DATABASE)
-        .mapToLong(db -> Parsed.number(parts(db).getOrDefault(part, "")).orElse(0))
-        .sum();
-  }
 
-  private Stream<String> values(Predicate<String> names) {
-    return fields().entrySet().stream()
-        .filter(f -> names.test(f.getKey()))
-        .map(Map.Entry::getValue);
+
+  private long sum(String part) {
+    long sum = 0;
+    for (String database : numbered("db").values()) {
+      sum += Parsed.number(parts(database).getOrDefault(part, "")).orElse(0);
+    }
+    return sum;
   }
 
   /** {@code ip=10.0.0.1,port=6379} and the like. */

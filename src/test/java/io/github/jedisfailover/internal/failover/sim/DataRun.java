@@ -40,6 +40,7 @@ final class DataRun {
   DataRun play() {
     SimInstallation.of(w);
     w.faults = w.random.nextInt(5) == 0;
+    w.tell("%s; messages are %s", w.settings, w.faults ? "lost and delayed" : "delivered");
     Random dice = new Random(w.random.nextLong());
     // After some seconds each voter has a memory.
     w.runFor(dice.nextInt(10) == 0 ? 1_500 : 5_000);
@@ -60,6 +61,7 @@ final class DataRun {
   }
 
   private void playAccidents(Accidents accidents, Random dice) {
+    w.audit.operatorWrites = true;
     int many = 1 + dice.nextInt(3);
     if (Scene.play(w, accidents, new Random(dice.nextLong()))) {
       w.runFor(dice.nextInt(8_000));
@@ -104,7 +106,8 @@ final class DataRun {
     int theirs = sentinel.lost().cardinality();
     if (lost.cardinality() <= theirs) {
       boolean same = lost.cardinality() == theirs && needsOperator() == sentinel.needsOperator();
-      return same ? Verdict.SAME : Verdict.BETTER;
+      boolean earned = w.audit.gained || needsOperator() != sentinel.needsOperator();
+      return same ? Verdict.SAME : earned ? Verdict.BETTER : Verdict.BETTER_BY_CHANCE;
     }
     if (!w.audit.exceptions.isEmpty()) {
       return w.audit.exceptions.get(0);
@@ -120,11 +123,14 @@ final class DataRun {
     }
     SimMonitor monitor = w.monitors.get(0);
     SimRedis recorded = w.nodes.get(monitor.master());
-    w.invariants.check(recorded != null, "the monitors find no master, and Sentinel does");
+    if (recorded == null) {
+      w.invariants.check(monitor.disk == null, "a monitor with state names no master");
+      return Verdict.NO_STATE;
+    }
     SimRedis theirs =
         recorded.alive && recorded.master()
             ? recorded
-            : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt).orElse(null);
+            : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt, null).orElse(null);
     if (theirs == null) {
       return Verdict.CHANCE; // Sentinel finds no candidate in this state either.
     }

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import java.util.Map;
+import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -28,9 +30,18 @@ final class DecisionAudit {
   private boolean servedByHand;
   private long unavailableSince;
 
+  /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
+  private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
+
   final BitSet acknowledged = new BitSet();
   final List<Verdict> exceptions = new ArrayList<>();
   int decisions;
+
+  /** Whether a decision kept an acknowledged write that Sentinel's choice lacks. */
+  boolean gained;
+
+  /** Whether an operator writes to the last elected master while no monitor runs. */
+  boolean operatorWrites;
 
   /** Whether decisions are checked; they are not under Sentinel's own policy. */
   boolean checks;
@@ -60,6 +71,13 @@ final class DecisionAudit {
     unavailableSince = available ? w.now : unavailableSince;
   }
 
+  /** Just before a replica is promoted, which changes what it reports. */
+  void promoting(SimRedis next, SimMonitor by) {
+    if (master != null && !next.master()) {
+      alternatives.put(next.runId, SentinelChoice.among(w, master, by, w.now - unavailableSince, next));
+    }
+  }
+
   /** A monitor has told its clients which master to use. */
   void published(SimMonitor by) {
     SimRedis next = w.nodes.get(by.master());
@@ -80,17 +98,19 @@ final class DecisionAudit {
     process = next.runId;
     epoch = by.masterEpoch();
     unavailableSince = elected || restarted ? w.now : unavailableSince;
-    w.clients.byHand = elected ? next : w.clients.byHand;
+    w.clients.byHand = elected && operatorWrites ? next : w.clients.byHand;
   }
 
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
     boolean down = downMillis >= w.settings.downAfterMillis() - 100;
-    Optional<SimRedis> replica = SentinelChoice.among(w, old, by, downMillis);
+    Optional<SimRedis> replica = 
+        alternatives.containsKey(next.runId)
+            ? alternatives.remove(next.runId)
+            : SentinelChoice.among(w, old, by, downMillis, next);
     SimRedis theirs = down || old.alive && !old.master() ? replica.orElse(old) : old;
-    BitSet dropped = theirs.keptWrites();
-    dropped.and(served.ids());
-    dropped.andNot(next.data.ids());
+    gained |= !onlyIn(next.data.ids(), theirs.keptWrites()).isEmpty();
+    BitSet dropped = onlyIn(theirs.keptWrites(), next.data.ids());
     if (dropped.isEmpty()) {
       return;
     }
@@ -105,6 +125,12 @@ final class DecisionAudit {
                 new AssertionError(
                     "%s lacks %d acknowledged writes that Sentinel's choice %s has"
                         .formatted(next, dropped.cardinality(), theirs))));
+  }
+
+  private BitSet onlyIn(BitSet writes, BitSet others) {
+    writes.and(served.ids());
+    writes.andNot(others);
+    return writes;
   }
 
   private Optional<Verdict> excuseForLeaving(

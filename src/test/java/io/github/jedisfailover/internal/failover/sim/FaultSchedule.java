@@ -33,6 +33,7 @@ final class FaultSchedule {
   /** Schedules all faults. No random number is drawn while they happen. */
   void begin() {
     nodes.stream().skip(1).forEach(n -> n.priority = oneOf(100, 100, 100, 100, 10, 10, 0));
+    w.tell("priorities: %s", nodes.stream().map(n -> n.priority).toList());
     for (int faults = oneOf(1, 1, 2, 2, 3, 4); faults > 0; faults--) {
       nodes.stream().skip(1).filter(n -> dice.nextInt(10) < 3).forEach(this::degrade);
       time += oneOf(300, 1_000, 3_000, 3_000, 12_000);

@@ -103,6 +103,7 @@ final class SimServers {
     if (action instanceof CoreAction.MakeMaster) {
       w.tell("%s makes %s the master: %s", m, node, node.data);
 
+      w.audit.promoting(node, m);
       node.lead(SimRedis.Order.MONITOR, w.now);
       node.rewrite();
     } else if (action instanceof CoreAction.MakeReplicaOf a) {

@@ -2,7 +2,8 @@ package io.github.jedisfailover.internal.failover.sim;
 
 /** How a history ended, compared with the same history under Sentinel's policy. */
 enum Verdict {
-  BETTER("better"),
+  BETTER("better: a decision kept more writes, or Sentinel needs an operator"),
+  BETTER_BY_CHANCE("better by chance"),
   SAME("same"),
   CHANCE("worse by chance: no decision dropped a write, a later fault hit another master"),
   SERVED_SOONER("worse a: only by writes that Sentinel refused"),
@@ -12,7 +13,8 @@ enum Verdict {
   MASTER_IS_REPLICA("worse e: two disks that nothing orders (row 9)"),
   UNPROVEN_SNAPSHOT("worse f: the unreplicated tail of a snapshot of unknown age (row 7)"),
   LATE_MONITORS("worse g: a replica fell behind unobserved"),
-  LEFT_ALONE("worse: a node of the group looks foreign (rows C and D)"),
+  NO_STATE("worse: monitors without any state find several masters"),
+  LEFT_ALONE("worse: a node looks foreign (rows C and D), or is not known as a member"),
   OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),
   BYPASSING_CLIENTS("worse: writes of clients that bypass the monitors (rows 6 and 7)");
 
