@@ -155,7 +155,7 @@ final class AttachRule {
             .forEach(p -> ask(g, p, e.getKey()));
       }
     }
-    }
+  }
 
   /** After an INFO of the master: asks for replicas that have connected by themselves. */
   void read(Group g) {

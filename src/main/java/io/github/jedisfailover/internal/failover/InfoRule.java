@@ -72,11 +72,10 @@ final class InfoRule {
       return Times.INFO_PERIOD_AWAITED;
     }
     if (n == g.master()) {
-      long often =
-          s.departures.adoption() || s.departures.endedMaster()
-              ? Times.INFO_PERIOD_IN_TROUBLE
-              : Long.MAX_VALUE;
-      return Math.min(s.period(Period.INFO), often); // only it tells that people have demoted it
+      // Its offset and its role matter to a failover, for which a master alone has no candidate.
+      boolean watched = s.departures.adoption() || s.departures.endedMaster();
+      boolean often = watched && !(s.discovers && g.replicas.isEmpty());
+      return Math.min(s.period(Period.INFO), often ? Times.INFO_PERIOD_IN_TROUBLE : Long.MAX_VALUE);
     }
 
     boolean trouble = n.aliasOf() == null && isInTrouble(g, n);

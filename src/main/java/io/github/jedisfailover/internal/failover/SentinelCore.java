@@ -191,8 +191,8 @@ public final class SentinelCore implements MonitorCore {
       links.take(input);
     }
     Group g = s.groups.get(input.masterName());
-    if (g == null) {
-      return List.of();
+    if (g == null || input instanceof CoreInput.PingSent || input instanceof CoreInput.HelloSaid) {
+      return List.of(); // Those two only move a timer.
     }
     take(g, input);
     return List.of(g);

@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -45,7 +44,9 @@ public final class NodeInfo {
     this.end = end;
   }
 
-  /** Never fails. Indexes the lines in one pass, and creates strings only for fields that are read. */
+  /**
+   * Never fails. Indexes the lines in one pass, and creates strings only for fields that are read.
+   */
   public static NodeInfo parse(String text) {
     byte[] chars = text.getBytes(StandardCharsets.ISO_8859_1);
     if (chars.length != text.length()) { // a surrogate pair became one byte
@@ -123,7 +124,9 @@ public final class NodeInfo {
     Map<String, String> found = new LinkedHashMap<>();
     for (int i = first; i < end; i += 3) {
       int digits = index[i + 1];
-      while (digits > index[i] && text.charAt(digits - 1) >= '0' && text.charAt(digits - 1) <= '9') {
+      while (digits > index[i]
+          && text.charAt(digits - 1) >= '0'
+          && text.charAt(digits - 1) <= '9') {
         digits--;
       }
       if (digits < index[i + 1]
@@ -288,10 +291,10 @@ public final class NodeInfo {
 
   /** In all databases; empty if the reply is without that section. */
   public OptionalLong keys() {
-    return text.lastIndexOf("# Keyspace") >= 0 ? OptionalLong.of(sum("keys")) : OptionalLong.empty();
+    return text.lastIndexOf("# Keyspace") >= 0
+        ? OptionalLong.of(sum("keys"))
+        : OptionalLong.empty();
   }
-
-
 
   /** The numbers of those that have keys. */
   public List<Integer> databases() {
@@ -299,8 +302,6 @@ public final class NodeInfo {
         .map(name -> (int) Parsed.number(name.substring(2)).orElse(0))
         .toList();
   }
-
-
 
   private long sum(String part) {
     long sum = 0;

@@ -130,7 +130,8 @@ final class DataRun {
     SimRedis theirs =
         recorded.alive && recorded.master()
             ? recorded
-            : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt, null).orElse(null);
+            : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt, null)
+                .orElse(null);
     if (theirs == null) {
       return Verdict.CHANCE; // Sentinel finds no candidate in this state either.
     }

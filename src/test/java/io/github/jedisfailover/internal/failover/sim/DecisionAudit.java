@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.failover.sim;
 
-import java.util.Map;
-import java.util.HashMap;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -74,7 +74,8 @@ final class DecisionAudit {
   /** Just before a replica is promoted, which changes what it reports. */
   void promoting(SimRedis next, SimMonitor by) {
     if (master != null && !next.master()) {
-      alternatives.put(next.runId, SentinelChoice.among(w, master, by, w.now - unavailableSince, next));
+      alternatives.put(
+          next.runId, SentinelChoice.among(w, master, by, w.now - unavailableSince, next));
     }
   }
 
@@ -104,7 +105,7 @@ final class DecisionAudit {
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
     boolean down = downMillis >= w.settings.downAfterMillis() - 100;
-    Optional<SimRedis> replica = 
+    Optional<SimRedis> replica =
         alternatives.containsKey(next.runId)
             ? alternatives.remove(next.runId)
             : SentinelChoice.among(w, old, by, downMillis, next);

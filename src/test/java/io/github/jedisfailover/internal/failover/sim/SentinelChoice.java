@@ -15,13 +15,14 @@ final class SentinelChoice {
    * @param downMillis how long the master has been unavailable
    * @param heard a node that has certainly answered that monitor; {@code null} if there is none
    */
-  static Optional<SimRedis> among(SimWorld w, SimRedis master, SimMonitor by, long downMillis, SimRedis heard) {
+  static Optional<SimRedis> among(
+      SimWorld w, SimRedis master, SimMonitor by, long downMillis, SimRedis heard) {
     long downAfter = w.settings.downAfterMillis();
     long limit = Math.max(0, downMillis - downAfter) + 10 * downAfter;
     return w.nodeOrder.stream()
         .map(w.nodes::get)
         .filter(n -> !n.address.equals(master.address))
-.filter(n -> n == heard || isHeard(w, n, by))
+        .filter(n -> n == heard || isHeard(w, n, by))
         .filter(n -> n.reportedPriority() != 0)
         .filter(n -> n.master() || n.copying.downSeconds(w.now) * 1_000 <= limit)
         .min(
