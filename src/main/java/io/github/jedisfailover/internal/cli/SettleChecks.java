@@ -73,6 +73,14 @@ final class SettleChecks {
               + " have the old one: both sides then take writes, and when they meet again this"
               + " decision counts and the writes of the other side are lost.");
     }
+    List<NodeAddress> silent =
+        facts.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList();
+    if (!silent.isEmpty() && DataSides.different(facts).isEmpty()) {
+      risks.add(
+          "Every node that answers is empty. The data of "
+              + silent
+              + " cannot be saved, and are deleted when these nodes return as replicas.");
+    }
     return risks;
   }
 }

@@ -26,9 +26,9 @@ import redis.clients.jedis.exceptions.JedisException;
     name = "settle",
     description = {
       "Shows what each node holds, and makes the one that you name the master.",
-      "For what monitors cannot decide: too few of them are left, nothing tells which of two data"
-          + " sets is newer, or a backup was restored. What only other nodes have is saved to a"
-          + " file first. Without a node it only asks."
+      "Use it if too few monitors are left, if the monitors wait for a node that will not return,"
+          + " or after restoring a backup. Data that only other nodes may have are saved to a file"
+          + " first. Without a node it changes nothing."
     },
     mixinStandardHelpOptions = true,
     footer = {

@@ -38,7 +38,7 @@ final class SettleText {
       lines.add(Wrapped.text(sides.get(0).address() + " has all that the others have.", "", ""));
     } else if (sides.size() > 1) {
       String names = sides.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
-      lines.add(Wrapped.text("Each of these has data that the others lack: " + names, "", ""));
+      lines.add(Wrapped.text("Each of these may have data that the others lack: " + names, "", ""));
     }
     risks.forEach(r -> lines.add(terminal.bad(Wrapped.text(r, "! ", "  "))));
     lines.add("");

@@ -44,12 +44,12 @@ record Settled(
   }
 
   private String left() {
-    return "does not copy it yet. If monitors leave it alone, nothing shows that its data are the"
-        + " group's: only if they may be deleted REPLICAOF "
+    return "does not replicate from it yet. If status reports that the node is left out and its data"
+        + " may be deleted, run REPLICAOF "
         + to.host()
         + " "
         + to.port()
-        + " there";
+        + " on it";
   }
 
   private static void warn(Terminal terminal, String text) {

@@ -5,14 +5,20 @@ import io.github.jedisfailover.internal.doctor.Facts;
 import io.github.jedisfailover.internal.doctor.Finding;
 import io.github.jedisfailover.internal.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
+import io.github.jedisfailover.internal.doctor.Rule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /** The status as people read it. */
 final class StatusText {
   private static final String UNKNOWN = "-";
+
+  /** Findings that last until an operator acts. They are shown with their fix. */
+  private static final Set<Rule> NEED_OPERATOR =
+      Set.of(Rule.FAILOVER_PREVENTED, Rule.NODE_LEFT_OUT, Rule.QUORUM_UNREACHABLE);
 
   private StatusText() {}
 
@@ -29,11 +35,13 @@ final class StatusText {
     if (!wrong.isEmpty()) {
       lines.add("");
     }
-    wrong.forEach(
-        f ->
-            lines.add(
-                terminal.bad(
-                    Wrapped.text("! " + String.join(", ", f.where()) + " " + f.what(), "", "  "))));
+    for (Finding finding : wrong) {
+      String problem = "! " + String.join(", ", finding.where()) + " " + finding.what();
+      lines.add(terminal.bad(Wrapped.text(problem, "", "  ")));
+      if (NEED_OPERATOR.contains(finding.rule())) {
+        lines.add(Wrapped.text(finding.mend(), "  -> ", "     "));
+      }
+    }
     return lines;
   }
 

@@ -49,9 +49,10 @@ final class LinkRules {
     return Finding.at(
         Rule.DATA_UNDECIDED,
         List.of(replica.address()),
-        "holds data that the master lacks: the monitors keep it apart, and clients may wait",
-        "look again: mostly it becomes the master within seconds. Else decide whose data count:"
-            + " jedis-failover settle shows what each node holds");
+        "is detached from replication to protect its data while the monitors choose a master:"
+            + " clients may wait",
+        "check again in a few seconds. If it stays detached, failover-prevented gives the reason,"
+            + " and jedis-failover settle shows what each node holds");
   }
 
   private static Optional<Finding> follows(Facts facts, NodeFacts replica) {

@@ -22,9 +22,9 @@ final class MonitorRules {
             disagreement(facts),
             opinions(facts),
             differences(facts),
-            remarks(facts, Rule.FAILOVER_PREVENTED, Remarks.OBSTACLES),
-            remarks(facts, Rule.FAILOVER_LIMITED, Remarks.LIMITS),
-            remarks(facts, Rule.FAILOVER_LIMITED, Remarks.BESIDES))
+            remarks(facts, Remarks.OBSTACLES),
+            remarks(facts, Remarks.LIMITS),
+            remarks(facts, Remarks.BESIDES))
         .flatMap(s -> s);
   }
 
@@ -79,20 +79,39 @@ final class MonitorRules {
   }
 
   /** What they found out ahead of the next failover. */
-  private static Stream<Finding> remarks(Facts facts, Rule rule, String field) {
+  private static Stream<Finding> remarks(Facts facts, String field) {
     Map<String, List<MonitorFacts>> tellers = new TreeMap<>();
     for (MonitorFacts monitor : facts.watching()) {
-      Remarks.split(monitor.field(field))
+      Remarks.split(monitor.field(field)).stream()
+          .filter(r -> !hasOwnFinding(facts, monitor, r))
           .forEach(r -> tellers.computeIfAbsent(r, any -> new ArrayList<>()).add(monitor));
     }
     return tellers.entrySet().stream()
         .map(
             r ->
                 Finding.at(
-                    rule,
+                    rule(field, r.getKey()),
                     r.getValue().stream().map(MonitorFacts::address).toList(),
                     "say: " + Remarks.what(r.getKey()),
                     Remarks.mend(r.getKey())));
+  }
+
+  /** Whether {@code quorum-unreachable} or {@code several-masters} reports the same problem. */
+  private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, String remark) {
+    if (remark.contains(Remarks.TOO_FEW_VOTERS)) {
+      return monitor.quorumCheck().startsWith("NOQUORUM");
+    }
+    return facts.masters().size() > 1
+        && facts.masters().stream()
+            .anyMatch(m -> remark.startsWith("Node " + m.address() + Remarks.SECOND_MASTER));
+  }
+
+  private static Rule rule(String field, String remark) {
+    if (field.equals(Remarks.OBSTACLES)) {
+      return Rule.FAILOVER_PREVENTED;
+    }
+    boolean leftOut = remark.contains(Remarks.LEFT_OUT) || remark.contains(Remarks.SECOND_MASTER);
+    return leftOut ? Rule.NODE_LEFT_OUT : Rule.FAILOVER_LIMITED;
   }
 
   private static Stream<Finding> disagreement(Facts facts) {

@@ -10,7 +10,8 @@ import java.util.Locale;
 public enum Rule {
   NO_MASTER(DANGER, true, "no node that answers says that it is a master"),
   SEVERAL_MASTERS(DANGER, true, "more than one node says that it is a master"),
-  DATA_UNDECIDED(DANGER, true, "nothing tells whose data are newer: monitors keep a replica apart"),
+  DATA_UNDECIDED(DANGER, true, "the monitors have detached a replica to protect its data"),
+  NODE_LEFT_OUT(DANGER, true, "the monitors do not make a node a replica of the master"),
   NODE_SILENT(DANGER, true, "a node does not answer"),
   ANSWER_REFUSED(DANGER, true, "a node or monitor answers with an error: login, rights"),
   ADDRESS_UNREACHABLE(DANGER, true, "an announced address cannot be reached: NAT or containers"),
@@ -27,7 +28,8 @@ public enum Rule {
   VOTES_WITHHELD(DANGER, true, "a monitor cannot store its votes, and gives none"),
   NO_REPLICA(DANGER, false, "there is no replica"),
   NO_CANDIDATE(DANGER, false, "all replicas have `replica-priority 0`"),
-  FAILOVER_PREVENTED(DANGER, false, "monitors found a node that they cannot promote or demote"),
+  FAILOVER_PREVENTED(
+      DANGER, true, "the monitors report that no failover is possible, or that clients wait"),
   NO_PERSISTENCE(DANGER, false, "the master keeps nothing on disk"),
   REPLICA_WRITABLE(DANGER, false, "`replica-read-only no`"),
   MASTERAUTH_MISSING(DANGER, false, "a node has no `masterauth`, and the group has a password"),
@@ -35,7 +37,8 @@ public enum Rule {
   TOO_FEW_MONITORS(DANGER, false, "fewer than three monitors"),
   QUORUM_NEEDS_ALL(DANGER, false, "the quorum needs every monitor: without one no failover"),
   MONITORS_ON_ONE_HOST(DANGER, false, "without one host there is no majority of monitors"),
-  FAILOVER_LIMITED(WARNING, false, "a node would do only a part of what a failover asks of it"),
+  FAILOVER_LIMITED(
+      WARNING, false, "the monitors report a problem that does not prevent a failover"),
   UNMONITORED(WARNING, false, "no monitor watches the master"),
   COPIES_UNCOUNTED(WARNING, false, "some monitors count copies, and others promote without"),
   MIN_REPLICAS_UNSET(WARNING, false, "`min-replicas-to-write 0`"),
@@ -57,6 +60,7 @@ public enum Rule {
   MONITORS_SHARE_HOST(NOTE, false, "several monitors on one host, without harm to the majority"),
   MONITORS_UNSEEN(NOTE, false, "monitors watch the group, and none was named to be checked"),
   MAXMEMORY_UNSET(NOTE, false, "`maxmemory 0`"),
+  PASSWORD_UNSET(NOTE, false, "a node needs no password: use one password per group"),
   REPLICAS_FED_LATE(NOTE, false, "`repl-disable-tcp-nodelay yes`: more reads are the master's"),
   COPIES_IN_MEMORY(NOTE, false, "copies are counted, and are not on disk when they confirm"),
   START_ROLE_UNSEEN(NOTE, false, "copies are counted: servers must start as nobody's replica"),

@@ -33,6 +33,7 @@ final class ServerRules {
   static Stream<Finding> of(Facts facts) {
     return Stream.of(
             logins(facts),
+            passwords(facts),
             alike(facts),
             versions(facts),
             clocks(facts),
@@ -63,6 +64,20 @@ final class ServerRules {
             "set requirepass (or ACL users) and masterauth; protected-mode yes alone would lock out"
                 + " replicas and clients. If a firewall lets in friends only, --ignore"
                 + " open-to-all"));
+  }
+
+  /** INFO cannot always show that a server at a member's former address is not that member. */
+  private static Stream<Finding> passwords(Facts facts) {
+    return Finding.ifAny(
+        facts.nodes(
+            n ->
+                n.access().open().equals(Optional.of(true))
+                    && !loopbackOnly(n.setting("bind").orElse("127.0.0.1"))),
+        Rule.PASSWORD_UNSET,
+        "need no password: if a server of another group gets the address of a node, the monitors"
+            + " may make it a replica, which deletes its data",
+        "use one password per group (requirepass and masterauth, or an ACL user), so that a foreign"
+            + " server rejects the monitors' commands");
   }
 
   /** Before 7.0 the protected mode protects only those that have no {@code bind}. */

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
 
@@ -12,33 +11,54 @@ import java.util.TreeSet;
 final class CopyOutlook {
   private CopyOutlook() {}
 
-  /** Two sentences each, as in {@link Readiness}. */
-  static List<String> of(Names names, Group g) {
-    List<String> remarks = new ArrayList<>();
+  /** Adds remarks as in {@link Readiness}. Every monitor can tell, not only an elected leader. */
+  static void addTo(List<String> obstacles, List<String> limits, CoreState s, Group g) {
     int copies = g.settings.copies();
-    if (copies == 0 || g.failingOver() || g.master().sDown()) {
-      return remarks;
+    if (copies == 0 || g.failover().promoted() != null) {
+      return;
+    }
+    TreeSet<NodeAddress> missing = countedByAnybody(s.names, g);
+    g.replicas.values().stream()
+        .filter(r -> r.usable() && isLevel(g, r))
+        .forEach(r -> missing.remove(r.address()));
+    boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
+    if (g.master().sDown()) {
+      boolean overdue =
+          g.term().isObjectivelyDown() && s.now - g.term().oDownSince() >= Times.JUDGEMENT;
+      if (waits && missing.size() >= copies) {
+        obstacles.add(
+            "%swrites that replicas have confirmed may be on %s alone. To keep these writes, start the others again, or else %s"
+                .formatted(ReadinessRule.CLIENTS_WAIT, missing, ReadinessRule.SETTLE));
+      } else if (waits && overdue && obstacles.isEmpty()) {
+        obstacles.add(
+            "%sno replica is known to have all acknowledged writes. Start the missing nodes, or %s"
+                .formatted(ReadinessRule.CLIENTS_WAIT, ReadinessRule.SETTLE));
+      }
+      return;
     }
     String obstacle = AttachRule.obstacle(g);
     if (!obstacle.isEmpty()) {
-      remarks.add("Replicated writes are refused, since " + obstacle + ". Set copies alike in all");
+      limits.add("Replicated writes are refused, since " + obstacle + ". Set copies alike in all");
     }
     long fed = g.replicas.values().stream().filter(r -> follows(g, r)).count();
     if (fed < copies) {
-      remarks.add(
+      limits.add(
           "Replicated writes wait, since %d of the %d replicas that must confirm them follow %s. Start a replica"
               .formatted(fed, copies, g.master().address()));
     }
-    TreeSet<NodeAddress> missing = countedByAnybody(names, g);
-    g.replicas.values().stream()
-        .filter(r -> r.usable() && g.attachments().level.contains(r.runId()))
-        .forEach(r -> missing.remove(r.address()));
-    if (!missing.isEmpty() && missing.size() >= copies) {
-      remarks.add(
-          "A master that dies now is not replaced by itself, since only %s may have some confirmed writes. Start them, or mend their replication, or if they are gone for good give SENTINEL RESET %s to each voter"
-              .formatted(missing, g.name()));
+    if (missing.size() >= copies) {
+      (waits ? obstacles : limits)
+          .add(
+              "A master that dies now is not replaced by itself, since only %s may have some confirmed writes. Start them, or mend their replication, or if they are gone for good give SENTINEL RESET %s to each voter"
+                  .formatted(missing, g.name()));
     }
-    return remarks;
+  }
+
+  private static boolean isLevel(Group g, WatchedNode r) {
+    return g.attachments().level.contains(r.runId())
+        || g.opinions.values().stream()
+            .filter(o -> o.copies != null && o.copies.epoch() == g.configEpoch())
+            .anyMatch(o -> o.copies.level().contains(r.runId()));
   }
 
   /** A leader believes each voter that has elected it. */

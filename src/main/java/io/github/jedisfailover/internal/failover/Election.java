@@ -332,7 +332,7 @@ final class Election {
     return peer.heardDirectly && s.groups.values().stream().allMatch(g -> hasToldAll(g, peer));
   }
 
-  private static boolean hasToldAll(Group g, PeerNode peer) {
+  static boolean hasToldAll(Group g, PeerNode peer) {
     PeerNode.Opinion o = g.opinions.get(peer);
     return o.membersTold && (g.settings.copies() == 0 || o.copies != null);
   }

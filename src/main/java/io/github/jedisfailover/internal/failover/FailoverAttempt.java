@@ -46,7 +46,6 @@ final class FailoverAttempt {
   private ReplicationStatus chosen;
   private Handover handover;
   private Handover.Asked asked;
-  private String witnessShortage = "";
 
   FailoverAttempt(Trigger trigger, long epoch, Optional<NodeAddress> wanted, long now) {
     this.trigger = trigger;
@@ -202,14 +201,5 @@ final class FailoverAttempt {
     if (node == promoted && phase == Group.Phase.WAIT_PROMOTION) {
       phase = Group.Phase.SEND_SLAVEOF_NOONE;
     }
-  }
-
-  /** Why too few replicas prove that they have all acknowledged writes; empty if enough do. */
-  String witnessShortage() {
-    return witnessShortage;
-  }
-
-  void lackWitnesses(String why) {
-    witnessShortage = why;
   }
 }

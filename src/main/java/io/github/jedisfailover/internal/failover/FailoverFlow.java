@@ -222,7 +222,6 @@ final class FailoverFlow {
 
   private void abortWithoutCandidate(Group g) {
     abort(g, "-failover-abort-no-good-slave");
-    tellThatNobodyCanLead(g);
     if (s.departures.earlyRetry()) {
       g.election.awaitCandidate(true);
       g.election.endBackoff(); // nothing was tried
@@ -286,14 +285,6 @@ final class FailoverFlow {
               select(g, next);
               readyToLead(g);
             });
-  }
-
-  private void tellThatNobodyCanLead(Group g) {
-    String text =
-        "clients of "
-            + g.name()
-            + " wait: no replica may be promoted. jedis-failover doctor tells why";
-    s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
   }
 
   /** The replica catches up with a master whose writes wait. */

@@ -39,8 +39,10 @@ final class Group {
   final Map<NodeAddress, WatchedNode> replicas = new TreeMap<>();
   final Map<PeerNode, PeerNode.Opinion> opinions = new LinkedHashMap<>();
 
-  /** Too few voters are left for a failover. */
-  boolean tooFewVoters;
+  /** The current remarks of {@link ReadinessRule}, and since when each applies. */
+  final Map<String, Long> remarks = new LinkedHashMap<>();
+
+  long remarksCheckedAt = NEVER;
 
   /** Who says hello and is not in the list of voters, and when it did last. */
   final Map<NodeAddress, Long> strangers = new TreeMap<>();

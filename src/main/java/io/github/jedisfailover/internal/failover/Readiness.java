@@ -3,12 +3,12 @@ package io.github.jedisfailover.internal.failover;
 import java.util.List;
 
 /**
- * What would go wrong in the next failover, told while all is well. Each text is two sentences for
- * people without the last full stop: what is the case, and what mends it.
+ * Whether a failover is possible, and what needs an operator. Each remark is two sentences without
+ * the last full stop and without a semicolon: the problem, and the fix.
  *
- * @param obstacles what prevents it
- * @param limits what it can do without
- * @param besides what is no part of it, but an order of the monitors too
+ * @param obstacles why no failover is possible, or why clients wait; empty if one is possible
+ * @param limits problems that do not prevent a failover, such as a node that is left out
+ * @param besides rejected commands that the monitors need for other purposes
  */
 public record Readiness(List<String> obstacles, List<String> limits, List<String> besides) {
   public static final Readiness FULL = new Readiness(List.of(), List.of(), List.of());

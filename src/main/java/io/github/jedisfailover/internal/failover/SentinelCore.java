@@ -114,7 +114,7 @@ public final class SentinelCore implements MonitorCore {
     SettleRule settling = new SettleRule(s, election, flow, hellos, masters);
     operators = new OperatorRule(s, groups, flow, masters, settling, attaching);
     snapshots = new SnapshotRule(s);
-    readiness = new ReadinessRule(s, masters);
+    readiness = new ReadinessRule(s, masters, watch);
   }
 
   @Override
@@ -276,7 +276,7 @@ public final class SentinelCore implements MonitorCore {
     infos.askIfDue(g);
     members.askIfDue(g);
     records.askIfDue(g);
-    readiness.askIfDue(g);
+    readiness.look(g);
     witnesses.askIfDue(g);
     attaching.look(g);
     renewals.look(g);

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * What is wrong with the voters themselves, told before a master dies: one is gone, too few of them
@@ -22,31 +24,76 @@ final class VoterWatch {
     this.s = state;
   }
 
-  /** After the peers were judged. */
+  /** After the peers were checked. A missing voter is logged once, not once for each group. */
   void look(Group g) {
-    g.strangers.values().removeIf(heardAt -> s.now - heardAt > GONE);
-    List<PeerNode> missing = new ArrayList<>(0);
-    List<PeerNode> news = new ArrayList<>(0);
+    if (!g.strangers.isEmpty()) {
+      g.strangers.values().removeIf(heardAt -> s.now - heardAt > GONE);
+    }
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
+      PeerNode peer = e.getKey();
+      if (peer.missed ? !e.getValue().sDown && !isMissing(peer) : e.getValue().sDown) {
+        peer.missed = !peer.missed;
+        tell(g, peer);
+      }
+    }
+  }
+
+  /** How many voters answer and can vote, including this one. */
+  int voting(Group g) {
+    int voting = s.remembers && !s.diskFails ? 1 : 0;
+    for (PeerNode.Opinion o : g.opinions.values()) {
+      voting += !o.sDown && o.votes ? 1 : 0;
+    }
+    return voting;
+  }
+
+  int needed(Group g) {
+    return Math.max(s.majority(g), g.settings.quorum());
+  }
+
+  /** A remark if too few voters can vote. A monitor that discovers its peers may not know all. */
+  Optional<String> shortage(Group g) {
+    Set<String> absent = new TreeSet<>();
+    if (!s.remembers || s.diskFails) {
+      absent.add(s.me + " cannot vote");
+    }
     g.opinions.forEach(
-        (peer, opinion) -> {
-          if (opinion.sDown) {
-            missing.add(peer);
-          }
-          if (peer.missed ? !isMissing(peer) : opinion.sDown) {
-            peer.missed = !peer.missed;
-            news.add(peer);
+        (peer, o) -> {
+          if (o.sDown || !o.votes) {
+            absent.add(peer.target.address() + (o.sDown ? " does not answer" : " cannot vote"));
           }
         });
-    int there = s.voters(g) - missing.size();
-    int needed = Math.max(s.majority(g), g.settings.quorum());
-    boolean tooFew = !missing.isEmpty() && there < needed; // others may not be known yet
-    String count = there + " of " + s.voters(g) + " voters";
-    if (tooFew == g.tooFewVoters) {
-      news.forEach(peer -> tell(peer, count, needed));
-      return;
+    return absent.isEmpty() || voting(g) >= needed(g)
+        ? Optional.empty()
+        : Optional.of(
+            "%d of %d voters of %s: no failover possible, because %d are needed (%s). Start the missing voters and check each stateDirectory or, if the master has failed, %s"
+                .formatted(
+                    voting(g),
+                    s.voters(g),
+                    g.name(),
+                    needed(g),
+                    String.join(", ", absent),
+                    ReadinessRule.SETTLE));
+  }
+
+  /** A remark while this voter has no saved state. See {@link Election#remember}. */
+  Optional<String> awaitedVoters(Group g) {
+    if (s.remembers) {
+      return Optional.empty();
     }
-    g.tooFewVoters = tooFew;
-    count(tooFew, count + " of " + g.name(), missing);
+    List<NodeAddress> awaited =
+        g.opinions.keySet().stream()
+            .filter(peer -> !peer.heardDirectly || !Election.hasToldAll(g, peer))
+            .map(peer -> peer.target.address())
+            .toList();
+    String end =
+        s.groups.values().stream().anyMatch(any -> any.settings.copies() > 0)
+            ? "because with copies all voters must answer once"
+            : "or wait %d s after a majority of the voters runs"
+                .formatted(2 * s.period(Period.ELECTION_TIMEOUT) / 1_000);
+    return Optional.of(
+        "Voter %s has no saved state and cannot vote while it waits for %s. Start the missing voters, %s"
+            .formatted(s.me, awaited.isEmpty() ? "the other voters" : awaited, end));
   }
 
   private boolean isMissing(PeerNode peer) {
@@ -55,8 +102,8 @@ final class VoterWatch {
         .anyMatch(opinion -> opinion != null && opinion.sDown);
   }
 
-  /** Once, however many groups it votes on. */
-  private void tell(PeerNode peer, String count, int needed) {
+  private void tell(Group g, PeerNode peer) {
+    String count = voting(g) + " of " + s.voters(g) + " voters can vote";
     String voter = "voter " + peer.target.address();
     if (peer.missed) {
       String reason = peer.link.up() ? "" : peer.link.lostBy();
@@ -67,25 +114,11 @@ final class VoterWatch {
               + (reason.isEmpty() ? "" : " (" + reason + ")")
               + ": "
               + count
-              + " are left, and a failover needs "
-              + needed
+              + ", and a failover needs "
+              + needed(g)
               + ". Left to do: start the application again that it is a part of");
     } else {
       note(CoreAction.Level.NOTICE, voter + " is back: " + count);
-    }
-  }
-
-  private void count(boolean tooFew, String count, List<PeerNode> missing) {
-    if (tooFew) {
-      String names =
-          missing.stream()
-              .map(p -> p.target.address().toString())
-              .collect(Collectors.joining(", "));
-      note(
-          CoreAction.Level.WARNING,
-          count + ": no failover possible. Start these again before the master dies: " + names);
-    } else {
-      note(CoreAction.Level.NOTICE, count + ": failovers are possible again");
     }
   }
 

@@ -125,7 +125,6 @@ final class WitnessRule {
     int needed = attached.size() - g.settings.copies() + 1;
     if (proven.isEmpty() || witnesses < needed || history.isEmpty() && !isOneHistory(g, proven)) {
       reinstateMaster(g, level, history);
-      tell(g, attached, covered, Math.max(1, needed));
       return Optional.empty();
     }
     return othersAnswer(g) ? best : Optional.empty();
@@ -234,26 +233,5 @@ final class WitnessRule {
                 + " confirmed writes may be lost. They are counted as discarded when %s is back",
             g.failover().promoted().address(), g.name(), g.master().address());
     s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
-  }
-
-  private void tell(Group g, Set<NodeAddress> attached, List<WatchedNode> proven, int needed) {
-    if (s.now - g.failover().phaseSince() < Times.ROLE_TOLD) {
-      return;
-    }
-    Set<NodeAddress> there =
-        proven.stream().map(WatchedNode::address).collect(Collectors.toCollection(TreeSet::new));
-    Set<NodeAddress> missing = new TreeSet<>(attached);
-    missing.removeAll(there);
-    String text =
-        String.format(
-            "clients of %s wait: writes that replicas have confirmed may be on %s alone. %d of the"
-                + " replicas that copied %s are needed, and %d answer with all their data. Left to"
-                + " do: start the others again or, if they are gone for good, choose by"
-                + " jedis-failover settle",
-            g.name(), missing, needed, g.master().address(), there.size());
-    if (g.failover().witnessShortage().isEmpty()) {
-      s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
-    }
-    g.failover().lackWitnesses(text);
   }
 }

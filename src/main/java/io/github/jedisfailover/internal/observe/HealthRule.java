@@ -147,9 +147,13 @@ final class HealthRule {
       return "Too few voters answer for a failover: bring them back, or decide for them:"
           + " jedis-failover settle.";
     }
-    return seen.opinions().outlook().obstacles().isEmpty()
-        ? "The voters decide after downAfter."
-        : "The voters decide after downAfter, unless an obstacle below prevents it.";
+    return hasObstacles()
+        ? "The voters decide after downAfter, unless an obstacle below prevents it."
+        : "The voters decide after downAfter.";
+  }
+
+  private boolean hasObstacles() {
+    return !seen.opinions().outlook().obstacles().isEmpty();
   }
 
   private void judgeReplicas() {
@@ -165,8 +169,10 @@ final class HealthRule {
     degraded.add(
         what
             + (why.isEmpty() ? "" : " (" + String.join("; ", why) + ")")
-            + ": a failover has no candidate, and only the master can serve reads. Start a replica"
-            + " or mend its replication.");
+            + (replicas.stream().anyMatch(NodeView::reachable) && !hasObstacles()
+                ? ": a failover may lose recent writes"
+                : ": a failover has no candidate")
+            + ", and only the master can serve reads. Start a replica or mend its replication.");
   }
 
   private void judgeVoters() {
@@ -192,7 +198,7 @@ final class HealthRule {
     if (voting() < needed()) {
       degraded.add(
           count + " are needed: no failover possible, a master that dies now is not replaced.");
-    } else if (voting() == needed() && voting() < voters.size()) {
+    } else if (voting() == needed() && voting() < voters.size() && !hasObstacles()) {
       degraded.add(count + " are needed: quorum is at risk, none may be lost any more.");
     }
   }

@@ -62,11 +62,15 @@ final class EmbeddedOpinions {
     if (has(instance, "master_down")) {
       says += ", finds the master down";
     }
+    if (answers && !peer.votes()) {
+      says += ", has no saved state or cannot write to its stateDirectory";
+    }
     Opinions.Claim names =
         peer.claimedMaster() == null
             ? null
             : new Opinions.Claim(peer.claimedMaster(), peer.claimedEpoch());
-    return new Opinions.Voter(instance.address(), false, answers, answers, says, names);
+    return new Opinions.Voter(
+        instance.address(), false, answers, answers && peer.votes(), says, names);
   }
 
   private static List<String> dangers(NodeAddress me, CoreView view, CoreView.Master group) {

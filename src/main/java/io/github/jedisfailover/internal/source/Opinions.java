@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.source;
 
+import io.github.jedisfailover.internal.text.Remarks;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -55,6 +57,19 @@ public record Opinions(
     public Outlook {
       obstacles = List.copyOf(obstacles);
       limits = List.copyOf(limits);
+    }
+
+    /** Adds a remark for each of these other masters that no remark reports yet. */
+    public Outlook withSecondMasters(List<NodeAddress> others, NodeAddress master) {
+      List<String> all = new ArrayList<>(limits);
+      for (NodeAddress node : others) {
+        if (limits.stream().noneMatch(remark -> remark.startsWith("Node " + node + " is "))) {
+          all.add(
+              "Node %s%s, and writes to it are lost when it is demoted. If its data may be deleted, run REPLICAOF %s %d on it"
+                  .formatted(node, Remarks.SECOND_MASTER, master.host(), master.port()));
+        }
+      }
+      return new Outlook(obstacles, all);
     }
   }
 

@@ -21,6 +21,15 @@ public final class Remarks {
   /** Why the monitor itself cannot store its votes, and so gives none; one text, no remarks. */
   public static final String VOTES_WITHHELD = "votes-withheld";
 
+  /** Part of the remark that too few voters can vote. */
+  public static final String TOO_FEW_VOTERS = ": no failover possible";
+
+  /** Part of a remark about a node that stays outside the group until an operator acts. */
+  public static final String LEFT_OUT = " is not made a replica because ";
+
+  /** Part of a remark about a master that the monitors are expected to demote. */
+  public static final String SECOND_MASTER = " is a second master";
+
   private static final String BETWEEN = "; ";
   private static final String SENTENCE = ". ";
 

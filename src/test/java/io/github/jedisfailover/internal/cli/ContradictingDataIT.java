@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
@@ -20,12 +21,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * After a power cut the master has keys that no replica has, and they have some that it lacks.
- * Nothing orders the two: people do, and lose nothing by it.
+ * Two nodes hold different data. The monitors keep the recorded master without an operator, unless
+ * it is empty. Then {@code settle} chooses, and saves the data that it overwrites.
  */
 class ContradictingDataIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
@@ -43,7 +45,7 @@ class ContradictingDataIT {
   }
 
   @BeforeEach
-  void cutThePower() {
+  void startGroup() {
     String[] settings = {"--appendonly", "yes"};
     master = servers.start(settings);
     replica = servers.start(settings);
@@ -53,14 +55,17 @@ class ContradictingDataIT {
     monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
     monitors.awaitAgreement(group, master);
     write(FIRST);
-    master.command("CONFIG", "SET", "appendonly", "no"); // its disk is full, let us say
-    write(SECOND);
-    monitors.voters().forEach(LocalVoter::stop);
-    group.nodes().forEach(RedisNode::kill);
-    master.start("--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "30");
-    master.command("SET", "new", "x");
-    replica.startAsReplicaOf(master);
-    monitors.voters().parallelStream().forEach(LocalVoter::start);
+  }
+
+  private RedisFailoverClient client() {
+    return RedisFailoverClient.builder()
+        .masterName(LocalMonitors.NAME)
+        .nodes(group.addresses())
+        .monitor(monitors.first())
+        .readFrom(ReadFrom.MASTER)
+        .callTimeout(PATIENCE)
+        .startTimeout(Duration.ZERO)
+        .build();
   }
 
   private void write(String... keys) {
@@ -77,50 +82,72 @@ class ContradictingDataIT {
     servers.close();
   }
 
-  @ParameterizedTest(name = "the master wins: {0}")
+  @Test
+  void clientsDoNotWaitIfTheDataSetsCannotBeOrdered() {
+    master.command("CONFIG", "SET", "appendonly", "no"); // The file misses the later writes.
+    write(SECOND);
+    monitors.voters().forEach(LocalVoter::stop);
+    group.nodes().forEach(RedisNode::kill);
+    master.start("--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "30");
+    master.command("SET", "new", "x");
+    replica.startAsReplicaOf(master);
+    monitors.voters().parallelStream().forEach(LocalVoter::start);
+
+    try (RedisFailoverClient client = client()) {
+      client.set("after", "x");
+
+      assertThat(master.command("GET", "after")).isEqualTo("x");
+      assertThat(client.exists(FIRST)).isEqualTo(FIRST.length);
+      assertThat(client.exists(SECOND)).as("lost, as with Sentinel").isZero();
+      assertThat(monitors.switches()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest(name = "the empty master wins: {0}")
   @ValueSource(booleans = {true, false})
-  void oneSideWinsAndTheOtherIsSaved(boolean masterWins) throws IOException, InterruptedException {
+  void settleEndsTheWaitAndSavesWhatItOverwrites(boolean masterWins)
+      throws IOException, InterruptedException {
     RedisNode winner = masterWins ? master : replica;
     String voter = monitors.addresses().get(0).toString();
-    try (RedisFailoverClient client =
-        RedisFailoverClient.builder()
-            .masterName(LocalMonitors.NAME)
-            .nodes(group.addresses())
-            .monitor(monitors.first())
-            .readFrom(ReadFrom.MASTER)
-            .callTimeout(PATIENCE)
-            .startTimeout(Duration.ZERO)
-            .build()) {
-      await("doctor names it")
+    replica.command("CONFIG", "SET", "replica-priority", "0");
+    await("the monitors know the priority")
+        .atMost(PATIENCE)
+        .until(() -> isReported("On " + replica + " CONFIG SET replica-priority"));
+    master.empty();
+
+    try (RedisFailoverClient client = client()) {
+      await("the monitors wait")
           .atMost(PATIENCE)
-          .until(
-              () ->
-                  Printed.here("doctor", "-s", voter, "--sample=0")
-                      .out()
-                      .contains("data-undecided"));
+          .until(() -> isReported("has restarted without data") && isReported("data-undecided"));
       assertThat(client.topology().current().master().filter(NodeView::reachable))
           .as("clients wait")
           .isEmpty();
       assertThat(Printed.here("settle", "-s", voter).ends(Exit.FINE).out())
-          .contains("Each of these has data that the others lack", "settle " + winner);
-
+          .contains(replica + " has all that the others have", "settle " + replica);
       master.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
       Path files = servers.scratch("saved-" + masterWins);
+
       JsonObject done =
           Printed.here("settle", "" + winner, "-s", voter, "--save-to", "" + files, "--json")
               .ends(Exit.FINE)
               .json();
+
       assertThat(done.getAsJsonArray("notFollowing")).isEmpty();
       client.set("after", "x");
+      assertThat(client.exists(FIRST)).isEqualTo(masterWins ? 0 : FIRST.length);
+      assertThat(done.getAsJsonArray("saved")).hasSize(masterWins ? 1 : 0);
+      for (JsonElement saved : done.getAsJsonArray("saved")) {
+        pipe(Path.of(saved.getAsJsonObject().get("file").getAsString()), winner);
+      }
       assertThat(client.exists(FIRST)).isEqualTo(FIRST.length);
-      assertThat(client.exists(SECOND)).isEqualTo(masterWins ? 0 : SECOND.length);
-
-      String file = done.getAsJsonArray("saved").get(0).getAsJsonObject().get("file").getAsString();
-      pipe(Path.of(file), winner);
-      assertThat(client.exists(SECOND)).isEqualTo(SECOND.length);
-      assertThat(client.exists("new", "after")).isEqualTo(2);
+      assertThat(client.exists("after")).isTrue();
       assertThat(client.ttl("expires")).isBetween(1L, 3_000L);
     }
+  }
+
+  private boolean isReported(String text) {
+    String voter = monitors.addresses().get(0).toString();
+    return Printed.here("status", "-s", voter, "--json").out().contains(text);
   }
 
   private static void pipe(Path file, RedisNode to) throws IOException, InterruptedException {

@@ -77,8 +77,8 @@ class DoctorTest {
             d -> all(d, s -> s.info.put("redis_version", "6.2.14")),
             Rule.OUTPUT_BUFFER_SMALL),
         spoil(d -> d.server(TWO).config.put("masterauth", ""), Rule.MASTERAUTH_MISSING),
-        spoil(d -> d.server(TWO).open = Optional.of(true), Rule.OPEN_TO_ALL),
-        spoil(DoctorTest::protectedBefore7, Rule.OPEN_TO_ALL),
+        spoil(d -> d.server(TWO).open = Optional.of(true), Rule.OPEN_TO_ALL, Rule.PASSWORD_UNSET),
+        spoil(DoctorTest::protectedBefore7, Rule.OPEN_TO_ALL, Rule.PASSWORD_UNSET),
         spoil(d -> all(d, s -> s.config.put("maxmemory", "0")), Rule.MAXMEMORY_UNSET),
         spoil(
             d -> all(d, s -> s.config.put("repl-disable-tcp-nodelay", "yes")),
@@ -141,6 +141,19 @@ class DoctorTest {
         spoil(
             d -> d.watcher(3).master.put("refused-besides", "No PAUSE. Allow it"),
             Rule.FAILOVER_LIMITED),
+        spoil(
+            d ->
+                d.watcher(3)
+                    .master
+                    .put("failover-limits", "Node a:1 is not made a replica because x. Do"),
+            Rule.NODE_LEFT_OUT),
+        spoil(
+            d ->
+                d.watcher(3)
+                    .master
+                    .put("failover-limits", "Node " + TWO + " is a second master. Do"),
+            d -> d.server(TWO).master(),
+            Rule.SEVERAL_MASTERS),
         spoil(d -> d.watcher(3).master.put("votes-withheld", "no room"), Rule.VOTES_WITHHELD),
         spoil(d -> d.watcher(3).master.put("parallel-syncs", "3"), Rule.MONITORS_DIFFER),
         spoil(d -> watchers(d, w -> w.master.put("quorum", "3")), Rule.QUORUM_NEEDS_ALL),

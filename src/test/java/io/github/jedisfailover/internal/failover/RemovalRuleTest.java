@@ -134,8 +134,8 @@ class RemovalRuleTest {
   }
 
   private List<String> warnings() {
-    return s.master().readiness().limits().stream()
-        .filter(limit -> limit.contains("is not replaced by itself"))
+    return s.master().readiness().obstacles().stream()
+        .filter(remark -> remark.contains("is not replaced by itself"))
         .toList();
   }
 

@@ -29,18 +29,22 @@ class VoterWatchTest {
         .singleElement()
         .asString()
         .startsWith("voter " + PEER_1 + " does not answer")
-        .contains("2 of 3 voters are left, and a failover needs 2");
+        .contains("2 of 3 voters can vote, and a failover needs 2");
     s.silent.add(PEER_2);
-    s.run(3_000);
+    s.run(9_000);
     assertThat(warnings())
         .last()
         .asString()
-        .startsWith("1 of 3 voters of mymaster: no failover possible")
+        .startsWith("mymaster: 1 of 3 voters of mymaster: no failover possible")
         .contains(PEER_1.toString(), PEER_2.toString());
     s.silent.clear();
-    s.run(1_500);
-    assertThat(s.all(CoreAction.Note.class).get(2).text())
-        .isEqualTo("3 of 3 voters of mymaster: failovers are possible again");
+    s.run(2_500);
+    assertThat(s.all(CoreAction.Note.class))
+        .last()
+        .extracting(CoreAction.Note::text)
+        .asString()
+        .startsWith("mymaster: No longer true: 1 of 3 voters")
+        .endsWith("A failover is possible");
   }
 
   @Test

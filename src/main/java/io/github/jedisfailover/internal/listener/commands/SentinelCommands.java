@@ -34,10 +34,14 @@ final class SentinelCommands {
     all.put("copies", new Command(3, r -> ofMaster(r, SentinelCommands::copies)));
     all.put("get-master-addr-by-name", new Command(3, SentinelCommands::address));
     all.put("is-master-down-by-addr", new Command(6, SentinelCommands::isMasterDown));
-    all.put("ckquorum", new Command(3, r -> ofMaster(r, SentinelReplies::quorum)));
+    all.put("ckquorum", new Command(3, SentinelCommands::quorum));
     all.put("help", new Command(2, r -> r.answer(SentinelHelp.reply(r.arg(0)))));
     all.putAll(OperatorCommands.subcommands());
     return all;
+  }
+
+  private static Served quorum(Request request) {
+    return ofMaster(request, m -> SentinelReplies.quorum(m, request.server().diskTrouble()));
   }
 
   private static Served masters(Request request) {

@@ -112,14 +112,17 @@ public final class SentinelReplies {
         : Reply.Simple.OK;
   }
 
-  static Reply quorum(CoreView.Master master) {
+  /**
+   * Sentinel's replies if voters are missing or nothing is wrong. Otherwise an obstacle makes the
+   * reply an error, and other remarks are appended to it.
+   */
+  static Reply quorum(CoreView.Master master, Optional<String> diskTrouble) {
     long usable = 1 + master.peers().stream().filter(p -> p.instance().sDownMillis() < 0).count();
     int voters = master.peers().size() + 1;
     boolean fewForQuorum = usable < master.quorum();
     boolean fewForMajority = usable < voters / 2 + 1;
     if (!fewForQuorum && !fewForMajority) {
-      return new Reply.Simple(
-          "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached");
+      return readiness(master, diskTrouble, usable);
     }
     List<String> reasons = new ArrayList<>();
     if (fewForQuorum) {
@@ -130,6 +133,27 @@ public final class SentinelReplies {
     }
     return new Reply.Error(
         "NOQUORUM " + usable + " usable Sentinels. " + String.join(". ", reasons));
+  }
+
+  private static Reply readiness(
+      CoreView.Master master, Optional<String> diskTrouble, long usable) {
+    List<String> remarks = new ArrayList<>(master.readiness().obstacles());
+    long others =
+        master.peers().stream().filter(p -> p.instance().sDownMillis() < 0 && p.votes()).count();
+    int needed = Math.max(master.quorum(), (master.peers().size() + 1) / 2 + 1);
+    // A trial write finds a full disk before the core has to store a vote.
+    if (remarks.isEmpty() && diskTrouble.isPresent() && others < needed) {
+      remarks.add("This voter is needed and cannot store votes. Make its state directory writable");
+    }
+    boolean possible = remarks.isEmpty();
+    remarks.addAll(master.readiness().limits());
+    String text = Remarks.join(remarks);
+    if (!possible) {
+      return new Reply.Error("NOFAILOVER " + text);
+    }
+    String ok =
+        "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached";
+    return new Reply.Simple(text.isEmpty() ? ok : ok + ". " + text);
   }
 
   private static void instance(

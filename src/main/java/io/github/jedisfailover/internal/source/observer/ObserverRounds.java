@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.runtime.WarnPace;
+import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +29,7 @@ final class ObserverRounds {
   private final WarnPace warnings = new WarnPace();
   private volatile long alertUntil;
   private volatile long lastCheck;
+  private Opinions.Outlook lastOutlook = Opinions.Outlook.GOOD;
 
   ObserverRounds(
       FailoverConfig group,
@@ -85,7 +87,7 @@ final class ObserverRounds {
     return (int) events.stream().filter(VoterEvents::isListening).count();
   }
 
-  /** Only looks whether that voter knows anything else than what is believed. */
+  /** Checks whether one voter knows anything new. */
   private void askOne() {
     VoterPolls.Word word = polls.askOne();
     polls.release();
@@ -93,7 +95,11 @@ final class ObserverRounds {
       events.forEach(e -> e.leave(word.voter()));
     }
     word.answer().flatMap(holding::news).ifPresent(pursuit::followAlone);
-    if (word.answer().filter(a -> !holding.agreesWith(a)).isPresent()) {
+    Opinions.Outlook before = lastOutlook;
+    lastOutlook = word.answer().map(VoterAnswer::outlook).orElse(before);
+    // After a change, the earlier remarks of the other voters are outdated too.
+    if (!lastOutlook.equals(before)
+        || word.answer().filter(a -> !holding.agreesWith(a)).isPresent()) {
       askAllAt(Pace.TROUBLED);
     }
     rest(true);
@@ -117,6 +123,11 @@ final class ObserverRounds {
 
   private void askAll() {
     List<VoterAnswer> answers = polls.askAll(this::lookEarly);
+    answers.stream()
+        .map(VoterAnswer::outlook)
+        .filter(outlook -> !outlook.equals(Opinions.Outlook.GOOD))
+        .findFirst()
+        .ifPresent(outlook -> lastOutlook = outlook);
     Optional<ObserverBelief.Finding> found = pursuit.weigh(answers);
     found.ifPresent(f -> pursuit.follow(f, answers));
     if (!holding.isVerified()) {

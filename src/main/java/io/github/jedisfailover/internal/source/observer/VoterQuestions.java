@@ -71,9 +71,24 @@ final class VoterQuestions {
         process(master.get("usable-runid", null)),
         replicas(current, serves, replicas),
         new Opinions.Outlook(
-            Remarks.split(master.get(Remarks.OBSTACLES, "")),
-            Remarks.split(master.get(Remarks.LIMITS, ""))),
+                Remarks.split(master.get(Remarks.OBSTACLES, "")),
+                Remarks.split(master.get(Remarks.LIMITS, "")))
+            .withSecondMasters(
+                sameNode && serves ? secondMasters(master, replicas) : List.of(), current),
         master.get(Remarks.VOTES_WITHHELD, ""));
+  }
+
+  /** Sentinel lists a second master among the replicas, and makes no remark about it. */
+  private static List<NodeAddress> secondMasters(InstanceFields master, Object replicas) {
+    if (master.hasFlag("failover_in_progress")) {
+      return List.of();
+    }
+    return InstanceFields.all(replicas).stream()
+        .filter(r -> r.get("role-reported", "").equals("master"))
+        .filter(r -> !r.hasFlag("s_down") && !r.hasFlag("disconnected"))
+        .filter(r -> !r.get("runid", "").equals(master.get("runid", null)))
+        .flatMap(r -> r.address().stream())
+        .toList();
   }
 
   /** Sentinels, and older voters, say nothing: they judge none. */

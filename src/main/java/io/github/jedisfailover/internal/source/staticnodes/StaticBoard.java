@@ -170,6 +170,19 @@ final class StaticBoard {
     return dissents;
   }
 
+  /** Reports each server that is a master besides the known one. */
+  Opinions.Outlook outlook() {
+    if (known.master() == null) {
+      return Opinions.Outlook.GOOD;
+    }
+    Map<NodeAddress, NodeWord> servers = servers();
+    List<NodeAddress> others =
+        servers.keySet().stream()
+            .filter(node -> !node.equals(known.master()) && servers.get(node).master())
+            .toList();
+    return Opinions.Outlook.GOOD.withSecondMasters(others, known.master());
+  }
+
   /** The master that this node has to be told to follow. */
   Optional<NodeAddress> wantedMaster(NodeAddress node) {
     NodeWord word = answers.get(node);

@@ -191,7 +191,7 @@ public final class StaticSource implements BuiltInSource {
         0,
         List.of(),
         gate.call(board::dissents),
-        Opinions.Outlook.GOOD);
+        gate.call(board::outlook));
   }
 
   @Override

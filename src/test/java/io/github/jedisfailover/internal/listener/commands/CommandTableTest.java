@@ -6,6 +6,7 @@ import static io.github.jedisfailover.internal.listener.commands.KnownServer.tex
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.Order;
+import io.github.jedisfailover.internal.failover.Readiness;
 import io.github.jedisfailover.internal.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.listener.acl.CommandSpec;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -136,6 +137,18 @@ class CommandTableTest {
     assertThat(reply("sentinel sentinels mymaster"))
         .startsWith("*1|*28|")
         .contains("|voted-leader|$1|?|");
+  }
+
+  @Test
+  void ckquorumAppendsLimitsAndFailsForObstacles() {
+    server.readiness = new Readiness(List.of(), List.of("Left out. Fix"), List.of("Other. Fix"));
+    assertThat(reply("sentinel ckquorum mymaster"))
+        .startsWith("+OK 2 usable")
+        .endsWith("can be reached. Left out. Fix|");
+    server.readiness = new Readiness(List.of("No replica. Start one"), List.of(), List.of());
+    assertThat(reply("sentinel ckquorum mymaster")).isEqualTo("-NOFAILOVER No replica. Start one|");
+    server.peerDown = true;
+    assertThat(reply("sentinel ckquorum mymaster")).startsWith("-NOQUORUM").endsWith("failover|");
   }
 
   @Test

@@ -23,6 +23,7 @@ final class KnownServer implements ServerContext {
   final KnownClients clients = new KnownClients();
   int quorum = 2;
   boolean peerDown;
+  Readiness readiness = Readiness.FULL;
   MasterProcess process = MasterProcess.ANY;
   private final CommandTable table = new CommandTable();
 
@@ -76,7 +77,7 @@ final class KnownServer implements ServerContext {
             new MasterSettings("mymaster", quorum),
             List.of(replica, hidden),
             List.of(peer),
-            Readiness.FULL,
+            readiness,
             List.of(),
             CopyNews.NONE,
             "");

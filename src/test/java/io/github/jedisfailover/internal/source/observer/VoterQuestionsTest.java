@@ -55,4 +55,24 @@ class VoterQuestionsTest {
   void aVoterHoldsTheMaster() {
     assertThat(answer("usable-runid", "").process()).isEqualTo(MasterProcess.HELD);
   }
+
+  private static List<String> limits(String flags, String role) {
+    List<String> master = List.of("ip", "10.0.0.1", "port", "6379", "flags", "master");
+    List<String> other =
+        List.of("ip", "10.0.0.2", "port", "6379", "flags", flags, "role-reported", role);
+    return VoterQuestions.answer(List.of(ADDRESS, master, List.of(other), ADDRESS))
+        .orElseThrow()
+        .outlook()
+        .limits();
+  }
+
+  @Test
+  void findsASecondMasterAmongASentinelsReplicas() {
+    assertThat(limits("slave", "master"))
+        .singleElement()
+        .asString()
+        .contains("10.0.0.2:6379 is a second master", "REPLICAOF 10.0.0.1 6379");
+    assertThat(limits("slave", "slave")).isEmpty();
+    assertThat(limits("s_down,slave", "master")).as("the failed master").isEmpty();
+  }
 }
