@@ -300,6 +300,7 @@ final class Election {
     long since = s.now - 2 * s.period(Period.ELECTION_TIMEOUT);
     return 2 * unheard.size() < s.peers.size() + 1
         && s.startedAt <= since
+        && !s.tilt
         && !s.groups.isEmpty()
         && s.groups.values().stream().allMatch(g -> g.settings.copies() == 0)
         && unheard.stream().allMatch(p -> p.link.lastAvail() <= since && p.helloAt <= since);

@@ -28,6 +28,9 @@ final class MasterRule {
   void review(Group g) {
     MasterTable.Decision decision = isSteady(g) ? MasterTable.Decision.UNCHANGED : decide(g);
     if (decision.row().accepts() && mayAccept(g)) {
+      if (!MasterTrouble.ofRestart(g).isEmpty()) {
+        note(g, "it is used nevertheless, and its replicas are overwritten");
+      }
       accept(g);
       decision = MasterTable.Decision.UNCHANGED;
     }
@@ -61,11 +64,14 @@ final class MasterRule {
       g.election.endBackoff(); // The last attempt did not know of the promoted node.
       s.takeTurn(g, s.now);
     }
-    String problem = MasterTrouble.ofRestart(g);
-    if (!problem.isEmpty()) {
-      String text = "master " + g.master().address() + " " + problem + ": a replica replaces it";
-      s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+    if (!MasterTrouble.ofRestart(g).isEmpty()) {
+      note(g, "a replica replaces it");
     }
+  }
+
+  private void note(Group g, String consequence) {
+    String problem = "master " + g.master().address() + " " + MasterTrouble.ofRestart(g);
+    s.act(new CoreAction.Note(CoreAction.Level.WARNING, problem + ": " + consequence));
   }
 
   MasterTable.Decision decide(Group g) {
@@ -108,7 +114,11 @@ final class MasterRule {
     WatchedNode m = g.master();
     GroupRecord record = recordForTable(g);
     List<ReplicationStatus> members = new ArrayList<>();
-    MasterTable.Absent absent = MasterTable.Absent.NONE;
+    // With copies, a replica that may have acknowledged writes counts after SENTINEL RESET too.
+    boolean forgotten =
+        g.attachments().nodes.stream().map(g::node).anyMatch(n -> n == null || !n.member());
+    MasterTable.Absent absent =
+        forgotten ? MasterTable.Absent.UNREACHABLE : MasterTable.Absent.NONE;
     for (WatchedNode r : g.replicas.values()) {
       MasterTable.Absent state = absence(g, r);
       absent = state.compareTo(absent) > 0 ? state : absent;

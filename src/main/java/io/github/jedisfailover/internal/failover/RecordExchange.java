@@ -25,7 +25,7 @@ final class RecordExchange {
     if (!s.discovers) {
       g.opinions.forEach(
           (peer, o) -> {
-            long period = o.votes ? STATUS_PERIOD_MILLIS : s.period(Period.ASK);
+            long period = o.votes && s.remembers ? STATUS_PERIOD_MILLIS : s.period(Period.ASK);
             ask(g, peer, Math.max(peer.link.connectedAt(), s.now - period));
           });
     }
@@ -87,19 +87,32 @@ final class RecordExchange {
     // A monitor with a later epoch is about to name the master in its hello.
     o.recordToldAt = reply.epoch() > g.configEpoch() ? o.recordToldAt : s.now;
     String theirs = reply.record().runId();
-    if (theirs.isEmpty() || g.promotionSeen() || theirs.equals(g.record().runId())) {
+    boolean promoting = g.failover().promoted() != null;
+    if (theirs.isEmpty() || promoting || theirs.equals(g.record().runId())) {
       return;
     }
-    boolean sameEpoch = reply.epoch() == g.configEpoch();
-    boolean sameMaster =
-        o.direct != null && g.isMaster(s.names, o.direct.master()) || g.configEpoch() > 0;
-    if (theirs.equals(g.master().runId())
-        || sameEpoch && sameMaster && g.record().runId().isEmpty()) {
+    if (takesOver(g, o, reply)) {
       g.record(g.record().adopt(g.master().address(), reply.record()));
       s.persist();
       g.nodes().forEach(s::askInfo);
-    } else if (sameEpoch && g.failingOver()) {
+    } else if (g.failingOver()) {
       s.askInfo(g.master()); // It may have restarted since this monitor last reached it.
     }
+  }
+
+  /**
+   * With {@code copies}, a restarted master must never be accepted, and a monitor without state
+   * cannot know of the restart. Its record then yields to that of any monitor that votes.
+   */
+  private boolean takesOver(Group g, PeerNode.Opinion peer, RecordReply reply) {
+    boolean copies = g.countsCopies();
+    boolean unknown = g.record().runId().isEmpty();
+    if (reply.record().accepts(g.master().runId())) {
+      return unknown || !copies || reply.votes();
+    }
+    boolean sameMaster =
+        g.configEpoch() > 0 || peer.direct != null && g.isMaster(s.names, peer.direct.master());
+    boolean yields = unknown || copies && !s.remembers && reply.votes();
+    return yields && sameMaster && reply.epoch() == g.configEpoch();
   }
 }

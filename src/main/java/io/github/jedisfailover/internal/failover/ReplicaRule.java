@@ -52,7 +52,8 @@ final class ReplicaRule {
       return;
     }
     String why = whyLeftAlone(s, g, n);
-    if (n.progress().leaveAlone(why) && !why.isEmpty()) {
+    boolean lasting = s.now - n.process().since >= Times.ROLE_TOLD; // Its master has answered too.
+    if (lasting && n.progress().leaveAlone(why) && !why.isEmpty()) {
       s.warn(g, "+foreign-data", Texts.node(g, n) + " #" + why);
     }
     NodeAddress master = g.master().address();

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
@@ -31,6 +32,10 @@ final class SeedNames {
   private final Lookup lookup;
   private final Map<String, String> found = new ConcurrentHashMap<>();
   private final Set<String> unresolved = ConcurrentHashMap.newKeySet();
+
+  /** For each name, the addresses that were once used for it, and whether it has them now. */
+  private final Map<String, Map<String, Boolean>> used = new ConcurrentHashMap<>();
+
   private volatile List<NodeAddress> given;
 
   SeedNames(FailoverConfig group) {
@@ -55,7 +60,17 @@ final class SeedNames {
 
   /** Looked up each time: a node that moved has another address under the same name. */
   List<NodeAddress> lookUp() {
-    return given.stream().map(this::address).distinct().toList();
+    List<NodeAddress> seeds = given.stream().map(this::address).toList();
+    return Stream.concat(seeds.stream(), given.stream().flatMap(this::returned))
+        .distinct()
+        .toList();
+  }
+
+  /** A name for several servers omits one while it is down, and has its address again later. */
+  private Stream<NodeAddress> returned(NodeAddress seed) {
+    return used.getOrDefault(seed.host(), Map.of()).entrySet().stream()
+        .filter(address -> address.getValue() && !tls)
+        .map(address -> new NodeAddress(address.getKey(), seed.port()));
   }
 
   /** What one of these seeds calls the node that servers know by this address. */
@@ -103,6 +118,9 @@ final class SeedNames {
       if (before == null || !now.contains(before)) {
         found.put(host, now.get(0));
       }
+      Map<String, Boolean> addresses = used.computeIfAbsent(host, h -> new ConcurrentHashMap<>());
+      addresses.put(found.get(host), true);
+      addresses.replaceAll((ip, resolves) -> now.contains(ip));
     } catch (UnknownHostException e) {
       unresolved.add(host);
       log.debug("{} cannot be resolved, it is {} as before: {}", host, before, e.getMessage());

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -48,13 +47,7 @@ public final class NodeInfo {
    * Never fails. Indexes the lines in one pass, and creates strings only for fields that are read.
    */
   public static NodeInfo parse(String text) {
-    byte[] chars = text.getBytes(StandardCharsets.ISO_8859_1);
-    if (chars.length != text.length()) { // a surrogate pair became one byte
-      chars = new byte[text.length()];
-      for (int i = 0; i < chars.length; i++) {
-        chars[i] = (byte) Math.min(text.charAt(i), Byte.MAX_VALUE);
-      }
-    }
+    char[] chars = text.toCharArray();
     int[] index = new int[3 * (chars.length / 20 + 1)];
     int size = 0;
     int start = 0;

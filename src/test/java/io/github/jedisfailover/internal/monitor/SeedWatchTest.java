@@ -106,6 +106,19 @@ class SeedWatchTest {
   }
 
   @Test
+  void anAddressThatReturnsToANameForSeveralServersIsASeedAgain() {
+    SeedNames names = names(false);
+    news(names);
+    nameServer.put("redis1", List.of("10.0.0.7"));
+    assertThat(names.lookUp()).doesNotContain(new NodeAddress("10.0.0.1", 1));
+
+    nameServer.put("redis1", List.of("10.0.0.1", "10.0.0.7"));
+
+    assertThat(names.lookUp())
+        .contains(new NodeAddress("10.0.0.1", 1), new NodeAddress("10.0.0.7", 1));
+  }
+
+  @Test
   void withTlsSeedsKeepTheNamesOfTheirCertificates() {
     assertThat(news(names(true)))
         .contains(new CoreInput.HostResolved("redis1", "10.0.0.1"))

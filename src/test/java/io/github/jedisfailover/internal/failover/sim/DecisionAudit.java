@@ -30,6 +30,9 @@ final class DecisionAudit {
   private boolean servedByHand;
   private long unavailableSince;
 
+  /** When Sentinel last considered the master down. It completes a failover that has begun. */
+  private long lastDownAt = Long.MIN_VALUE / 2;
+
   /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
   private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
 
@@ -69,6 +72,8 @@ final class DecisionAudit {
             || master.answersSince(w.now)
                 && w.monitors.stream().allMatch(m -> w.connected(m.address, master.address));
     unavailableSince = available ? w.now : unavailableSince;
+    lastDownAt =
+        w.now - unavailableSince >= w.settings.downAfterMillis() - 100 ? w.now : lastDownAt;
   }
 
   /** Just before a replica is promoted, which changes what it reports. */
@@ -98,13 +103,16 @@ final class DecisionAudit {
     master = next;
     process = next.runId;
     epoch = by.masterEpoch();
-    unavailableSince = elected || restarted ? w.now : unavailableSince;
+    if (elected || restarted) {
+      unavailableSince = w.now;
+      lastDownAt = elected ? Long.MIN_VALUE / 2 : lastDownAt;
+    }
     w.clients.byHand = elected && operatorWrites ? next : w.clients.byHand;
   }
 
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
-    boolean down = downMillis >= w.settings.downAfterMillis() - 100;
+    boolean down = w.now - lastDownAt <= w.decisionMillis();
     Optional<SimRedis> replica =
         alternatives.containsKey(next.runId)
             ? alternatives.remove(next.runId)
