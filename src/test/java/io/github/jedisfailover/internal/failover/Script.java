@@ -34,6 +34,9 @@ final class Script {
   /** Of nodes that answer something else than {@link #pong}. */
   final Map<NodeAddress, String> pongs = new HashMap<>();
 
+  /** Nodes that answer PING but not INFO. */
+  final List<NodeAddress> withoutInfo = new ArrayList<>();
+
   /** The master's answer to a pause; {@code null} if it gives none. */
   String pauseRefusal = "";
 
@@ -114,6 +117,12 @@ final class Script {
     return new Script(new SentinelCore("me", ME, voters, stored, true, Departures.ALL, 1));
   }
 
+  /** One of three voters, which watches no group yet. */
+  static Script idle(PersistentState stored, boolean remembers, Departures departures) {
+    List<NodeAddress> voters = List.of(ME, PEER_1, PEER_2);
+    return new Script(new SentinelCore("me", ME, voters, stored, remembers, departures, 1));
+  }
+
   static Script discovering(Departures departures, GlobalSettings global, String... groups) {
     return discovering(departures, global, List.of(), groups);
   }
@@ -180,6 +189,7 @@ final class Script {
       give(new CoreInput.Pong(a.target(), answer));
     } else if (action instanceof CoreAction.AskInfo a
         && !silent.contains(a.target().address())
+        && !withoutInfo.contains(a.target().address())
         && a.target() instanceof Target.Redis r) {
       info(r, a.number());
     } else if (action instanceof CoreAction.PauseWrites a && pauseRefusal != null) {

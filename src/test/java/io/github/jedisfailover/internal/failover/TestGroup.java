@@ -1,0 +1,194 @@
+package io.github.jedisfailover.internal.failover;
+
+import static io.github.jedisfailover.internal.failover.Script.GROUP;
+import static io.github.jedisfailover.internal.failover.Script.MASTER;
+import static io.github.jedisfailover.internal.failover.Script.PEER_1;
+import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
+import static io.github.jedisfailover.internal.failover.Script.REPLICA_2;
+import static io.github.jedisfailover.internal.failover.Script.peer;
+import static io.github.jedisfailover.internal.failover.Script.redis;
+import static io.github.jedisfailover.internal.failover.TestNode.ID;
+import static io.github.jedisfailover.internal.failover.TestNode.OFFSET;
+
+import io.github.jedisfailover.internal.failover.InfoReport.Data;
+import io.github.jedisfailover.internal.failover.InfoReport.Startup;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+
+/** A {@link Script} with a master and two replicas that hold the same data, and common events. */
+final class TestGroup {
+  static final MasterSettings SETTINGS = new MasterSettings(GROUP, 2, 1_000, 5_000, 1);
+  static final PersistentState NO_STATE = new PersistentState("me", 0, List.of());
+  static final List<NodeAddress> NODES = List.of(MASTER, REPLICA_1, REPLICA_2);
+
+  static final Data SYNCED = new Data(ID, 7, false, OFFSET, "", 0, new Startup(false, 0, 3_600));
+  static final Data EMPTY = new Data("empty", 0, false, 0, "", 0, new Startup(false, 0, 0));
+  static final Data FROM_AOF = new Data("aof", 7, false, 0, "", 0, new Startup(true, 500, 0));
+
+  /** A server that started empty and was written to by other clients. */
+  static final Data FOREIGN = new Data("foreign", 9, false, 0, "", 0, new Startup(false, 0, 3_600));
+
+  final Script script;
+  private final MasterSettings settings;
+
+  /** The monitor does not watch the group until {@link #watch} is called. */
+  TestGroup(
+      MasterSettings settings, PersistentState stored, boolean remembers, Departures departures) {
+    this.settings = settings;
+    this.script = Script.idle(stored, remembers, departures);
+    NODES.forEach(node -> script.data.put(node, SYNCED));
+  }
+
+  static TestGroup running() {
+    return running(SETTINGS, Departures.ALL);
+  }
+
+  static TestGroup running(MasterSettings settings, Departures departures) {
+    TestGroup group = new TestGroup(settings, NO_STATE, true, departures);
+    group.watch();
+    group.run(2_500);
+    return group;
+  }
+
+  /** A new monitor process with the stored state of this one, among the same servers. */
+  TestGroup restartMonitor() {
+    TestGroup next = new TestGroup(settings, stored(), true, Departures.ALL);
+    Script to = next.script;
+    to.data.putAll(script.data);
+    to.restarts.putAll(script.restarts);
+    to.linkDown.putAll(script.linkDown);
+    to.strays.putAll(script.strays);
+    to.silent.addAll(script.silent);
+    to.reportMaster.clear();
+    to.reportMaster.addAll(script.reportMaster);
+    to.followed = script.followed;
+    to.listed = script.listed;
+    return next;
+  }
+
+  void watch() {
+    watch(List.of(), Map.of());
+  }
+
+  void watch(List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
+    script.give(new CoreInput.Watch(settings, MASTER, seeds, true, names));
+  }
+
+  void run(long millis) {
+    script.run(millis);
+  }
+
+  /** Runs while the first peer, and so a majority, names this master in this epoch. */
+  void runConfirmed(long millis, long epoch, NodeAddress master) {
+    for (long left = millis; left > 0; left -= 500) {
+      script.hello(PEER_1, epoch, master, epoch);
+      run(500);
+    }
+  }
+
+  void disconnect(NodeAddress node) {
+    script.silent.add(node);
+    script.give(new CoreInput.LinkDown(redis(node), "reset"));
+  }
+
+  void reconnect(NodeAddress node) {
+    script.silent.removeIf(node::equals);
+    script.give(new CoreInput.LinkUp(redis(node)));
+  }
+
+  void restart(NodeAddress node, Data data) {
+    disconnect(node);
+    script.restarts.merge(node, 1, Integer::sum);
+    script.data.put(node, data);
+    reconnect(node);
+  }
+
+  void restartAsMaster(NodeAddress node, Data data) {
+    script.reportMaster.add(node);
+    restart(node, data);
+  }
+
+  void cutReplicationLinks() {
+    List.of(REPLICA_1, REPLICA_2).forEach(node -> script.linkDown.put(node, 0L));
+  }
+
+  void restartMaster(Data data) {
+    cutReplicationLinks();
+    restart(MASTER, data);
+  }
+
+  /** The master stops answering for longer than {@code downAfter}. */
+  void loseMaster() {
+    cutReplicationLinks();
+    disconnect(MASTER);
+    run(1_100);
+  }
+
+  /** The first peer agrees that the master is down, and this monitor starts an election. */
+  void stand() {
+    script.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
+    run(200);
+  }
+
+  void receiveVote(long epoch) {
+    script.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "me", epoch));
+  }
+
+  void elect(long epoch) {
+    stand();
+    receiveVote(epoch);
+    run(400);
+  }
+
+  /** The node becomes a master, and the other replicas follow it. */
+  void promote(NodeAddress node) {
+    script.reportMaster.add(node);
+    script.followed = node;
+    script.listed = script.listed.stream().filter(other -> !other.equals(node)).toList();
+    script.linkDown.clear();
+    script.strays.clear();
+    script.info(node);
+  }
+
+  /** The nodes that were sent {@code REPLICAOF NO ONE}. */
+  List<NodeAddress> promoted() {
+    return script.all(CoreAction.MakeMaster.class).stream().map(a -> a.target().address()).toList();
+  }
+
+  /** The nodes that were reconfigured as replicas. */
+  List<NodeAddress> demoted() {
+    return script.all(CoreAction.MakeReplicaOf.class).stream()
+        .map(a -> a.target().address())
+        .toList();
+  }
+
+  /** The replicas that were pointed to this address without a change of their configuration. */
+  List<NodeAddress> pointedTo(NodeAddress upstream) {
+    return script.all(CoreAction.Follow.class).stream()
+        .filter(a -> a.master().equals(upstream))
+        .map(a -> a.target().address())
+        .toList();
+  }
+
+  boolean clientsWait() {
+    return script.process().held();
+  }
+
+  PersistentState stored() {
+    List<CoreAction.Persist> all = script.all(CoreAction.Persist.class);
+    return all.get(all.size() - 1).state();
+  }
+
+  PersistentState.Group storedGroup() {
+    return stored().group(GROUP).orElseThrow();
+  }
+
+  GroupRecord storedRecord() {
+    return storedGroup().nodes().record();
+  }
+
+  static RecordReply acceptance(long epoch, String runId) {
+    return new RecordReply(epoch, new GroupRecord(runId, "", true, Map.of()), true);
+  }
+}
