@@ -85,6 +85,52 @@ class InfoParserTest {
     assertThat(info.runId()).isEmpty();
   }
 
+  private static InfoReport.Startup startup(String text) {
+    return InfoParser.parse(text).data().startup();
+  }
+
+  @Test
+  void readsWhatTheProcessLoadedAtStartup() {
+    String common = "uptime_in_seconds:12\r\nrdb_last_load_keys_loaded:5\r\n";
+    assertThat(startup(common + "aof_enabled:0\r\n"))
+        .isEqualTo(new InfoReport.Startup(false, 5, 12));
+    assertThat(startup(common + "aof_enabled:1\r\naof_current_size:88\r\naof_base_size:0\r\n"))
+        .isEqualTo(new InfoReport.Startup(true, 88, 12));
+    assertThat(startup(captured("info-6.2-master.txt")).loaded()).as("not reported").isEqualTo(-1);
+    assertThat(startup("rdb_last_load_keys_loaded:x\r\n")).isEqualTo(InfoReport.Startup.UNKNOWN);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"no-failover,false", "waiting-for-sync,true", "failover-in-progress,true"})
+  void readsWhetherAFailoverCommandIsInProgress(String state, boolean expected) {
+    assertThat(InfoParser.parse("master_failover_state:" + state + "\r\n").inFailover())
+        .isEqualTo(expected);
+  }
+
+  @Test
+  void aServerWithoutTheFailoverCommandIsNotInAFailover() {
+    assertThat(InfoParser.parse("role:master\r\n").inFailover()).isFalse();
+  }
+
+  @Test
+  void readsTheOffsetThatBelongsToTheRole() {
+    String offsets = "slave_repl_offset:1\r\nmaster_repl_offset:900\r\n";
+    assertThat(InfoParser.parse("role:master\r\n" + offsets).offset()).isEqualTo(900);
+    InfoReport replica = InfoParser.parse("role:slave\r\n" + offsets);
+    assertThat(replica.offset()).isEqualTo(1);
+    assertThat(replica.data().offset()).isEqualTo(900);
+  }
+
+  @Test
+  void thePreviousReplicationIdEndsBeforeTheSecondOffset() {
+    InfoReport.Data data =
+        InfoParser.parse("master_replid2:abc\r\nsecond_repl_offset:501\r\n").data();
+    assertThat(data.former()).isEqualTo("abc");
+    assertThat(data.formerUntil()).isEqualTo(500);
+    String none = "master_replid2:" + "0".repeat(40) + "\r\nsecond_repl_offset:-1\r\n";
+    assertThat(InfoParser.parse(none).data()).isEqualTo(InfoReport.Data.UNKNOWN);
+  }
+
   @Test
   void readsWhatANodeHolds() {
     assertThat(InfoParser.parse(captured("info-7.0-master.txt")).data().history())

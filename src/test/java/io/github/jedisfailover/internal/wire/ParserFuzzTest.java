@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.InfoReport;
+import io.github.jedisfailover.internal.failover.RecordReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -11,9 +12,9 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /**
- * Damaged and hostile hellos and INFO texts: they are read or refused, never an exception, and what
- * is read holds. Each input comes from its seed: {@code -Dfuzz.inputs=10000000 -Dfuzz.first=0} for
- * a longer or another run.
+ * Damaged and hostile hellos, INFO texts and records: they are read or refused, never an exception,
+ * and what is read holds. Each input comes from its seed: {@code -Dfuzz.inputs=10000000
+ * -Dfuzz.first=0} for a longer or another run.
  */
 class ParserFuzzTest {
   private static final long INPUTS = Long.getLong("fuzz.inputs", 20_000);
@@ -75,6 +76,25 @@ class ParserFuzzTest {
             assertThat(info.master() && info.masterAddress() != null).isFalse();
           });
     }
+  }
+
+  @Test
+  void aRecordIsAlwaysReadAndHoldsOnlyStorableWords() {
+    each(
+        "m=elected=3=epoch=id=replication-id=no=durable=r,::1,7001=replica=r=stale=f,h,1=former",
+        text -> {
+          RecordReply reply = RecordCodec.decode(List.of(text.split("=", -1)));
+          assertThat(reply.epoch()).isGreaterThanOrEqualTo(RecordReply.UNKNOWN_EPOCH);
+          assertThat(reply.record().runId() + reply.record().replicationId()).matches("[!-~]*");
+          reply
+              .record()
+              .members()
+              .forEach(
+                  (address, member) -> {
+                    assertThat(member.runId()).matches("[!-~]+");
+                    assertThat(address.host()).matches("[!-~]+");
+                  });
+        });
   }
 
   private static void each(String sample, Consumer<String> check) {
