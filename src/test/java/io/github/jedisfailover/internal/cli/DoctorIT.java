@@ -134,7 +134,11 @@ class DoctorIT {
   private static void spoil(
       RedisGroup group, Monitors monitors, Rule rule, String setting, String bad, String good) {
     group.nodes().forEach(n -> n.command("CONFIG", "SET", setting, bad));
-    assertThat(rules(monitors.first())).as("%s %s", setting, bad).containsExactly(rule);
+    List<Rule> expected =
+        rule == Rule.OPEN_TO_ALL ? List.of(rule, Rule.PASSWORD_UNSET) : List.of(rule);
+    assertThat(rules(monitors.first()))
+        .as("%s %s", setting, bad)
+        .containsExactlyElementsOf(expected);
     group.nodes().forEach(n -> n.command("CONFIG", "SET", setting, good));
   }
 
