@@ -302,7 +302,8 @@ final class CoreState {
 
   private static PersistentState.Nodes nodes(Group g) {
     Attachments a = g.attachments();
-    return new PersistentState.Nodes(g.record(), a.level, a.history, g.seeds.lastResolved());
+    return new PersistentState.Nodes(
+        g.record(), a.level, a.history, g.seeds.lastResolved(), g.seeds.former());
   }
 
   private static List<PersistentState.KnownPeer> knownPeers(Group g) {

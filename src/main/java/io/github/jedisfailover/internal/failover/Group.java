@@ -225,6 +225,11 @@ final class Group {
     return !master.runId().isEmpty() && !record.accepts(master.runId());
   }
 
+  /** Whether another server may have taken the address that the master's host name has left. */
+  boolean hasForeignMaster() {
+    return seeds.isFormer(master.address()) && !record.runId().isEmpty() && hasUnacceptedMaster();
+  }
+
   /** Whether the last INFO of the master is that of the process that clients write to. */
   boolean isMasterInUse() {
     return master.info() != null

@@ -65,7 +65,7 @@ final class GroupRule {
           g.election.skipEpochs(known.leaderEpoch());
           known.replicas().forEach(a -> s.watch(g, a).join());
           g.record(known.nodes().record());
-          g.seeds.restore(known.nodes().names());
+          g.seeds.restore(known.nodes());
           g.attachments().level.addAll(known.nodes().level());
           g.attachments().history = known.nodes().levelId();
           g.attachments().nodes.addAll(known.attached());

@@ -106,7 +106,7 @@ final class InfoRule {
     if (node != n) {
       return;
     }
-    if (n == g.master()) {
+    if (n == g.master() && !g.hasForeignMaster()) {
       info.replicas().stream().filter(s.names::usable).forEach(a -> listed(g, a));
     }
     changed |= info.master() != n.reportsMaster();

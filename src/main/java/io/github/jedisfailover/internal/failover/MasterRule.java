@@ -76,7 +76,7 @@ final class MasterRule {
 
   MasterTable.Decision decide(Group g) {
     WatchedNode m = g.master();
-    boolean answers = m.hasFreshInfo() && !g.term().isDown() && !isAtFormerAddress(g);
+    boolean answers = m.hasFreshInfo() && !g.term().isDown() && !g.hasForeignMaster();
     if (answers && g.hasUnacceptedMaster() && s.departures.emptyMaster()) {
       boolean consulted = records.consult(g);
       if (g.record().runId().isEmpty() && !consulted) {
@@ -101,14 +101,6 @@ final class MasterRule {
     return leads && g.configEpoch() > 0 && (plausible || DecidedEpochs.is(g.configEpoch()));
   }
 
-  /** Another server may have taken the address that the master's host name has left. */
-  private static boolean isAtFormerAddress(Group g) {
-    WatchedNode m = g.master();
-    return g.seeds.isFormer(m.address())
-        && !g.record().runId().isEmpty()
-        && g.hasUnacceptedMaster();
-  }
-
   /** The table for the current state of the group. */
   MasterTable table(Group g) {
     WatchedNode m = g.master();
@@ -122,11 +114,13 @@ final class MasterRule {
     for (WatchedNode r : g.replicas.values()) {
       MasterTable.Absent state = absence(g, r);
       absent = state.compareTo(absent) > 0 ? state : absent;
-      if (r.member() && state == MasterTable.Absent.NONE && !g.isOutsideSeeds(r)) {
+      if (r.member()
+          && state == MasterTable.Absent.NONE
+          && ReplicaRule.whyLeftAlone(s, g, r).isEmpty()) {
         members.add(r.status(record));
       }
     }
-    boolean known = m.info() != null && !m.process().isOutdated() && !isAtFormerAddress(g);
+    boolean known = m.info() != null && !m.process().isOutdated() && !g.hasForeignMaster();
     return new MasterTable(
         record,
         g.settings,
@@ -172,7 +166,7 @@ final class MasterRule {
             .allMatch(n -> n != null && n.hasFreshInfo());
     return new MasterTable.Reachability(
         m.hasFreshInfo() && !term.hasExited(),
-        term.isDown() || isAtFormerAddress(g),
+        term.isDown() || g.hasForeignMaster(),
         term.hasExited(),
         !g.seeds.isFormer(m.address()) || !seedsAnswer,
         term.isObjectivelyDown() || g.failingOver(),
@@ -193,7 +187,10 @@ final class MasterRule {
     return (healthy ? table.switchoverTarget() : table.replacement()).map(n -> g.node(n.address()));
   }
 
-  /** A leader that has this monitor's vote may be about to promote a replica. */
+  /**
+   * A leader that has this monitor's vote may be about to promote a replica. One that takes longer
+   * than this wait asks for the record first, and yields to an acceptance.
+   */
   private boolean mayAccept(Group g) {
     ElectionState vote = g.election;
     boolean forAnother = !vote.leader().equals("*") && !vote.leader().equals(s.myId);
@@ -250,7 +247,8 @@ final class MasterRule {
     WatchedNode m = g.master();
     if (!record.accepts(m.runId())) {
       GroupRecord.Member empty = new GroupRecord.Member(m.runId(), Role.RESTARTED, false);
-      boolean restarted = !record.runId().isEmpty() && m.info().data().empty();
+      boolean restarted =
+          !record.runId().isEmpty() && m.info().data().empty() && !g.hasForeignMaster();
       return restarted ? record.with(m.address(), empty) : record;
     }
     if (!m.info().master()) {

@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  *
  * @param copies whether replica acknowledgements are counted; {@link WitnessRule} then chooses
  * @param master its last INFO; {@code null} if there is none since it became the master
- * @param members the other members that answer, each with an INFO that is newer than the master's
- *     last change of process or role
+ * @param members the other members that answer and do not look foreign, each with an INFO that is
+ *     newer than the master's last change of process or role
  */
 record MasterTable(
     GroupRecord record,
@@ -193,7 +193,7 @@ record MasterTable(
     if (reachability.down()) {
       return decision(Row.DOWN, best, List.of());
     }
-    if (copies || best.filter(b -> isInSync(b, reachability.goneMillis())).isPresent()) {
+    if (copies || best.filter(this::isInSync).isPresent()) {
       return decision(Row.EXITED, best, List.of());
     }
     return Decision.of(Row.UNDECIDED);
@@ -241,15 +241,15 @@ record MasterTable(
     if (master.data().some() && uptime > timeout) {
       return Decision.of(Row.IN_USE);
     }
-    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isForeign(m));
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master));
     if (!copies && (reachability.quorum() || reachability.changedMillis() <= timeout)) {
       List<ReplicationStatus> behind =
           candidates(m -> ahead.contains(m) && (record.durable() || !m.isStale()));
       if (!behind.isEmpty()) {
         return decision(Row.BEHIND, best(behind), ahead);
       }
-      long gone = Math.max(reachability.goneMillis(), uptime);
-      List<ReplicationStatus> inSync = candidates(m -> isInSync(m, gone));
+
+      List<ReplicationStatus> inSync = candidates(this::isInSync);
       if (!master.data().startup().appendOnly() && !master.hasRecordedId() && !inSync.isEmpty()) {
         return decision(Row.UNPROVEN, best(inSync), inSync);
       }
@@ -290,7 +290,7 @@ record MasterTable(
     if (isWaiting(start.isPresent() ? MEMBER_WAIT_MILLIS : sentinelWait)) {
       return decision(Row.UNDECIDED, Optional.empty(), detach);
     }
-    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(best) && !isForeign(m));
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(best));
     boolean alone = others.isEmpty() && absent.compareTo(Absent.UNREACHABLE) >= 0;
     if (isGuarded() && best.isBlank() && (alone || !ahead.isEmpty())) {
       return decision(Row.GUARDED, Optional.empty(), ahead);
@@ -309,26 +309,29 @@ record MasterTable(
     return absent != Absent.NONE && reachability.changedMillis() < limitMillis;
   }
 
-  private boolean isInSync(ReplicationStatus member, long goneMillis) {
-    return member.isInSync(goneMillis, reachability.offset());
+  private boolean isInSync(ReplicationStatus member) {
+    long gone = reachability.goneMillis();
+    if (reachability.down()) {
+      gone = Math.max(gone, reachability.downMillis() + settings.downAfterMillis());
+    } else if (master != null && !isSameProcess()) {
+      gone = Math.max(gone, master.data().startup().uptimeSeconds() * 1_000);
+    }
+    return member.isInSync(gone, reachability.offset());
   }
 
-  private boolean isForeign(ReplicationStatus member) {
-    Predicate<NodeAddress> isMember =
-        a ->
-            master == null
-                || master.address().equals(a)
-                || members.stream().anyMatch(m -> m.address().equals(a));
-    return departures.provenDemotion() && MemberTable.decide(member, master, isMember).isForeign();
-  }
-
+  /** Beside a replica in sync, one with data of unknown origin is not chosen for its priority. */
   private Optional<ReplicationStatus> best(List<ReplicationStatus> candidates) {
-    return PromotionRule.sentinelChoice(candidates)
-        .map(first -> departures.syncedOnly() ? PromotionRule.best(first, candidates) : first);
+    if (!departures.syncedOnly()) {
+      return PromotionRule.sentinelChoice(candidates);
+    }
+    boolean inSync = candidates.stream().anyMatch(this::isInSync);
+    return PromotionRule.sentinelChoice(
+            candidates.stream().filter(c -> !inSync || c.hasRecordedId()).toList())
+        .map(first -> PromotionRule.best(first, candidates));
   }
 
   private List<ReplicationStatus> candidates(Predicate<ReplicationStatus> condition) {
-    return members(m -> PromotionRule.isCandidate(m) && !isForeign(m) && condition.test(m));
+    return members(m -> PromotionRule.isCandidate(m) && condition.test(m));
   }
 
   private List<ReplicationStatus> members(Predicate<ReplicationStatus> condition) {

@@ -18,7 +18,7 @@ enum MemberTable {
   REPLICA(""),
   /** Row B: it has no keys, or a run id or replication ID of the group. */
   KNOWN(""),
-  /** Row C: it replicates with servers outside the group. */
+  /** Row C: it replicates, or did until its link broke, with servers outside the group. */
   OTHER_GROUP("it replicates from or to a server outside the group"),
   /** Row D: it is a master that started empty and has keys now. */
   WRITTEN_BY_OTHERS("it started empty, and other clients have written to it"),
@@ -57,8 +57,9 @@ enum MemberTable {
     if (node.data().empty() || recorded || master != null && sharesId(node.data(), master.data())) {
       return KNOWN;
     }
-    boolean fromOutside =
-        !node.isMaster() && (info.linkUp() || info.syncing()) && !isMember.test(node.upstream());
+    // A link that was never up is what an outdated replicaof line of a restarted member shows.
+    boolean wasLinked = !node.isMaster() && (info.linkDownSeconds() >= 0 || info.syncing());
+    boolean fromOutside = wasLinked && !node.isDetached() && !isMember.test(node.upstream());
     if (fromOutside || !info.replicas().isEmpty() && info.replicas().stream().noneMatch(isMember)) {
       return OTHER_GROUP;
     }

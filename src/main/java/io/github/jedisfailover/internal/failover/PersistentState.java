@@ -94,14 +94,20 @@ public record PersistentState(
    * @param level with {@code copies}, the run ids of the processes that have caught up
    * @param levelId the replication ID that they have caught up with; empty if it is not known
    * @param names the address that each host name among the seeds resolved to last
+   * @param former watched addresses that have left the seeds
    */
   public record Nodes(
-      GroupRecord record, Set<String> level, String levelId, Map<NodeAddress, NodeAddress> names) {
-    public static final Nodes NONE = new Nodes(GroupRecord.NONE, Set.of(), "", Map.of());
+      GroupRecord record,
+      Set<String> level,
+      String levelId,
+      Map<NodeAddress, NodeAddress> names,
+      Set<NodeAddress> former) {
+    public static final Nodes NONE = new Nodes(GroupRecord.NONE, Set.of(), "", Map.of(), Set.of());
 
     public Nodes {
       level = Set.copyOf(level);
       names = Map.copyOf(names);
+      former = Set.copyOf(former);
     }
   }
 

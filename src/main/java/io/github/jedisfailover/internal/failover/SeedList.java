@@ -13,7 +13,7 @@ final class SeedList {
   private List<NodeAddress> current = List.of();
   private Map<NodeAddress, NodeAddress> resolved = Map.of();
 
-  /** For each host name, the address that it resolved to last. This is stored. */
+  /** For each host name, the address that it resolved to last. */
   private final Map<NodeAddress, NodeAddress> lastResolved = new TreeMap<>();
 
   private final Set<NodeAddress> former = new HashSet<>();
@@ -30,8 +30,13 @@ final class SeedList {
     return Map.copyOf(lastResolved);
   }
 
-  void restore(Map<NodeAddress, NodeAddress> stored) {
-    lastResolved.putAll(stored);
+  Set<NodeAddress> former() {
+    return Set.copyOf(former);
+  }
+
+  void restore(PersistentState.Nodes stored) {
+    lastResolved.putAll(stored.names());
+    former.addAll(stored.former());
   }
 
   /**

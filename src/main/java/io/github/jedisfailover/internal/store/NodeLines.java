@@ -28,6 +28,7 @@ final class NodeLines {
   private final Set<String> stale = new HashSet<>();
   private final Set<String> level = new HashSet<>();
   private final Map<NodeAddress, NodeAddress> names = new HashMap<>();
+  private final Set<NodeAddress> former = new HashSet<>();
   private String runId = "";
   private String replicationId = "";
   private String levelId = "";
@@ -52,6 +53,7 @@ final class NodeLines {
     addIfSet(lines, "level-id", nodes.levelId());
     new TreeMap<>(nodes.names())
         .forEach((name, address) -> lines.add("seed " + words(name) + " " + address.host()));
+    new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + words(a) + " -"));
     return lines;
   }
 
@@ -79,7 +81,7 @@ final class NodeLines {
         (address, m) -> new Member(m.runId(), m.role(), read.stale.contains(m.runId())));
     GroupRecord record =
         new GroupRecord(read.runId, read.replicationId, read.durable, read.members);
-    return new PersistentState.Nodes(record, read.level, read.levelId, read.names);
+    return new PersistentState.Nodes(record, read.level, read.levelId, read.names, read.former);
   }
 
   private void readValue(String key, String value) {
@@ -100,6 +102,8 @@ final class NodeLines {
       NodeAddress address = new NodeAddress(word[1], Integer.parseInt(word[2]));
       if (word[0].equals("seed")) {
         names.put(address, new NodeAddress(word[3], address.port()));
+      } else if (word[0].equals("unlisted")) {
+        former.add(address);
       } else if (word[0].equals("master") && address.equals(master)) {
         runId = word[3];
       } else {
