@@ -85,6 +85,9 @@ final class PlayedVoter implements AutoCloseable {
 
   /** The last answer that was recorded to a request of this form. */
   private List<String> replies(String request) {
+    if (request.startsWith("SENTINEL DOUBTS ")) {
+      return List.of("-ERR unknown subcommand 'DOUBTS'. Try SENTINEL HELP.");
+    }
     Exchange recorded =
         script.stream()
             .filter(e -> Form.of(e.request()).equals(Form.of(request)))

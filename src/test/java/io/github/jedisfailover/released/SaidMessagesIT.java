@@ -63,6 +63,9 @@ class SaidMessagesIT {
     Set<String> said = forms(relayed.exchanges());
     Set<String> fresh = new HashSet<>(said);
     fresh.removeAll(forms(Recording.all()));
+    // 60622ab rejects this request, and the voter then decides without its record. The rolling
+    // upgrade and HeardMessagesIT cover that case.
+    fresh.remove("voter> SENTINEL DOUBTS mymaster");
     assertThat(fresh).as("never said to the released version").isEmpty();
     // without these the two versions do nothing together
     assertThat(said)

@@ -425,7 +425,8 @@ final class FailoverFlow {
   /** The promoted replica reports role master. */
   private void leadsNow(Group g) {
     ReplicationStatus chosen = g.failover().chosen();
-    boolean emptied = g.failover().promoted().status(g.record()).isBlank() && chosen.data().some();
+    boolean blank = g.failover().promoted().status(g.record()).isBlank();
+    boolean emptied = blank && chosen.data().some() && !chosen.isBlank();
     boolean another = !g.failover().promoted().runId().equals(chosen.info().runId());
     if (s.departures.emptyMaster() && (another || emptied)) {
       another(g); // since it was chosen it was started anew, or has copied an empty master

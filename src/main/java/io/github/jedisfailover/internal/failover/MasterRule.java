@@ -18,8 +18,10 @@ final class MasterRule {
 
   private final CoreState s;
   private final RecordExchange records;
+  private final VoterWatch voters;
 
-  MasterRule(CoreState state, RecordExchange records) {
+  MasterRule(CoreState state, RecordExchange records, VoterWatch voters) {
+    this.voters = voters;
     this.s = state;
     this.records = records;
   }
@@ -160,6 +162,7 @@ final class MasterRule {
   private MasterTable.Reachability reachability(Group g) {
     WatchedNode m = g.master();
     MasterTerm term = g.term();
+    boolean elected = g.failingOver() && g.failover().phase() != Group.Phase.WAIT_START;
     boolean seedsAnswer =
         g.seeds.addresses().stream()
             .map(a -> g.node(g.known(s.names, a)))
@@ -169,7 +172,7 @@ final class MasterRule {
         term.isDown() || g.hasForeignMaster(),
         term.hasExited(),
         !g.seeds.isFormer(m.address()) || !seedsAnswer,
-        term.isObjectivelyDown() || g.failingOver(),
+        elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
         term.goneSince() == NEVER ? 0 : s.now - term.goneSince(),
         s.now - term.changedAt(),

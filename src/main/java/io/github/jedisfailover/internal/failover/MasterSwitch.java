@@ -28,7 +28,7 @@ final class MasterSwitch {
     HandoverRule.end(s, g, to, "for a newer configuration");
     g.switchMaster(next, reason, s.now);
     old.process().forgetInfo();
-    s.askInfo(next);
+    g.nodes().forEach(s::askInfo);
     g.replicas.values().forEach(r -> s.notice(g, "+slave", Texts.node(g, r)));
   }
 

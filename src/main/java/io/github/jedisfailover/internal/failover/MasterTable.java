@@ -89,7 +89,7 @@ record MasterTable(
    * @param down whether it is silent, loads for too long, or cannot save
    * @param exited whether connections are refused and its replicas have lost it too
    * @param mayReturn {@code false} if its host name has moved to another address
-   * @param quorum whether a quorum considers it down, or a failover is in progress
+   * @param quorum whether an election can be won, or was won
    * @param downMillis how long it is subjectively down; 0 if it is not
    * @param goneMillis how long ago the accepted process first refused a connection; 0 if it did not
    * @param changedMillis how long ago it showed another process or role
@@ -271,8 +271,13 @@ record MasterTable(
     long sentinelWait = settings.downAfterMillis() + SENTINEL_ROLE_WAIT_MILLIS;
     boolean toUnknownNode =
         !master.isDetached() && members(m -> m.address().equals(master.upstream())).isEmpty();
-    if (isSameProcess() && toUnknownNode && reachability.changedMillis() < sentinelWait) {
-      return Decision.of(Row.UNDECIDED); // The leader of a later epoch may have reconfigured it.
+    List<ReplicationStatus> others = candidates(m -> true);
+    boolean unrecorded = record.runId().isEmpty();
+    // The unknown node may be the real master: of a later epoch, or of a misconfigured monitor.
+    boolean early = (isSameProcess() || unrecorded) && reachability.changedMillis() < sentinelWait;
+    boolean splits = others.isEmpty() && (unrecorded || master.info().linkUp());
+    if (toUnknownNode && (early || splits)) {
+      return Decision.of(Row.UNDECIDED);
     }
     boolean complete =
         isSameProcess() || master.isDetached() || master.data().startup().appendOnly();
@@ -280,11 +285,10 @@ record MasterTable(
         complete && !master.info().linkUp() && !master.isBlank()
             ? Optional.of(master)
             : upstreamMaster();
-    List<ReplicationStatus> others = candidates(m -> true);
     ReplicationStatus first = start.or(() -> PromotionRule.sentinelChoice(others)).orElse(master);
     ReplicationStatus best =
         PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
-    boolean restarted = !isSameProcess() && !record.runId().isEmpty();
+    boolean restarted = !isSameProcess() && !unrecorded;
     List<ReplicationStatus> detach =
         restarted && start.isPresent() && !best.info().linkUp() ? List.of(best) : List.of();
     if (isWaiting(start.isPresent() ? MEMBER_WAIT_MILLIS : sentinelWait)) {

@@ -88,14 +88,14 @@ public final class SentinelCore implements MonitorCore {
       }
     }
     records = new RecordExchange(s);
-    masters = new MasterRule(s, records);
+    watch = new VoterWatch(s);
+    masters = new MasterRule(s, records, watch);
     confirmations = new ConfirmRule(s);
     detection = new Detection(s);
     evidence = new EvidenceRule(s);
     IdentityRule identities = new IdentityRule(s);
     election = new Election(s, identities);
     PeerRule peers = new PeerRule(s);
-    watch = new VoterWatch(s);
     hellos = new HelloRule(s, peers, watch, identities);
     handovers = new HandoverRule(s);
     attaching = new AttachRule(s);

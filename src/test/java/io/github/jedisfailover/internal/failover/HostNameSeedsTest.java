@@ -1,5 +1,8 @@
 package io.github.jedisfailover.internal.failover;
 
+import static io.github.jedisfailover.internal.failover.TestNode.OUTSIDER;
+import static io.github.jedisfailover.internal.failover.TestGroup.FOREIGN;
+import static io.github.jedisfailover.internal.failover.TestGroup.EMPTY;
 import static io.github.jedisfailover.internal.failover.Script.GROUP;
 import static io.github.jedisfailover.internal.failover.Script.MASTER;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
@@ -162,5 +165,59 @@ class HostNameSeedsTest {
     lookUp();
     g.runConfirmed(5_000, 0, MASTER);
     assertThat(g.demoted()).containsOnly(MOVED);
+  }
+
+  /** The node moves while the monitor is running. */
+  private void leave(NodeAddress node) {
+    g.disconnect(node);
+    move(node);
+    g.script.listed = List.of();
+    lookUp();
+  }
+
+  @Test
+  void aForeignServerAtTheMastersPreviousAddressIsNotUsedAfterAMonitorRestart() {
+    leave(MASTER);
+    g.restartMaster(FOREIGN_AOF);
+    g = g.restartMonitor();
+    g.watch(seeds(), names);
+    g.runConfirmed(3_000, 0, MASTER);
+    assertThat(g.script.process()).isNotEqualTo(MasterProcess.of(runId(MASTER, 1)));
+  }
+
+  @Test
+  void aForeignServerAtAReplicasPreviousAddressIsNotOverwrittenAfterAMonitorRestart() {
+    leave(REPLICA_1);
+    g.restartAsMaster(REPLICA_1, FOREIGN_AOF);
+    g = g.restartMonitor();
+    g.watch(seeds(), names);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).doesNotContain(REPLICA_1);
+  }
+
+  @Test
+  void aForeignServerThatStartedEmptyAtTheMastersPreviousAddressIsNotOverwritten() {
+    leave(MASTER);
+    g.restartMaster(EMPTY);
+    g.run(500);
+    g.script.data.put(MASTER, FOREIGN);
+    g.elect(1);
+    g.promote(REPLICA_1);
+    g.runConfirmed(20_000, 1, REPLICA_1);
+    assertThat(g.script.events()).contains("+switch-master");
+    assertThat(g.demoted()).doesNotContain(MASTER);
+  }
+
+  @Test
+  void theReplicaOfAForeignServerAtTheMastersPreviousAddressIsNeitherPromotedNorOverwritten() {
+    leave(MASTER);
+    g.script.listed = List.of(OUTSIDER);
+    g.script.data.put(OUTSIDER, FOREIGN_AOF);
+    g.script.offsets.put(OUTSIDER, 9_000L);
+    g.restartMaster(FOREIGN_AOF);
+    g.run(1_500);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+    assertThat(g.storedGroup().replicas()).doesNotContain(OUTSIDER);
   }
 }

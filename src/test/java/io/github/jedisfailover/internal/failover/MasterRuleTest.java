@@ -1,5 +1,9 @@
 package io.github.jedisfailover.internal.failover;
 
+import java.util.List;
+import java.util.Optional;
+import static io.github.jedisfailover.internal.failover.Script.PEER_1;
+import static io.github.jedisfailover.internal.failover.Script.PEER_2;
 import static io.github.jedisfailover.internal.failover.CoreAction.Detach.NOBODY;
 import static io.github.jedisfailover.internal.failover.Script.GROUP;
 import static io.github.jedisfailover.internal.failover.Script.MASTER;
@@ -164,6 +168,50 @@ class MasterRuleTest {
     g.run(2_000);
     assertThat(g.clientsWait()).isFalse();
     assertThat(g.script.strays).as("no replica stays detached").isEmpty();
+  }
+
+  @Test
+  void withAQuorumButNoMajorityAnOldSnapshotIsAcceptedAfterTheFailoverTimeout() {
+    g = TestGroup.running(new MasterSettings(GROUP, 1, 1_000, 5_000, 1), Departures.ALL);
+    g.script.silent.addAll(List.of(PEER_1, PEER_2));
+    g.restartMaster(new Data("new", 7, false, 900, ID, 900, new Startup(false, 7, 0)));
+    g.run(4_900);
+    assertThat(g.clientsWait()).isTrue();
+    g.run(7_000);
+    assertThat(g.clientsWait()).isFalse();
+  }
+
+  @Test
+  void aMemberThatLooksForeignIsNotPromoted() {
+    g.script.priorities.put(REPLICA_1, 1);
+    g.script.listed = List.of(REPLICA_2);
+    g.restartAsMaster(REPLICA_1, FOREIGN);
+    g.loseMaster();
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_2);
+  }
+
+  @Test
+  void aPreferredReplicaWithUnknownDataIsNotPromotedBesideOneInSync() {
+    g.script.priorities.put(REPLICA_1, 1);
+    g.cutReplicationLinks();
+    g.script.linkDown.put(REPLICA_1, -1L);
+    g.restart(REPLICA_1, new Data("other", 5, false));
+    g.restart(MASTER, EMPTY);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_2);
+  }
+
+  @Test
+  void aSwitchoverIsPossibleRightAfterAnotherMonitorsFailover() {
+    g.script.reportMaster.remove(MASTER);
+    g.promote(REPLICA_1);
+    g.script.info(REPLICA_2);
+    g.script.hello(PEER_1, 1, REPLICA_1, 1);
+    g.run(200);
+    g.script.give(
+        new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_2))));
+    assertThat(g.script.events()).contains("+try-failover");
   }
 
   @Test

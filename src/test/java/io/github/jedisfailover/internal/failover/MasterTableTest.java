@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Script.GROUP;
 import static io.github.jedisfailover.internal.failover.Script.MASTER;
-import static io.github.jedisfailover.internal.failover.Script.PEER_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.failover.TestNode.ID;
@@ -248,8 +247,7 @@ class MasterTableTest {
     down = true;
     members(
         replica(REPLICA_1).priority(0),
-        replica(REPLICA_2).rejectingCommands(),
-        aofMaster(OUTSIDER).listing(PEER_1));
+        replica(REPLICA_2).rejectingCommands());
     assertOnly(Row.DOWN);
   }
 
@@ -462,6 +460,18 @@ class MasterTableTest {
   }
 
   @Test
+  void row9DoesNotSplitAReplicaFromAnUnknownMaster() {
+    master = replica(MASTER).replicaOf(OUTSIDER).linked();
+    members();
+    changedMillis = 100 * FAILOVER_TIMEOUT;
+    assertOnly(Row.UNDECIDED);
+
+    record = GroupRecord.NONE;
+    master = replica(MASTER).replicaOf(OUTSIDER).linkDown(-1);
+    assertOnly(Row.UNDECIDED);
+  }
+
+  @Test
   void row9DoesNotInterruptAFailoverCommand() {
     master.replicaOf(REPLICA_1).inFailover();
     changedMillis = 100 * FAILOVER_TIMEOUT;
@@ -577,15 +587,6 @@ class MasterTableTest {
     assertPromotes(Row.DOWN, REPLICA_1);
     members(replica(REPLICA_1).priority(1).linkDown(31), replica(REPLICA_2));
     assertPromotes(Row.DOWN, REPLICA_2);
-  }
-
-  @Test
-  void provenDemotionSwitchesTheExclusionOfForeignCandidatesOff() {
-    down = true;
-    members(aofMaster(REPLICA_1).listing(OUTSIDER));
-    assertOnly(Row.DOWN);
-    switchOff("provenDemotion");
-    assertPromotes(Row.DOWN, REPLICA_1);
   }
 
   @Test

@@ -33,7 +33,8 @@ class NodeLinesTest {
                   new Member("e", Role.RESTARTED, false))),
           Set.of("m", "r"),
           "level-id",
-          Map.of(new NodeAddress("redis-0", 7000), MASTER));
+          Map.of(new NodeAddress("redis-0", 7000), MASTER),
+          Set.of(new NodeAddress("10.0.0.9", 7000)));
 
   @Test
   void decodesWhatItEncodes() {
