@@ -64,10 +64,7 @@ final class AliasRule {
     if (node.address().equals(alias.aliasOf())) {
       return;
     }
-    s.act(
-        new CoreAction.Note(
-            CoreAction.Level.NOTICE,
-            alias.address() + " and " + node.address() + " are one server, named by the latter"));
+    s.log(alias.address() + " and " + node.address() + " are one server, named by the latter");
     boolean stored = alias.member() || alias.named();
     alias.becomeAliasOf(node);
     if (stored) {
@@ -143,8 +140,7 @@ final class AliasRule {
    */
   static boolean isTranslated(Group g, WatchedNode listed, long now) {
     long linked =
-        g.replicas.values().stream()
-            .filter(r -> r.member() && r.usable() && r.follows(g.master().address()))
+        g.linkedReplicas()
             .filter(r -> now - r.infoAt() <= 2 * Times.INFO_PERIOD_IN_TROUBLE)
             .count();
     return isUnreachable(g, listed) && linked == g.master().info().replicas().size();

@@ -34,7 +34,8 @@ final class AttachRule {
   void holdBack() {
     List<CoreAction> orders = new ArrayList<>(0);
     for (CoreAction action : s.actions) {
-      Group g = groupOf(action);
+      Target.Redis target = targetOf(action);
+      Group g = target == null ? null : s.groups.get(target.master());
       if (g != null && g.countsCopies() && !agreed.contains(action)) {
         orders.add(action);
       }
@@ -47,12 +48,7 @@ final class AttachRule {
     }
   }
 
-  /** Of an order that has a node copy a master; else {@code null}. */
-  private Group groupOf(CoreAction action) {
-    Target.Redis target = targetOf(action);
-    return target == null ? null : s.groups.get(target.master());
-  }
-
+  /** The node that a command attaches to a master; {@code null} for any other action. */
   private static Target.Redis targetOf(CoreAction action) {
     if (action instanceof CoreAction.MakeReplicaOf order) {
       return order.target();
@@ -95,7 +91,8 @@ final class AttachRule {
       return false;
     }
     NodeAddress known = g.known(s.names, node);
-    g.attachments().removals.stays(known);
+    g.attachments().leaving.remove(known);
+    g.attachments().removed.remove(known);
     if (g.attachments().nodes.add(known)) {
       s.persist();
     }
@@ -181,9 +178,7 @@ final class AttachRule {
         connected.add(n.address());
       }
       if (n != null && AliasRule.isUnreachable(g, n)) {
-        g.replicas.values().stream()
-            .filter(r -> r.member() && r.usable() && r.follows(g.master().address()))
-            .forEach(r -> connected.add(r.address()));
+        g.linkedReplicas().forEach(r -> connected.add(r.address()));
       }
     }
     return connected;

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
-import io.github.jedisfailover.internal.failover.RemovalRule.Removals;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashSet;
 import java.util.Map;
@@ -38,20 +37,25 @@ final class Attachments {
   /** Since when no majority agrees: some are away, or have voted for a later leader. */
   long refusedSince = NEVER;
 
-  final Removals removals;
+  /** Replicas that were removed, and count until others have all that they acknowledged. */
+  final Set<NodeAddress> leaving = new TreeSet<>();
+
+  /** The master's position when it no longer listed those; {@code null} until it is known. */
+  InfoReport.Data leftAt;
+
+  /** Replicas that no longer count, even if other voters still count them. */
+  final Set<NodeAddress> removed = new TreeSet<>();
 
   Attachments(long epoch) {
-    this(epoch, new Removals());
-  }
-
-  private Attachments(long epoch, Removals removals) {
     this.epoch = epoch;
-    this.removals = removals;
   }
 
   /** The same master goes on in a later epoch: what its replicas have confirmed still counts. */
   Attachments renewed(long later) {
-    Attachments next = new Attachments(later, removals);
+    Attachments next = new Attachments(later);
+    next.leaving.addAll(leaving);
+    next.leftAt = leftAt;
+    next.removed.addAll(removed);
     next.nodes.addAll(nodes);
     return next;
   }

@@ -26,21 +26,14 @@ public final class BootRule {
    */
   public static Decision decide(Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, InfoReport> sorted = servers(answers);
-    Choice choice = choose(sorted);
-    boolean certain = sorted.values().stream().filter(InfoReport::master).count() <= 1;
-    return new Decision(choice.master(), choice.reason(), certain);
-  }
 
-  private record Choice(NodeAddress master, String reason) {}
-
-  private static Choice choose(Map<NodeAddress, InfoReport> sorted) {
     if (sorted.isEmpty()) {
-      return new Choice(null, "no node answers");
+      return new Decision(null, "no node answers", true);
     }
     List<NodeAddress> masters =
         sorted.keySet().stream().filter(a -> sorted.get(a).master()).toList();
     if (masters.size() == 1) {
-      return new Choice(masters.get(0), "the only node with role master");
+      return new Decision(masters.get(0), "the only node with role master", true);
     }
     return masters.isEmpty() ? fromReplicas(sorted) : fromSeveral(masters, sorted);
   }
@@ -53,7 +46,7 @@ public final class BootRule {
     return sorted;
   }
 
-  private static Choice fromSeveral(
+  private static Decision fromSeveral(
       List<NodeAddress> masters, Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, Integer> followers = new HashMap<>();
     for (NodeAddress master : masters) {
@@ -69,7 +62,8 @@ public final class BootRule {
         "most replicas follow it",
         "several nodes say role master and none has more replicas than the others: "
             + masters
-            + ". Make all but one of them replicas (REPLICAOF)");
+            + ". Make all but one of them replicas (REPLICAOF)",
+        false);
   }
 
   /** By either side's word: seeds may be named by host name where nodes use addresses. */
@@ -78,7 +72,7 @@ public final class BootRule {
     return master.equals(words.masterAddress()) || mastersWords.replicas().contains(replica);
   }
 
-  private static Choice fromReplicas(Map<NodeAddress, InfoReport> answers) {
+  private static Decision fromReplicas(Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, Integer> named = new HashMap<>();
     for (InfoReport words : answers.values()) {
       if (words.masterAddress() != null
@@ -89,20 +83,24 @@ public final class BootRule {
     boolean aside =
         answers.values().stream().anyMatch(w -> CoreAction.Detach.NOBODY.equals(w.masterAddress()));
     if (named.isEmpty() && aside) {
-      return new Choice(
+      return new Decision(
           null,
           "no node says role master or names one: monitors have set them aside and were stopped"
-              + " before they had decided. jedis-failover settle shows what each node holds");
+              + " before they had decided. jedis-failover settle shows what each node holds",
+          true);
     }
     return most(
         named,
         "most replicas name it",
-        "no node says role master and the replicas name different ones: " + named.keySet());
+        "no node says role master and the replicas name different ones: " + named.keySet(),
+        true);
   }
 
-  private static Choice most(Map<NodeAddress, Integer> votes, String why, String whyNot) {
+  private static Decision most(
+      Map<NodeAddress, Integer> votes, String why, String whyNot, boolean certain) {
     int best = votes.values().stream().mapToInt(Integer::intValue).max().orElse(0);
     List<NodeAddress> winners = votes.keySet().stream().filter(a -> votes.get(a) == best).toList();
-    return winners.size() == 1 ? new Choice(winners.get(0), why) : new Choice(null, whyNot);
+    boolean one = winners.size() == 1;
+    return new Decision(one ? winners.get(0) : null, one ? why : whyNot, certain);
   }
 }

@@ -40,7 +40,7 @@ final class CopyOutlook {
     if (!obstacle.isEmpty()) {
       limits.add("Replicated writes are refused, since " + obstacle + ". Set copies alike in all");
     }
-    long fed = g.replicas.values().stream().filter(r -> follows(g, r)).count();
+    long fed = g.linkedReplicas().count();
     if (fed < copies) {
       limits.add(
           "Replicated writes wait, since %d of the %d replicas that must confirm them follow %s. Start a replica"
@@ -71,9 +71,5 @@ final class CopyOutlook {
           }
         });
     return attached;
-  }
-
-  private static boolean follows(Group g, WatchedNode r) {
-    return r.member() && r.usable() && r.follows(g.master().address());
   }
 }

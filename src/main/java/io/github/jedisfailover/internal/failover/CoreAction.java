@@ -13,24 +13,27 @@ public sealed interface CoreAction {
    * done.
    */
   default boolean needsDisk() {
-    return true;
+    boolean link = this instanceof OpenLink || this instanceof CloseLink || this instanceof CutLink;
+    boolean setting =
+        this instanceof UseSettings || this instanceof UseGlobals || this instanceof Resolve;
+    boolean report =
+        this instanceof Note
+            || this instanceof Report
+            || this instanceof CalledDown
+            || this instanceof PublishTopology
+            || this instanceof RunScript;
+    return !(link
+        || setting
+        || report
+        || this instanceof TryOrders
+        || this instanceof ResumeWrites);
   }
 
   /** Connect and keep connecting; report {@code LinkUp} and {@code LinkDown}. */
-  record OpenLink(Target target) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record OpenLink(Target target) implements CoreAction {}
 
   /** Forget the link; nothing more is reported of it. */
-  record CloseLink(Target target) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record CloseLink(Target target) implements CoreAction {}
 
   record Ping(Target target) implements CoreAction {}
 
@@ -52,36 +55,16 @@ public sealed interface CoreAction {
       implements CoreAction {}
 
   /** Drop the connections of this link and connect again, with the settings that hold now. */
-  record CutLink(Target target) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record CutLink(Target target) implements CoreAction {}
 
   /** What to know of a group before its links are opened: credentials, renamed commands. */
-  record UseSettings(MasterSettings settings) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record UseSettings(MasterSettings settings) implements CoreAction {}
 
   /** Settings of the whole process have changed. */
-  record UseGlobals(GlobalSettings global, Periods periods) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record UseGlobals(GlobalSettings global, Periods periods) implements CoreAction {}
 
   /** Look up the name of a host; {@link CoreInput.HostResolved} tells what was found. */
-  record Resolve(String host) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record Resolve(String host) implements CoreAction {}
 
   /** The reply to a {@link CoreInput.Operator}. */
   record AnswerOperator(long ticket, OrderResult result) implements CoreAction {}
@@ -97,11 +80,6 @@ public sealed interface CoreAction {
   record Note(Level level, String text, boolean sentinels) implements CoreAction {
     Note(Level level, String text) {
       this(level, text, false);
-    }
-
-    @Override
-    public boolean needsDisk() {
-      return false;
     }
   }
 
@@ -142,23 +120,13 @@ public sealed interface CoreAction {
     public RunScript {
       arguments = List.copyOf(arguments);
     }
-
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
   }
 
   /**
    * Find out, without a change to the node, which of a failover's orders it would refuse; {@link
    * CoreInput.OrdersTried} tells.
    */
-  record TryOrders(Target.Redis target) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record TryOrders(Target.Redis target) implements CoreAction {}
 
   /**
    * {@code SLAVEOF NO ONE}, kept over a restart.
@@ -200,12 +168,7 @@ public sealed interface CoreAction {
   record PauseWrites(Target.Redis target, long millis) implements CoreAction {}
 
   /** {@code CLIENT UNPAUSE}. */
-  record ResumeWrites(Target.Redis target) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record ResumeWrites(Target.Redis target) implements CoreAction {}
 
   /**
    * {@code SLAVEOF host port} that spares the clients, and the end of the pause: what waited in it
@@ -236,11 +199,6 @@ public sealed interface CoreAction {
       /** It answers, and cannot be used. */
       UNFIT
     }
-
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
   }
 
   /**
@@ -259,20 +217,10 @@ public sealed interface CoreAction {
    */
   record PublishTopology(
       String masterName, TopologySnapshot snapshot, MasterProcess process, String trouble)
-      implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+      implements CoreAction {}
 
   /** An event, with Sentinel's name and payload. */
-  record Report(Level level, String name, String payload) implements CoreAction {
-    @Override
-    public boolean needsDisk() {
-      return false;
-    }
-  }
+  record Report(Level level, String name, String payload) implements CoreAction {}
 
   /** Sentinel's log level of an event. */
   enum Level {

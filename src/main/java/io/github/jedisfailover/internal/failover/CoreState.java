@@ -157,6 +157,14 @@ final class CoreState {
     actions.add(action);
   }
 
+  void log(String text) {
+    act(new CoreAction.Note(CoreAction.Level.NOTICE, text));
+  }
+
+  void logWarning(String text) {
+    act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+  }
+
   void askInfo(WatchedNode n) {
     if (n.link.up()) {
       act(n.askInfo(now));

@@ -47,17 +47,11 @@ final class Detection {
     return s.departures.fullDisk()
         && !m.link.takesWrites()
         && s.now - m.link.refusesWritesSince() > g.settings.downAfterMillis()
-        && g.replicas.values().stream().anyMatch(r -> wouldTakeWrites(g, r));
+        && g.linkedReplicas().anyMatch(Detection::wouldTakeWrites);
   }
 
-  private static boolean wouldTakeWrites(Group g, WatchedNode r) {
-    return r.member()
-        && r.usable()
-        && r.link.takesWrites()
-        && r.follows(g.master().address())
-        && !r.info().syncing()
-        && r.info().priority() != 0
-        && r.obeys();
+  private static boolean wouldTakeWrites(WatchedNode r) {
+    return r.link.takesWrites() && !r.info().syncing() && r.info().priority() != 0 && r.obeys();
   }
 
   private void mark(Group g, WatchedNode node, boolean down) {
@@ -96,15 +90,11 @@ final class Detection {
 
   /** As {@code sentinelCheckObjectivelyDown}: a weak agreement, smeared over five ask periods. */
   void checkObjectively(Group g) {
-    g.opinions
-        .values()
-        .forEach(
-            o -> {
-              if (s.now - o.answeredAt > 5 * s.period(Period.ASK)) {
-                o.masterDown = false;
-                o.leader = "*";
-              }
-            });
+    for (PeerNode.Opinion o : g.opinions.values()) {
+      if (s.now - o.answeredAt > 5 * s.period(Period.ASK)) {
+        o.forget();
+      }
+    }
     if (!g.master().sDown() && !g.term().isObjectivelyDown()) {
       return;
     }

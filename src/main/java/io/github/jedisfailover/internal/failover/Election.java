@@ -291,7 +291,7 @@ final class Election {
         unheard.isEmpty()
             ? "All other voters were heard"
             : "A majority of the voters was heard, and the others do not answer";
-    s.act(new CoreAction.Note(CoreAction.Level.NOTICE, heard + ": this one votes from now on"));
+    s.log(heard + ": this one votes from now on");
     return !unheard.isEmpty();
   }
 

@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** The state of one failover that this monitor leads. The end of the failover discards it. */
 final class FailoverAttempt {
@@ -27,15 +28,14 @@ final class FailoverAttempt {
     DONE
   }
 
-  private record Step(Reconf state, long at) {}
-
   final Trigger trigger;
   final long epoch;
 
   /** The node that an operator has asked for. */
   final Optional<NodeAddress> wanted;
 
-  private final Map<WatchedNode, Step> reconfigured = new HashMap<>();
+  private final Map<WatchedNode, Reconf> reconfigured = new HashMap<>();
+  private final Map<WatchedNode, Long> reconfSince = new HashMap<>();
   private final Map<WatchedNode, InfoReport> detached = new HashMap<>();
   private final Map<WatchedNode, Long> detachAskedAt = new HashMap<>();
   private Group.Phase phase;
@@ -45,7 +45,7 @@ final class FailoverAttempt {
   private WatchedNode promoted;
   private ReplicationStatus chosen;
   private Handover handover;
-  private Handover.Asked asked;
+  private OptionalLong ticket = OptionalLong.empty();
 
   FailoverAttempt(Trigger trigger, long epoch, Optional<NodeAddress> wanted, long now) {
     this.trigger = trigger;
@@ -141,28 +141,32 @@ final class FailoverAttempt {
     handover = null;
   }
 
-  void answerWhenEnded(Handover.Asked order) {
-    asked = order;
+  void answerWhenEnded(long command) {
+    ticket = OptionalLong.of(command);
   }
 
-  /** Returns the command that awaits the end of this failover, at most once. */
-  Optional<Handover.Asked> takeAsked() {
-    Optional<Handover.Asked> order = Optional.ofNullable(asked);
-    asked = null;
-    return order;
+  /** Returns the ticket of the command that awaits the end of this failover, at most once. */
+  OptionalLong takeTicket() {
+    OptionalLong taken = ticket;
+    ticket = OptionalLong.empty();
+    return taken;
   }
 
   Reconf reconf(WatchedNode node) {
-    Step step = reconfigured.get(node);
-    return step == null ? Reconf.NONE : step.state();
+    return reconfigured.getOrDefault(node, Reconf.NONE);
+  }
+
+  boolean isReconfiguring(WatchedNode node) {
+    return reconf(node) == Reconf.SENT || reconf(node) == Reconf.IN_PROGRESS;
   }
 
   long reconfSince(WatchedNode node) {
-    return reconfigured.get(node).at();
+    return reconfSince.get(node);
   }
 
   void reconfigure(WatchedNode node, Reconf state, long now) {
-    reconfigured.put(node, new Step(state, now));
+    reconfigured.put(node, state);
+    reconfSince.put(node, now);
   }
 
   /** A {@code REPLICAOF} that was sent to this node may not have arrived. */

@@ -104,15 +104,8 @@ final class FailoverFlow {
       election.standAgainSoon(g);
     } else if (g.election.reportBackoff()) {
       long wait = g.election.backoffSince() + 2 * g.settings.failoverTimeoutMillis() - s.now;
-      s.act(
-          new CoreAction.Note(
-              CoreAction.Level.NOTICE,
-              "Next failover delay: I will not start a failover of "
-                  + g.name()
-                  + " within "
-                  + wait
-                  + " ms",
-              true));
+      String text = "Next failover delay: I will not start a failover of %s within %s ms";
+      s.act(new CoreAction.Note(CoreAction.Level.NOTICE, text.formatted(g.name(), wait), true));
     }
   }
 
@@ -151,7 +144,7 @@ final class FailoverFlow {
 
   private void crashIf(int flag) {
     if ((s.simulated & flag) != 0) {
-      s.act(new CoreAction.Crash(Simulated.STATUS));
+      s.act(new CoreAction.Crash(Order.SimulateFailure.EXIT_STATUS));
     }
   }
 
@@ -161,7 +154,7 @@ final class FailoverFlow {
     if (election.won(g) || ordered) {
       witnesses.begin(g);
       s.warn(g, "+elected-leader", Texts.master(g));
-      crashIf(Simulated.CRASH_AFTER_ELECTION);
+      crashIf(Order.SimulateFailure.AFTER_ELECTION);
       g.failover().elected(s.now);
       s.warn(g, "+failover-state-select-slave", Texts.master(g));
     } else if (s.departures.splitRetry() && election.split(g)) {
@@ -278,13 +271,11 @@ final class FailoverFlow {
       abort(g, "-failover-abort-not-elected");
       return;
     }
-    witnesses
-        .choose(g)
-        .ifPresent(
-            next -> {
-              select(g, next);
-              readyToLead(g);
-            });
+    Optional<WatchedNode> next = witnesses.choose(g);
+    if (next.isPresent()) {
+      select(g, next.get());
+      readyToLead(g);
+    }
   }
 
   /** The replica catches up with a master whose writes wait. */
@@ -339,10 +330,9 @@ final class FailoverFlow {
     } else if (hasToldBefore(g)) {
       another(g); // its connection broke: it may be another process
     } else if (g.failover().promoted().link.up()) {
-      s.act(
-          new CoreAction.MakeMaster(
-              g.failover().promoted().target, s.dismisses(g.failover().promoted())));
-      g.failover().promoted().expectInfo(s.now);
+      WatchedNode next = g.failover().promoted();
+      s.act(new CoreAction.MakeMaster(next.target, s.dismisses(next)));
+      next.expectInfo(s.now);
       g.failover().enter(Phase.WAIT_PROMOTION, s.now);
       s.notice(g, "+failover-state-wait-promotion", Texts.node(g, g.failover().promoted()));
     } else {
@@ -460,22 +450,18 @@ final class FailoverFlow {
 
   private void pointOfNoReturn(Group g) {
     g.beginEpoch(g.failover().epoch);
-    g.failover().promoted().join();
-    String id = g.failover().promoted().info().data().history();
-    g.record(
-        g.record()
-            .replaceMaster(
-                g.master().address(),
-                g.failover().promoted().address(),
-                g.failover().promoted().runId())
-            .withMasterData(id, g.record().durable()));
+    WatchedNode next = g.failover().promoted();
+    next.join();
+    GroupRecord record =
+        g.record().replaceMaster(g.master().address(), next.address(), next.runId());
+    g.record(record.withMasterData(next.info().data().history(), record.durable()));
     if (g.settings.copies() > 0) {
       LevelRule.promoted(g);
     }
     g.failover().enter(Phase.RECONF_SLAVES, s.now);
     s.persist();
     s.warn(g, "+promoted-slave", Texts.node(g, g.failover().promoted()));
-    crashIf(Simulated.CRASH_AFTER_PROMOTION);
+    crashIf(Order.SimulateFailure.AFTER_PROMOTION);
     s.warn(g, "+failover-state-reconf-slaves", Texts.master(g));
     s.runReconfigScript(g, "leader", g.master().address(), g.failover().promoted().address());
     hellos.sayNow(g);

@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One master group: its nodes, what the peers say of it, and its failover. */
 final class Group {
@@ -191,6 +192,12 @@ final class Group {
     all.add(master);
     all.addAll(replicas.values());
     return all;
+  }
+
+  /** The members that answer and replicate from the master. */
+  Stream<WatchedNode> linkedReplicas() {
+    return replicas.values().stream()
+        .filter(r -> r.member() && r.usable() && r.follows(master.address()));
   }
 
   /** The address under which this group knows the node with this one. */

@@ -2,16 +2,8 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
-import io.github.jedisfailover.topology.NodeAddress;
-
 /** The pause of a healthy master's writes, while a replica catches up and takes its place. */
 final class Handover {
-  /**
-   * An order of which the end is awaited.
-   *
-   * @param from the master when it was given
-   */
-  record Asked(long ticket, NodeAddress from) {}
 
   final Target.Redis master;
 

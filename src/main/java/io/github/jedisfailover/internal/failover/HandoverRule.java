@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.failover;
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.Optional;
 
 /**
  * A manual failover of a healthy master loses nothing: its writes wait until the replica has all of
@@ -35,10 +34,7 @@ final class HandoverRule {
 
   /** Begins, unless the master is in trouble: then the usual rules apply. */
   boolean begin(Group g) {
-    if (!g.failover().isForced()
-        || !s.departures.handover()
-        || g.master().sDown()
-        || !g.master().link.up()) {
+    if (!g.failover().isForced() || !s.departures.handover() || inTrouble(g)) {
       return false;
     }
     long millis = Math.min(Times.LONGEST_PAUSE, g.settings.downAfterMillis() * 3 / 4);
@@ -52,35 +48,31 @@ final class HandoverRule {
       g.failover().handover().paused(in.refusal());
       if (!in.refusal().isEmpty()) {
         String text = in.target().address() + " does not pause its writes: " + in.refusal();
-        s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+        s.logWarning(text);
       }
     }
   }
 
   /** Asks the replica over and over, and tells whether it has everything. */
   boolean caughtUp(Group g) {
-    boolean there = g.failover().handover().caughtUp(g.failover().promoted());
-    if (!there
-        && g.failover().handover().offset != NEVER
-        && g.failover().promoted().link.up()
-        && s.now - g.failover().promoted().infoAskedAt() >= SentinelCore.TICK_MILLIS) {
-      s.askInfo(g.failover().promoted());
+    Handover h = g.failover().handover();
+    WatchedNode next = g.failover().promoted();
+    boolean there = h.caughtUp(next);
+    if (!there && h.offset != NEVER && s.now - next.infoAskedAt() >= SentinelCore.TICK_MILLIS) {
+      s.askInfo(next);
     }
     return there;
   }
 
   /** Whether an order to lead could still be undone, and must be, since the pause is over. */
   boolean tooLate(Group g) {
-    return g.failover().handover() != null
-        && s.now > g.failover().handover().pausedUntil
-        && !inTrouble(g);
+    Handover h = g.failover().handover();
+    return h != null && s.now > h.pausedUntil && !inTrouble(g);
   }
 
   /** It answers, and goes on as a master: its own word, after it was asked to step down. */
   boolean stays(Group g) {
-    return s.now > g.failover().handover().pausedUntil
-        && g.failover().handover().stays
-        && !inTrouble(g);
+    return tooLate(g) && g.failover().handover().stays;
   }
 
   /** It can be waited for no longer, and may go on to have writes confirmed. */
@@ -90,7 +82,7 @@ final class HandoverRule {
   }
 
   boolean inTrouble(Group g) {
-    return g.master().sDown() || !g.master().link.up();
+    return !g.master().usable();
   }
 
   /**
@@ -165,12 +157,9 @@ final class HandoverRule {
   }
 
   static void answer(CoreState s, Group g, NodeAddress master, String why) {
-    Optional<NodeAddress> wanted = g.failover().wanted;
-    for (Handover.Asked asked : g.failover().takeAsked().stream().toList()) {
-      boolean done = wanted.map(master::equals).orElse(!master.equals(asked.from()));
-      OrderResult result =
-          done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + why);
-      s.act(new CoreAction.AnswerOperator(asked.ticket(), result));
-    }
+    boolean done =
+        g.failover().wanted.map(master::equals).orElse(!master.equals(g.master().address()));
+    OrderResult result = done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + why);
+    g.failover().takeTicket().ifPresent(t -> s.act(new CoreAction.AnswerOperator(t, result)));
   }
 }

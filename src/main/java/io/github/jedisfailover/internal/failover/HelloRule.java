@@ -31,7 +31,7 @@ final class HelloRule {
     g.opinions.forEach(
         (peer, opinion) -> {
           if (peer.link.up() && s.now - opinion.helloSaidAt >= s.period(Period.PUBLISH)) {
-            say(g, peer, opinion);
+            sayTo(g, peer);
           }
         });
   }
@@ -39,16 +39,7 @@ final class HelloRule {
   /** As Sentinel forces its hellos after a promotion. */
   void sayNow(Group g) {
     g.nodes().stream().filter(n -> n.link.up()).forEach(n -> say(g, n));
-    g.opinions.forEach(
-        (peer, opinion) -> {
-          if (peer.link.up()) {
-            say(g, peer, opinion);
-          }
-        });
-  }
-
-  void sayTo(Group g, PeerNode peer) {
-    say(g, peer, g.opinions.get(peer));
+    g.opinions.keySet().stream().filter(p -> p.link.up()).forEach(p -> sayTo(g, p));
   }
 
   private void say(Group g, WatchedNode n) {
@@ -56,8 +47,8 @@ final class HelloRule {
     s.act(new CoreAction.SayHello(n.target, hello(g)));
   }
 
-  private void say(Group g, PeerNode peer, PeerNode.Opinion opinion) {
-    opinion.helloSaidAt = s.now;
+  void sayTo(Group g, PeerNode peer) {
+    g.opinions.get(peer).helloSaidAt = s.now;
     s.act(new CoreAction.SayHello(peer.target, hello(g)));
   }
 

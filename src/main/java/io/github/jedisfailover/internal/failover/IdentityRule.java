@@ -27,17 +27,15 @@ final class IdentityRule {
   }
 
   private void warn(NodeAddress one, PeerNode other) {
-    s.act(
-        new CoreAction.Note(
-            CoreAction.Level.WARNING,
-            "voters "
-                + one
-                + " and "
-                + other.target.address()
-                + " have the same identity "
-                + other.id
-                + ", one of them by a copy of the other's state directory: stop that one, delete"
-                + " the directory, start it again"));
+    s.logWarning(
+        "voters "
+            + one
+            + " and "
+            + other.target.address()
+            + " have the same identity "
+            + other.id
+            + ", one of them by a copy of the other's state directory: stop that one, delete"
+            + " the directory, start it again");
   }
 
   /**

@@ -15,52 +15,67 @@ final class LinkRule {
     this.hellos = hellos;
   }
 
-  void take(CoreInput input) {
-    if (input instanceof CoreInput.LinkUp in) {
-      linkUp(in.target());
-    } else if (input instanceof CoreInput.LinkDown in) {
-      linkDown(in);
-    } else if (input instanceof CoreInput.PingSent in) {
-      LinkHealth link = link(in.target());
-      if (link != null) {
-        link.pingSent(s.now);
-      }
-    } else if (input instanceof CoreInput.Pong in) {
-      pong(in);
-    } else if (input instanceof CoreInput.HelloSaid in) {
-      WatchedNode n = node(in.target());
-      if (n != null) {
-        n.helloSaid(s.now);
-      }
-    } else if (input instanceof CoreInput.SavePointsRead in) {
-      WatchedNode n = node(in.target());
-      if (n != null) {
-        n.savePointsRead(in.configured());
-      }
-    } else if (input instanceof CoreInput.InfoRead in) {
-      WatchedNode n = node(in.target());
-      if (n != null) {
-        boolean before = n.process().isRebooting();
-        infos.read(s.groups.get(n.target.master()), n, in.info(), in.number());
-        if (n.process().isRebooting() && !before) {
-          ping(n.link, n.target); // whether it loads its data
-        }
+  /** An input from a link that is no longer open changes nothing. */
+  void take(CoreInput.FromLink input) {
+    Target target = input.target();
+    Group g = s.groups.get(input.masterName());
+    WatchedNode n = g == null ? null : g.node(target.address());
+    PeerNode p = target instanceof Target.Peer ? s.peers.get(target.address()) : null;
+    if (n != null) {
+      boolean wasUp = n.link.up();
+      take(n.link, input);
+      take(g, n, input, wasUp);
+    } else if (p != null) {
+      take(p.link, input);
+      if (input instanceof CoreInput.LinkUp) {
+        s.groups.values().stream()
+            .filter(x -> x.opinions.containsKey(p))
+            .forEach(x -> hellos.sayTo(x, p));
       }
     }
   }
 
-  private void pong(CoreInput.Pong in) {
-    LinkHealth link = link(in.target());
-    if (link == null) {
-      return;
+  private void take(LinkHealth link, CoreInput.FromLink input) {
+    if (input instanceof CoreInput.LinkUp) {
+      link.connected(s.now);
+      ping(link, input.target());
+    } else if (input instanceof CoreInput.LinkDown in) {
+      link.disconnected(s.now, in.reason(), in.sign());
+    } else if (input instanceof CoreInput.PingSent) {
+      link.pingSent(s.now);
+    } else if (input instanceof CoreInput.Pong in) {
+      link.pong(s.now, valid(in.reply()));
     }
-    link.pong(s.now, valid(in.reply()));
-    WatchedNode n = node(in.target());
-    if (n == null) {
-      return;
+  }
+
+  private void take(Group g, WatchedNode n, CoreInput input, boolean wasUp) {
+    if (input instanceof CoreInput.LinkUp) {
+      n.connected();
+      infos.ask(g, n);
+    } else if (input instanceof CoreInput.LinkDown in) {
+      if (wasUp) {
+        String payload = Texts.node(g, n) + " #" + in.reason();
+        s.report(g, CoreAction.Level.DEBUG, "-cmd-link-reconnection", payload);
+      }
+      g.failover().linkLost(n);
+    } else if (input instanceof CoreInput.Pong in) {
+      pong(n, in);
+    } else if (input instanceof CoreInput.HelloSaid) {
+      n.helloSaid(s.now);
+    } else if (input instanceof CoreInput.SavePointsRead in) {
+      n.savePointsRead(in.configured());
+    } else if (input instanceof CoreInput.InfoRead in) {
+      boolean before = n.process().isRebooting();
+      infos.read(g, n, in.info(), in.number());
+      if (n.process().isRebooting() && !before) {
+        ping(n.link, n.target); // whether it loads its data
+      }
     }
+  }
+
+  private void pong(WatchedNode n, CoreInput.Pong in) {
     boolean refusesWrites = in.reply().startsWith(NO_DISK);
-    link.replied(s.now, in.reply().startsWith(NO_LOGIN), refusesWrites);
+    n.link.replied(s.now, in.reply().startsWith(NO_LOGIN), refusesWrites);
     boolean pong = in.reply().startsWith("PONG");
     if (pong && n.loads()) {
       s.askInfo(n); // what it has
@@ -139,69 +154,11 @@ final class LinkRule {
     s.act(new CoreAction.CutLink(target));
   }
 
-  private void linkUp(Target target) {
-    LinkHealth link = link(target);
-    if (link == null) {
-      return;
-    }
-    link.connected(s.now);
-    ping(link, target);
-    WatchedNode n = node(target);
-    if (n != null) {
-      n.connected();
-      infos.ask(s.groups.get(n.target.master()), n);
-    } else if (target instanceof Target.Peer peer) {
-      PeerNode p = s.peers.get(peer.address());
-      s.groups.values().stream()
-          .filter(g -> g.opinions.containsKey(p))
-          .forEach(g -> hellos.sayTo(g, p));
-    }
-  }
-
-  private void linkDown(CoreInput.LinkDown in) {
-    LinkHealth link = link(in.target());
-    if (link == null) {
-      return;
-    }
-    boolean wasUp = link.up();
-    link.disconnected(s.now, in.reason(), in.sign());
-    WatchedNode n = node(in.target());
-    if (n == null) {
-      return;
-    }
-    Group g = s.groups.get(n.target.master());
-    if (wasUp) {
-      s.report(
-          g,
-          CoreAction.Level.DEBUG,
-          "-cmd-link-reconnection",
-          Texts.node(g, n) + " #" + in.reason());
-    }
-    g.failover().linkLost(n);
-  }
-
   void hint(Group g, CoreInput.Hint in) {
     WatchedNode n = g.node(in.node());
     if (n != null && n.link.up() && s.now - n.infoAskedAt() >= Times.INFO_PERIOD_AWAITED) {
       s.askInfo(n);
       ping(n.link, n.target);
     }
-  }
-
-  private LinkHealth link(Target target) {
-    if (target instanceof Target.Peer peer) {
-      PeerNode p = s.peers.get(peer.address());
-      return p == null ? null : p.link;
-    }
-    WatchedNode n = node(target);
-    return n == null ? null : n.link;
-  }
-
-  private WatchedNode node(Target target) {
-    if (target instanceof Target.Redis redis) {
-      Group g = s.groups.get(redis.master());
-      return g == null ? null : g.node(redis.address());
-    }
-    return null;
   }
 }

@@ -73,7 +73,7 @@ final class MasterRule {
 
   private void note(Group g, String consequence) {
     String problem = "master " + g.master().address() + " " + MasterTrouble.ofRestart(g);
-    s.act(new CoreAction.Note(CoreAction.Level.WARNING, problem + ": " + consequence));
+    s.logWarning(problem + ": " + consequence);
   }
 
   MasterTable.Decision decide(Group g) {

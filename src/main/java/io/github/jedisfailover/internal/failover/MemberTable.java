@@ -36,10 +36,6 @@ enum MemberTable {
     return !reason.isEmpty();
   }
 
-  boolean mayOverwrite() {
-    return this == KNOWN || this == PRESUMED_OURS;
-  }
-
   /**
    * @param master {@code null} if it has not answered
    * @param isMember whether an address is that of the master or of a member

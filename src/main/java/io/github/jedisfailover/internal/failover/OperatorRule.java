@@ -92,7 +92,7 @@ final class OperatorRule {
       refuse(ticket, "ERR without the handover a switchover could lose writes: it is switched off");
     } else {
       flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, to);
-      g.failover().answerWhenEnded(new Handover.Asked(ticket, g.master().address()));
+      g.failover().answerWhenEnded(ticket);
     }
   }
 
@@ -180,11 +180,12 @@ final class OperatorRule {
       refuse(ticket, NO_SUCH_MASTER);
       return;
     }
-    SetOrder.Outcome outcome = sets.apply(g, o);
-    if (outcome.error().isPresent()) {
+    MasterSettings before = g.settings;
+    Optional<String> error = sets.apply(g, o);
+    if (error.isPresent()) {
       // as Sentinel: the error is told although the earlier pairs of the line stay
-      answer(ticket, new OrderResult.Refused(outcome.error().get()));
-      if (outcome.changed()) {
+      refuse(ticket, error.get());
+      if (!g.settings.equals(before)) {
         s.persist();
       }
     } else {

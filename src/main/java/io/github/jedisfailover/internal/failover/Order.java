@@ -93,6 +93,10 @@ public sealed interface Order {
     }
   }
 
-  /** Replaces the simulated failures; bits of {@link Simulated}. */
-  record SimulateFailure(int flags) implements Order {}
+  /** Replaces the simulated crashes, which are bits of Sentinel's flags. */
+  record SimulateFailure(int flags) implements Order {
+    public static final int AFTER_ELECTION = 1;
+    public static final int AFTER_PROMOTION = 2;
+    static final int EXIT_STATUS = 99;
+  }
 }

@@ -87,7 +87,7 @@ final class ReadinessRule {
       long since = g.remarks.computeIfAbsent(remark, any -> s.now);
       if (since <= s.now - (urgent ? CHECK_PERIOD_MILLIS : LOG_DELAY_MILLIS)) {
         g.remarks.put(remark, LOGGED);
-        s.act(new CoreAction.Note(CoreAction.Level.WARNING, g.name() + ": " + remark));
+        s.logWarning(g.name() + ": " + remark);
       }
       pending |= g.remarks.get(remark) != LOGGED;
     }
@@ -99,7 +99,7 @@ final class ReadinessRule {
         String text =
             "%s: No longer true: %s. A failover is %s"
                 .formatted(g.name(), remark.split("\\. ")[0], state);
-        s.act(new CoreAction.Note(CoreAction.Level.NOTICE, text));
+        s.log(text);
       }
     }
   }

@@ -20,25 +20,18 @@ final class ReconfRule {
             .sorted(Comparator.comparing(WatchedNode::address))
             .toList();
     if (hasLostPromoted(g)) {
-      g.failover()
-          .enter(
-              Phase.UPDATE_CONFIG, s.now); // It is judged as the master before anybody follows it.
+      // It is judged as the master before anybody follows it.
+      g.failover().enter(Phase.UPDATE_CONFIG, s.now);
       return;
     }
     others.forEach(r -> giveUpOnSilent(g, r));
-    long running =
-        others.stream()
-            .filter(
-                r ->
-                    g.failover().reconf(r) == Reconf.SENT
-                        || g.failover().reconf(r) == Reconf.IN_PROGRESS)
-            .count();
+    long running = others.stream().filter(g.failover()::isReconfiguring).count();
     for (WatchedNode r : others) {
       if (running >= g.settings.parallelSyncs()) {
         break;
       }
       if (g.failover().reconf(r) == Reconf.NONE && r.link.up()) {
-        point(g, r, Reconf.SENT, "+slave-reconf-sent");
+        point(g, r, "+slave-reconf-sent");
         running++;
       }
     }
@@ -88,17 +81,17 @@ final class ReconfRule {
       s.warn(g, "+failover-end-for-timeout", Texts.master(g));
       others.stream()
           .filter(r -> g.failover().reconf(r) == Reconf.NONE && r.link.up())
-          .forEach(r -> point(g, r, Reconf.SENT, "+slave-reconf-sent-be"));
+          .forEach(r -> point(g, r, "+slave-reconf-sent-be"));
     }
     s.warn(g, "+failover-end", Texts.master(g));
     g.failover().enter(Phase.UPDATE_CONFIG, s.now);
   }
 
-  private void point(Group g, WatchedNode r, Reconf state, String event) {
+  private void point(Group g, WatchedNode r, String event) {
     s.act(
         new CoreAction.MakeReplicaOf(
             r.target, s.names.shown(g.failover().promoted().address()), s.dismisses(r)));
-    g.failover().reconfigure(r, state, s.now);
+    g.failover().reconfigure(r, Reconf.SENT, s.now);
     r.expectInfo(s.now);
     s.notice(g, event, Texts.node(g, r));
   }
@@ -122,8 +115,6 @@ final class ReconfRule {
   /** Whether the next INFO of this node tells how far it is, or that it leads no more. */
   boolean awaits(Group g, WatchedNode r) {
     return g.failover().phase() == Phase.RECONF_SLAVES
-        && (r == g.failover().promoted()
-            || g.failover().reconf(r) == Reconf.SENT
-            || g.failover().reconf(r) == Reconf.IN_PROGRESS);
+        && (r == g.failover().promoted() || g.failover().isReconfiguring(r));
   }
 }

@@ -40,16 +40,9 @@ final class RenewalRule {
     HandoverRule.end(s, g, g.master().address(), "because the master is back");
     g.election.endBackoff();
     s.persist();
-    s.act(
-        new CoreAction.Note(
-            CoreAction.Level.NOTICE,
-            "master "
-                + g.master().address()
-                + " of "
-                + g.name()
-                + " stays: its replicas follow it again (epoch "
-                + g.configEpoch()
-                + ")"));
+    s.log(
+        "master %s of %s stays: its replicas follow it again (epoch %s)"
+            .formatted(g.master().address(), g.name(), g.configEpoch()));
     hellos.sayNow(g);
   }
 

@@ -187,8 +187,8 @@ public final class SentinelCore implements MonitorCore {
       infos.lookAtMasterOf(in.hello());
     } else if (input instanceof CoreInput.EpochTold in) {
       members.told(in);
-    } else {
-      links.take(input);
+    } else if (input instanceof CoreInput.FromLink in) {
+      links.take(in);
     }
     Group g = s.groups.get(input.masterName());
     if (g == null || input instanceof CoreInput.PingSent || input instanceof CoreInput.HelloSaid) {

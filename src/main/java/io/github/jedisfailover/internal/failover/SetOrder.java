@@ -15,18 +15,12 @@ final class SetOrder {
     this.s = state;
   }
 
-  /**
-   * @param changed whether at least one pair was taken
-   */
-  record Outcome(boolean changed, Optional<String> error) {}
-
   /** Where the reading of one line stands. */
   private static final class Line {
     final Group group;
     final List<String> words;
     final List<String> executable;
     int at;
-    boolean changed;
     String error;
 
     Line(Group group, Order.Set order) {
@@ -56,21 +50,21 @@ final class SetOrder {
     }
   }
 
-  Outcome apply(Group g, Order.Set order) {
+  /** Returns the error. The pairs before it are applied. */
+  Optional<String> apply(Group g, Order.Set order) {
     Line line = new Line(g, order);
     while (line.at < line.words.size()) {
       int values = option(line);
       if (line.error != null) {
         break;
       }
-      line.changed = true;
       event(line, values);
       line.at += 1 + values;
     }
-    if (line.changed) {
+    if (line.at > 0) {
       s.act(new CoreAction.UseSettings(g.settings));
     }
-    return new Outcome(line.changed, Optional.ofNullable(line.error));
+    return Optional.ofNullable(line.error);
   }
 
   /** Takes one option; returns how many values it has. */

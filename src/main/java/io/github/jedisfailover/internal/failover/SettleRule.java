@@ -38,10 +38,7 @@ final class SettleRule {
     } else if (node.loads() || node.info().syncing()) {
       return Optional.of("NOGOODSLAVE " + known + " has not all its data yet");
     }
-    s.act(
-        new CoreAction.Note(
-            CoreAction.Level.WARNING,
-            "An operator has decided that " + known + " is the master of " + g.name()));
+    s.logWarning("An operator has decided that " + known + " is the master of " + g.name());
     flow.giveUp(g);
     election.leap(g);
     if (node == g.master()) {
@@ -49,7 +46,7 @@ final class SettleRule {
       s.act(new CoreAction.AnswerOperator(ticket, new OrderResult.Done()));
     } else {
       flow.lead(g, node);
-      g.failover().answerWhenEnded(new Handover.Asked(ticket, g.master().address()));
+      g.failover().answerWhenEnded(ticket);
     }
     return Optional.empty();
   }

@@ -107,8 +107,7 @@ final class VoterWatch {
     String voter = "voter " + peer.target.address();
     if (peer.missed) {
       String reason = peer.link.up() ? "" : peer.link.lostBy();
-      note(
-          CoreAction.Level.WARNING,
+      s.logWarning(
           voter
               + " does not answer"
               + (reason.isEmpty() ? "" : " (" + reason + ")")
@@ -118,7 +117,7 @@ final class VoterWatch {
               + needed(g)
               + ". Left to do: start the application again that it is a part of");
     } else {
-      note(CoreAction.Level.NOTICE, voter + " is back: " + count);
+      s.log(voter + " is back: " + count);
     }
   }
 
@@ -130,17 +129,12 @@ final class VoterWatch {
       return;
     }
     if (g.strangers.put(from, s.now) == null) {
-      note(
-          CoreAction.Level.WARNING,
+      s.logWarning(
           from
               + " votes on "
               + g.name()
               + " too and is not in the list of voters here: two lists can have two majorities,"
               + " which elect two masters. All JVMs need the same list");
     }
-  }
-
-  private void note(CoreAction.Level level, String text) {
-    s.act(new CoreAction.Note(level, text));
   }
 }

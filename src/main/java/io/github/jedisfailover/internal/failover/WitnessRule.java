@@ -176,7 +176,7 @@ final class WitnessRule {
   }
 
   private List<NodeAddress> notRemoved(Group g, Set<NodeAddress> told) {
-    Set<NodeAddress> removed = g.attachments().removals.removed;
+    Set<NodeAddress> removed = g.attachments().removed;
     return known(g, told).stream().filter(a -> !removed.contains(a)).toList();
   }
 
@@ -189,11 +189,8 @@ final class WitnessRule {
   private void detach(Group g) {
     for (WatchedNode r : g.replicas.values()) {
       boolean due = s.now - g.failover().detachAskedAt(r) >= Times.INFO_PERIOD_AWAITED;
-      if (r.member()
-          && g.failover().detached(r) == null
-          && r.link.up()
-          && due
-          && r.aliasOf() == null) {
+      boolean reachable = r.member() && r.link.up() && r.aliasOf() == null;
+      if (reachable && due && g.failover().detached(r) == null) {
         g.failover().askDetach(r, s.now);
         s.act(new CoreAction.Detach(r.target));
       }
@@ -232,6 +229,6 @@ final class WitnessRule {
             "%s is promoted in %s although too few replicas answer, as whenUncertain says:"
                 + " confirmed writes may be lost. They are counted as discarded when %s is back",
             g.failover().promoted().address(), g.name(), g.master().address());
-    s.act(new CoreAction.Note(CoreAction.Level.WARNING, text));
+    s.logWarning(text);
   }
 }

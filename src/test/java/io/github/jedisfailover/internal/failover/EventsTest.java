@@ -151,7 +151,7 @@ class EventsTest {
 
   @Test
   void simulatedFailuresCrashAfterTheStateIsStored() {
-    s.order(new Order.SimulateFailure(Simulated.CRASH_AFTER_ELECTION));
+    s.order(new Order.SimulateFailure(Order.SimulateFailure.AFTER_ELECTION));
     List<CoreAction> actions = s.give(new CoreInput.Operator(1, new Order.Failover(GROUP)));
     assertThat(actions.stream().map(a -> a.getClass().getSimpleName()))
         .containsSubsequence("Persist", "Crash");

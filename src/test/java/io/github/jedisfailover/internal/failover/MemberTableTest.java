@@ -114,10 +114,7 @@ class MemberTableTest {
   }
 
   @Test
-  void onlyRowsBAndEOverwriteAndOnlyRowsCAndDAreReported() {
-    assertThat(MemberTable.values())
-        .filteredOn(MemberTable::mayOverwrite)
-        .containsExactly(MemberTable.KNOWN, MemberTable.PRESUMED_OURS);
+  void onlyRowsCAndDAreLeftAloneAndReported() {
     assertThat(MemberTable.values())
         .filteredOn(MemberTable::isForeign)
         .containsExactly(MemberTable.OTHER_GROUP, MemberTable.WRITTEN_BY_OTHERS);

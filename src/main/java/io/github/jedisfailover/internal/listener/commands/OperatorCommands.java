@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.failover.Numbers;
 import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.PendingScript;
 import io.github.jedisfailover.internal.failover.Period;
-import io.github.jedisfailover.internal.failover.Simulated;
 import io.github.jedisfailover.internal.listener.acl.Glob;
 import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.internal.wire.Epochs;
@@ -215,8 +214,8 @@ final class OperatorCommands {
     ToIntFunction<String> bit =
         flag ->
             switch (flag.toLowerCase(Locale.ROOT)) {
-              case "crash-after-election" -> Simulated.CRASH_AFTER_ELECTION;
-              case "crash-after-promotion" -> Simulated.CRASH_AFTER_PROMOTION;
+              case "crash-after-election" -> Order.SimulateFailure.AFTER_ELECTION;
+              case "crash-after-promotion" -> Order.SimulateFailure.AFTER_PROMOTION;
               default -> 0;
             };
     int flags = 0;
