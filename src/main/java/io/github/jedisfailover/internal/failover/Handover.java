@@ -18,6 +18,9 @@ final class Handover {
   /** All that the master has to give; {@link Times#NEVER} until its writes wait. */
   long offset = NEVER;
 
+  /** The process that had that offset. */
+  String runId = "";
+
   String refusal = "";
   long stepDownAskedAt = NEVER;
   boolean steppedDown;
@@ -42,6 +45,7 @@ final class Handover {
   void masterRead(InfoReport info) {
     if (paused && offset == NEVER && info.master()) {
       offset = info.offset();
+      runId = info.runId();
     }
     stays = stepDownAskedAt != NEVER && info.master();
     steppedDown = stepDownAskedAt != NEVER && !info.master();

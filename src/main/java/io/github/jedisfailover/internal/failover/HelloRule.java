@@ -22,9 +22,7 @@ final class HelloRule {
   void sayIfDue(Group g) {
     for (WatchedNode n : g.nodes()) {
       boolean due = n.isHelloDue(s.now, s.period(Period.PUBLISH));
-      // PUBLISH may be replicated, so a paused master would not answer it, nor anything behind it
-      boolean paused = n == g.master() && g.failover().handover() != null;
-      if (n.link.up() && due && !paused && n.aliasOf() == null) {
+      if (n.link.up() && due && !(n == g.master() && mayPauseWrites(g)) && n.aliasOf() == null) {
         say(g, n);
       }
     }
@@ -34,6 +32,19 @@ final class HelloRule {
             sayTo(g, peer);
           }
         });
+  }
+
+  /**
+   * A master whose writes are paused answers neither PUBLISH nor a PING behind it. It pauses in a
+   * switchover, and at shutdown until its replicas have synchronized, when a failover would lose
+   * writes.
+   */
+  private boolean mayPauseWrites(Group g) {
+    boolean unsynced =
+        !s.discovers
+            && g.linkedReplicas().findAny().isEmpty()
+            && g.replicas.values().stream().anyMatch(r -> r.member() && r.usable());
+    return unsynced || g.failover().handover() != null;
   }
 
   /** As Sentinel forces its hellos after a promotion. */

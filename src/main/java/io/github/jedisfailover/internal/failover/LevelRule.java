@@ -62,6 +62,9 @@ final class LevelRule {
   static void promoted(Group g) {
     g.attachments().history = g.failover().promoted().info().data().history();
     g.attachments().level.add(g.failover().chosen().info().runId());
+    if (g.failover().handover() != null && g.failover().handover().steppedDown) {
+      g.attachments().level.add(g.failover().handover().runId);
+    }
     InfoReport next = g.failover().detached(g.failover().promoted());
     for (WatchedNode r : g.replicas.values()) {
       boolean told =

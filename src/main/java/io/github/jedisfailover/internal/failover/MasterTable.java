@@ -241,7 +241,7 @@ record MasterTable(
     if (master.data().some() && uptime > timeout) {
       return Decision.of(Row.IN_USE);
     }
-    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master));
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isNewReplica(m));
     if (!copies && (reachability.quorum() || reachability.changedMillis() <= timeout)) {
       List<ReplicationStatus> behind =
           candidates(m -> ahead.contains(m) && (record.durable() || !m.isStale()));
@@ -262,6 +262,13 @@ record MasterTable(
     boolean waits = isWaiting(patient ? settings.downAfterMillis() : MEMBER_WAIT_MILLIS);
     return Decision.of(
         waits || guarded && absent == Absent.LOADING ? Row.UNDECIDED : Row.RESTARTED);
+  }
+
+  /** Without a record, a master in use that once started empty looks blank beside an old dump. */
+  private boolean isNewReplica(ReplicationStatus member) {
+    boolean used = master.data().some() || members.stream().anyMatch(m -> m.isLinkedTo(master));
+    boolean neverLinked = member.info().linkDownSeconds() < 0 && !member.isDetached();
+    return record.runId().isEmpty() && master.isBlank() && used && neverLinked;
   }
 
   private Decision demoted() {

@@ -18,11 +18,11 @@ final class MasterTrouble {
       details.add(g.term().hasExited() ? "its replicas have lost it too" : "");
     } else if (!ofRestart(g).isEmpty()) {
       why = ofRestart(g);
-    } else if (m.isDetached()) {
+    } else if (m.isDetached() && g.failover().handover() == null) {
       why = "is a replica that is detached from replication";
     } else if (m.process().isRebooting() && m.loads()) {
       why = "has restarted and is loading its data";
-    } else if (g.hasUnacceptedMaster()) {
+    } else if (isUnaccepted(g)) {
       why = "is compared with its replicas before it is used";
     } else if (m.sDown() && !m.link.takesWrites()) {
       why = "cannot save its data and refuses writes";
@@ -41,9 +41,14 @@ final class MasterTrouble {
       case BEHIND, GUARDED -> "has restarted and lacks data that a replica has";
       case UNPROVEN -> "has restarted from a snapshot of unknown age";
       case LOST_WITH_COPIES ->
-          g.hasUnacceptedMaster() ? "has restarted and may lack acknowledged writes" : "";
+          isUnaccepted(g) ? "has restarted and may lack acknowledged writes" : "";
       default -> "";
     };
+  }
+
+  /** After a promotion the record names the successor, which says nothing about this process. */
+  private static boolean isUnaccepted(Group g) {
+    return g.hasUnacceptedMaster() && !g.promotionSeen();
   }
 
   /** The master may answer again by the time that its successor is known. */

@@ -1,12 +1,10 @@
 package io.github.jedisfailover.internal.failover;
 
-import java.util.List;
-import java.util.Optional;
-import static io.github.jedisfailover.internal.failover.Script.PEER_1;
-import static io.github.jedisfailover.internal.failover.Script.PEER_2;
 import static io.github.jedisfailover.internal.failover.CoreAction.Detach.NOBODY;
 import static io.github.jedisfailover.internal.failover.Script.GROUP;
 import static io.github.jedisfailover.internal.failover.Script.MASTER;
+import static io.github.jedisfailover.internal.failover.Script.PEER_1;
+import static io.github.jedisfailover.internal.failover.Script.PEER_2;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.failover.Script.redis;
@@ -22,7 +20,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.failover.InfoReport.Data;
 import io.github.jedisfailover.internal.failover.InfoReport.Startup;
 import io.github.jedisfailover.topology.MasterProcess;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -209,9 +209,21 @@ class MasterRuleTest {
     g.script.info(REPLICA_2);
     g.script.hello(PEER_1, 1, REPLICA_1, 1);
     g.run(200);
-    g.script.give(
-        new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_2))));
+    g.script.give(new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_2))));
     assertThat(g.script.events()).contains("+try-failover");
+  }
+
+  @Test
+  void noHelloIsPublishedOnAMasterThatMayWaitForItsReplicasAtShutdown() {
+    g.cutReplicationLinks();
+    g.script.info(REPLICA_1);
+    g.script.info(REPLICA_2);
+    g.script.actions.clear();
+    g.run(5_000);
+    assertThat(g.script.all(CoreAction.SayHello.class))
+        .extracting(CoreAction.SayHello::target)
+        .contains(redis(REPLICA_1))
+        .doesNotContain(redis(MASTER));
   }
 
   @Test

@@ -245,9 +245,7 @@ class MasterTableTest {
   @Test
   void row3SkipsMembersThatMayNotBePromoted() {
     down = true;
-    members(
-        replica(REPLICA_1).priority(0),
-        replica(REPLICA_2).rejectingCommands());
+    members(replica(REPLICA_1).priority(0), replica(REPLICA_2).rejectingCommands());
     assertOnly(Row.DOWN);
   }
 
@@ -457,6 +455,20 @@ class MasterTableTest {
     assertPromotes(Row.DEMOTED, MASTER, MASTER);
     members(snapshotMaster(REPLICA_1, 500), replica(REPLICA_2).offset(2_000));
     assertPromotes(Row.DEMOTED, REPLICA_2, REPLICA_2);
+  }
+
+  @Test
+  void withoutARecordAnOldDumpDoesNotReplaceAMasterThatIsInUse() {
+    record = GroupRecord.NONE;
+    TestNode dump = replica(REPLICA_1).id("old").loaded(7).linkDown(-1);
+    master = acceptedMaster().loaded(0).uptime(1);
+    members(dump);
+    assertOnly(Row.RESTARTED);
+
+    master.keys(0);
+    assertPromotes(Row.BEHIND, REPLICA_1, REPLICA_1);
+    members(dump, replica(REPLICA_2).keys(0).linked());
+    assertOnly(Row.RESTARTED);
   }
 
   @Test
