@@ -16,6 +16,7 @@ import io.github.jedisfailover.internal.failover.PersistentState.Nodes;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,6 +68,19 @@ class CopiesRecordTest {
     }
     g.run(200);
     assertThat(g.promoted()).hasSize(stored ? 1 : 0);
+  }
+
+  @Test
+  void thePreviousMasterHasAllAcknowledgedWritesRightAfterASwitchover() {
+    start();
+    g.script.give(new CoreInput.Operator(1, new Order.Switchover(GROUP, Optional.of(REPLICA_1))));
+    g.receiveVote(1);
+    g.run(200);
+    g.script.reportMaster.add(REPLICA_1);
+    g.script.info(REPLICA_1);
+    g.run(50);
+    assertThat(g.storedGroup().master()).isEqualTo(REPLICA_1);
+    assertThat(g.storedGroup().nodes().level()).contains(runId(MASTER, 0));
   }
 
   @Test

@@ -82,6 +82,11 @@ class HandoverTest {
     assertThat(orders()).doesNotContain("ResumeWrites", "DismissClients");
     s.run(4_000);
     assertThat(orders()).containsOnlyOnce("DismissClients");
+    assertThat(s.all(CoreAction.PublishTopology.class))
+        .as("no reason for a failover is logged")
+        .filteredOn(p -> p.snapshot().version().configEpoch() == 1)
+        .extracting(CoreAction.PublishTopology::trouble)
+        .containsOnly("");
   }
 
   /** One that has just joined looked as good as the other when it was last asked. */
