@@ -1,13 +1,13 @@
 package io.github.jedisfailover.internal.failover;
 
-import static io.github.jedisfailover.internal.failover.TestNode.OUTSIDER;
-import static io.github.jedisfailover.internal.failover.TestGroup.FOREIGN;
-import static io.github.jedisfailover.internal.failover.TestGroup.EMPTY;
 import static io.github.jedisfailover.internal.failover.Script.GROUP;
 import static io.github.jedisfailover.internal.failover.Script.MASTER;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.failover.Script.REPLICA_2;
+import static io.github.jedisfailover.internal.failover.TestGroup.EMPTY;
+import static io.github.jedisfailover.internal.failover.TestGroup.FOREIGN;
 import static io.github.jedisfailover.internal.failover.TestGroup.FROM_AOF;
+import static io.github.jedisfailover.internal.failover.TestNode.OUTSIDER;
 import static io.github.jedisfailover.internal.failover.TestNode.runId;
 import static org.assertj.core.api.Assertions.assertThat;
 
