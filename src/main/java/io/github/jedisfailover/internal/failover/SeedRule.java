@@ -73,7 +73,7 @@ final class SeedRule {
     return g.seeds.contains(n.address())
         && !n.loads()
         && (n.reportsMaster() || !n.info().linkUp() && !n.info().syncing())
-        && (inUse || n.status(g.record()).hasRecordedId())
+        && (inUse || n.status(g.record()).hasRecordedId() || g.master().follows(n.address()))
         && ReplicaRule.row(s, g, n) == MemberTable.KNOWN;
   }
 }

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.failover.Departures;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,6 +30,8 @@ class DataSimulationTest {
   private final Map<Verdict, Long> exceptions = new EnumMap<>(Verdict.class);
   private final Map<String, Long> totals = new TreeMap<>();
 
+  private final SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
+
   @Test
   void isNeverWorseThanSentinelExceptWhereDocumented() {
     LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(this::compare);
@@ -38,6 +42,11 @@ class DataSimulationTest {
             System.out.printf(
                 "%7d histories, %5d decisions: %s%n",
                 count, exceptions.getOrDefault(verdict, 0L), verdict.text));
+    if (!failures.isEmpty()) {
+      long first = failures.firstKey();
+      throw new AssertionError(
+          "seeds " + failures.keySet() + " fail. The first:\n" + story(first), failures.get(first));
+    }
     if (SEEDS >= ENOUGH) {
       assertThat(totals.get("decisions")).isGreaterThan(SEEDS / 2);
       assertThat(totals.get("writes lost")).isLessThan(totals.get("writes lost by Sentinel"));
@@ -51,7 +60,8 @@ class DataSimulationTest {
       DataRun ours = new DataRun(seed, Departures.ALL, null).play();
       count(ours.comparedWith(sentinel), ours, sentinel);
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story(seed), e);
+      System.out.println("seed " + seed + " fails: " + e);
+      failures.put(seed, e);
     }
   }
 
