@@ -143,8 +143,13 @@ class BootSampleIT {
         .atMost(PATIENCE)
         .until(() -> sample.json(HEALTH).get("status").getAsString().equals("DEGRADED"));
     assertThat(sample.get(HEALTH).statusCode()).isEqualTo(200);
-    assertThat(health(sample).getAsJsonObject("details").get("reasons").toString())
-        .contains("No replica is fit");
+    // The monitors can report the lost replicas a moment before the client does.
+    await("the client's reason")
+        .atMost(PATIENCE)
+        .untilAsserted(
+            () ->
+                assertThat(health(sample).getAsJsonObject("details").get("reasons").toString())
+                    .contains("No replica is fit"));
 
     master.kill();
     sample.awaitStatus(HEALTH, 503);
