@@ -187,7 +187,8 @@ final class Collector implements AutoCloseable {
 
   private NodeFacts node(NodeAddress node, boolean settingsToo) {
     try {
-      return nodeTalks.ask(node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
+      return nodeTalks.askAgainIfDropped(
+          node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
     } catch (JedisException e) {
       return NodeFacts.silent(node, Connections.reason(e), refuses(e));
     }
