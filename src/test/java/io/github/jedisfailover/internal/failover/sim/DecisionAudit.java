@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.failover.sim;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Compares each change of the master process with what Redis Sentinel would choose in the same
@@ -35,6 +37,9 @@ final class DecisionAudit {
 
   /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
   private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
+
+  /** The processes whose last promotion was sent while Sentinel considered the master down. */
+  private final Set<String> sentWhileDown = new HashSet<>();
 
   final BitSet acknowledged = new BitSet();
   final List<Verdict> exceptions = new ArrayList<>();
@@ -71,9 +76,26 @@ final class DecisionAudit {
         master == null
             || master.answersSince(w.now)
                 && w.monitors.stream().allMatch(m -> w.connected(m.address, master.address));
-    unavailableSince = available ? w.now : unavailableSince;
-    lastDownAt =
-        w.now - unavailableSince >= w.settings.downAfterMillis() - 100 ? w.now : lastDownAt;
+    if (!available) {
+      boolean down = w.now - unavailableSince >= w.settings.downAfterMillis() - 100;
+      lastDownAt = down ? w.now : lastDownAt;
+    } else if (!wasDown()) {
+      // Sentinel needs a connection and a reply before it notices that a master is back.
+      unavailableSince = w.now;
+    }
+  }
+
+  private boolean wasDown() {
+    return w.now - lastDownAt <= w.decisionMillis();
+  }
+
+  /** A monitor sends a promotion. A frozen replica executes it later, and nobody can recall it. */
+  void promotionSent(SimRedis next) {
+    if (wasDown()) {
+      sentWhileDown.add(next.runId);
+    } else {
+      sentWhileDown.remove(next.runId);
+    }
   }
 
   /** Just before a replica is promoted, which changes what it reports. */
@@ -112,7 +134,7 @@ final class DecisionAudit {
 
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
-    boolean down = w.now - lastDownAt <= w.decisionMillis();
+    boolean down = sentWhileDown.remove(next.runId) || wasDown();
     Optional<SimRedis> replica =
         alternatives.containsKey(next.runId)
             ? alternatives.remove(next.runId)

@@ -32,6 +32,7 @@ final class SimServers {
       w.invariants.told(a.hello());
     } else if (action instanceof CoreAction.MakeMaster a) {
       target = a.target();
+      w.audit.promotionSent(w.nodes.get(target.address()));
       if (!target.address().equals(m.master()) || m.epochOfTry > m.masterEpoch()) { // else settled
         w.invariants.promoted(m.index, m.id, SimWorld.GROUP, m.epochOfTry);
       }
