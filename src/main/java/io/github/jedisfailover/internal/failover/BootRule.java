@@ -38,6 +38,13 @@ public final class BootRule {
     return masters.isEmpty() ? fromReplicas(sorted) : fromSeveral(masters, sorted);
   }
 
+  /** For seeds that name no master: the one that most other voters watch. */
+  public static Decision fromVoters(List<NodeAddress> watched, Decision ofSeeds) {
+    Map<NodeAddress, Integer> votes = new HashMap<>();
+    watched.forEach(master -> votes.merge(master, 1, Integer::sum));
+    return most(votes, "the other voters name it", ofSeeds.reason(), false);
+  }
+
   /** Each of them once, though two seeds may lead to one. */
   private static Map<NodeAddress, InfoReport> servers(Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, InfoReport> sorted = new TreeMap<>(answers);

@@ -229,7 +229,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
       return;
     }
     LinkConfig connection = SeedScan.connection(group.clientConfig(), myId());
-    SeedScan scan = new SeedScan(threads, setup.clock(), name, names, connection, found);
+    OtherVoters others = new OtherVoters(setup.config(), me(), myId());
+    SeedScan scan = new SeedScan(threads, setup.clock(), name, names, connection, others, found);
     groups.search(name, scan, threads);
   }
 

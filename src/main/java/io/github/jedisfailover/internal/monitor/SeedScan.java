@@ -42,6 +42,7 @@ final class SeedScan implements Runnable {
   private final String masterName;
   private final SeedNames names;
   private final BriefTalks talks;
+  private final OtherVoters voters;
   private final Found found;
   private volatile boolean closed;
   private final WarnPace warnings = new WarnPace();
@@ -52,12 +53,14 @@ final class SeedScan implements Runnable {
       String masterName,
       SeedNames names,
       JedisClientConfig config,
+      OtherVoters voters,
       Found found) {
     this.threads = threads;
     this.clock = clock;
     this.masterName = masterName;
     this.names = names;
     this.talks = new BriefTalks(config);
+    this.voters = voters;
     this.found = found;
   }
 
@@ -71,6 +74,9 @@ final class SeedScan implements Runnable {
     while (!closed) {
       List<NodeAddress> seeds = names.lookUp();
       BootRule.Decision decision = BootRule.decide(askAll(seeds));
+      if (decision.master() == null) {
+        decision = BootRule.fromVoters(voters.mastersOf(masterName), decision);
+      }
       if (decision.master() != null) {
         NodeAddress master = names.among(seeds, decision.master()); // replicas may have named it
         log.info(
@@ -137,5 +143,6 @@ final class SeedScan implements Runnable {
   void close() {
     closed = true;
     talks.close();
+    voters.close();
   }
 }

@@ -84,6 +84,15 @@ class BootRuleTest {
   }
 
   @Test
+  void theOtherVotersBreakATie() {
+    BootRule.Decision tie = BootRule.decide(Map.of(A, master(), B, master()));
+    assertThat(BootRule.fromVoters(List.of(B), tie).master()).isEqualTo(B);
+    assertThat(BootRule.fromVoters(List.of(B, B), tie).certain()).isFalse();
+    assertThat(BootRule.fromVoters(List.of(A, B), tie)).isEqualTo(tie);
+    assertThat(BootRule.fromVoters(List.of(), tie)).isEqualTo(tie);
+  }
+
+  @Test
   void nobodyAnswering() {
     assertThat(BootRule.decide(Map.of()).master()).isNull();
   }

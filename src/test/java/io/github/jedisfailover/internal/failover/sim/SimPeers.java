@@ -58,6 +58,15 @@ final class SimPeers {
                 to, toLife, new CoreInput.PeerAsked(ticket, a.master(), a.epoch(), a.candidate())));
   }
 
+  List<NodeAddress> mastersKnownToOthers(SimMonitor m) {
+    return w.monitors.stream()
+        .filter(to -> to != m && to.alive && !to.stalled(w.now))
+        .filter(to -> w.connected(m.address, to.address))
+        .flatMap(to -> to.core.view(w.now + to.skew).master(SimWorld.GROUP).stream())
+        .map(group -> group.instance().address())
+        .toList();
+  }
+
   void askMembers(SimMonitor m, Target.Peer peer) {
     ask(
         m,

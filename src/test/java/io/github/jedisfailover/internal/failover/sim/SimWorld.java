@@ -199,6 +199,9 @@ final class SimWorld extends SimNet {
     }
     BootRule.Decision found = BootRule.decide(servers.infos(m));
     if (found.master() == null) {
+      found = BootRule.fromVoters(peers.mastersKnownToOthers(m), found);
+    }
+    if (found.master() == null) {
       m.notes.add(found.reason());
       at(1_000, () -> scan(m, life));
     } else {
