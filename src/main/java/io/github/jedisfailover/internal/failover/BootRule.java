@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -38,11 +39,17 @@ public final class BootRule {
     return masters.isEmpty() ? fromReplicas(sorted) : fromSeveral(masters, sorted);
   }
 
-  /** For seeds that name no master: the one that most other voters watch. */
-  public static Decision fromVoters(List<NodeAddress> watched, Decision ofSeeds) {
-    Map<NodeAddress, Integer> votes = new HashMap<>();
-    watched.forEach(master -> votes.merge(master, 1, Integer::sum));
-    return most(votes, "the other voters name it", ofSeeds.reason(), false);
+  /**
+   * For seeds that name no master. A single voter is not believed: it may have missed a failover,
+   * and would gain a majority through the voter that copies it.
+   */
+  public static Decision fromVoters(List<NodeAddress> named, int allVoters, Decision ofSeeds) {
+    int needed = Math.min(allVoters / 2 + 1, allVoters - 1);
+    return named.stream()
+        .filter(master -> Collections.frequency(named, master) >= needed)
+        .findFirst()
+        .map(master -> new Decision(master, "the other voters name it", false))
+        .orElse(ofSeeds);
   }
 
   /** Each of them once, though two seeds may lead to one. */

@@ -49,7 +49,7 @@ final class CopyOutlook {
     if (missing.size() >= copies) {
       (waits ? obstacles : limits)
           .add(
-              "A master that dies now is not replaced by itself, since only %s may have some confirmed writes. Start them, or mend their replication, or if they are gone for good give SENTINEL RESET %s to each voter"
+              "A master that dies now is not replaced by itself, since only %s may have some confirmed writes. Start them, or repair their replication, or if they are gone for good give SENTINEL RESET %s to each voter"
                   .formatted(missing, g.name()));
     }
   }

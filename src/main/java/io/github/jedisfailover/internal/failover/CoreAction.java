@@ -7,33 +7,19 @@ import java.util.List;
 
 /** What the driver must do, in the order given. */
 public sealed interface CoreAction {
-  /**
-   * Whether this must not happen when a {@link Persist} before it in the same step has failed. What
-   * only keeps the driver in step with the core must happen all the same: the core takes it for
-   * done.
-   */
+  /** Whether it is dropped when a {@link Persist} before it in the same step has failed. */
   default boolean needsDisk() {
-    boolean link = this instanceof OpenLink || this instanceof CloseLink || this instanceof CutLink;
-    boolean setting =
-        this instanceof UseSettings || this instanceof UseGlobals || this instanceof Resolve;
-    boolean report =
-        this instanceof Note
-            || this instanceof Report
-            || this instanceof CalledDown
-            || this instanceof PublishTopology
-            || this instanceof RunScript;
-    return !(link
-        || setting
-        || report
-        || this instanceof TryOrders
-        || this instanceof ResumeWrites);
+    return !(this instanceof Unconditional);
   }
 
+  /** Promises nothing to other monitors, and the core assumes that it was done. */
+  sealed interface Unconditional extends CoreAction {}
+
   /** Connect and keep connecting; report {@code LinkUp} and {@code LinkDown}. */
-  record OpenLink(Target target) implements CoreAction {}
+  record OpenLink(Target target) implements Unconditional {}
 
   /** Forget the link; nothing more is reported of it. */
-  record CloseLink(Target target) implements CoreAction {}
+  record CloseLink(Target target) implements Unconditional {}
 
   record Ping(Target target) implements CoreAction {}
 
@@ -55,16 +41,16 @@ public sealed interface CoreAction {
       implements CoreAction {}
 
   /** Drop the connections of this link and connect again, with the settings that hold now. */
-  record CutLink(Target target) implements CoreAction {}
+  record CutLink(Target target) implements Unconditional {}
 
   /** What to know of a group before its links are opened: credentials, renamed commands. */
-  record UseSettings(MasterSettings settings) implements CoreAction {}
+  record UseSettings(MasterSettings settings) implements Unconditional {}
 
   /** Settings of the whole process have changed. */
-  record UseGlobals(GlobalSettings global, Periods periods) implements CoreAction {}
+  record UseGlobals(GlobalSettings global, Periods periods) implements Unconditional {}
 
   /** Look up the name of a host; {@link CoreInput.HostResolved} tells what was found. */
-  record Resolve(String host) implements CoreAction {}
+  record Resolve(String host) implements Unconditional {}
 
   /** The reply to a {@link CoreInput.Operator}. */
   record AnswerOperator(long ticket, OrderResult result) implements CoreAction {}
@@ -77,7 +63,7 @@ public sealed interface CoreAction {
    *
    * @param sentinels whether it is Redis Sentinel's, in its words
    */
-  record Note(Level level, String text, boolean sentinels) implements CoreAction {
+  record Note(Level level, String text, boolean sentinels) implements Unconditional {
     Note(Level level, String text) {
       this(level, text, false);
     }
@@ -110,7 +96,7 @@ public sealed interface CoreAction {
   record KillScript(Target.Redis target, boolean function) implements CoreAction {}
 
   /** Runs a program of the operator's; it may fail, and be repeated, without the core's notice. */
-  record RunScript(Kind kind, String path, List<String> arguments) implements CoreAction {
+  record RunScript(Kind kind, String path, List<String> arguments) implements Unconditional {
     /** Which of the two settings it comes from. */
     public enum Kind {
       NOTIFICATION,
@@ -126,7 +112,7 @@ public sealed interface CoreAction {
    * Find out, without a change to the node, which of a failover's orders it would refuse; {@link
    * CoreInput.OrdersTried} tells.
    */
-  record TryOrders(Target.Redis target) implements CoreAction {}
+  record TryOrders(Target.Redis target) implements Unconditional {}
 
   /**
    * {@code SLAVEOF NO ONE}, kept over a restart.
@@ -168,7 +154,7 @@ public sealed interface CoreAction {
   record PauseWrites(Target.Redis target, long millis) implements CoreAction {}
 
   /** {@code CLIENT UNPAUSE}. */
-  record ResumeWrites(Target.Redis target) implements CoreAction {}
+  record ResumeWrites(Target.Redis target) implements Unconditional {}
 
   /**
    * {@code SLAVEOF host port} that spares the clients, and the end of the pause: what waited in it
@@ -190,7 +176,7 @@ public sealed interface CoreAction {
   record Persist(PersistentState state) implements CoreAction {}
 
   /** A quorum has called the master down, this monitor among them. */
-  record CalledDown(Target.Redis master, Evidence by) implements CoreAction {
+  record CalledDown(Target.Redis master, Evidence by) implements Unconditional {
     /** What this monitor knows it by. */
     public enum Evidence {
       /** Its process has ended. */
@@ -217,10 +203,10 @@ public sealed interface CoreAction {
    */
   record PublishTopology(
       String masterName, TopologySnapshot snapshot, MasterProcess process, String trouble)
-      implements CoreAction {}
+      implements Unconditional {}
 
   /** An event, with Sentinel's name and payload. */
-  record Report(Level level, String name, String payload) implements CoreAction {}
+  record Report(Level level, String name, String payload) implements Unconditional {}
 
   /** Sentinel's log level of an event. */
   enum Level {

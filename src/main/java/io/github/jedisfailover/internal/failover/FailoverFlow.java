@@ -19,7 +19,6 @@ final class FailoverFlow {
   private final MasterRule masters;
   private final RecordExchange records;
   private final ReconfRule reconf;
-
   private final WitnessRule witnesses;
   private final RenewalRule renewals;
 
@@ -38,7 +37,6 @@ final class FailoverFlow {
     this.handover = handover;
     this.masters = masters;
     this.records = records;
-
     this.witnesses = witnesses;
     this.renewals = renewals;
     this.reconf = new ReconfRule(state);
@@ -91,7 +89,9 @@ final class FailoverFlow {
     if (!g.term().isObjectivelyDown() || g.failingOver() || s.now < g.election.standAt()) {
       return;
     }
-    if (!s.remembers || s.diskFails || !election.mayStand() || isUndecided(g)) {
+    Row row = g.term().decision().row();
+    boolean tableWaits = row == Row.UNDECIDED || row == Row.GUARDED;
+    if (!s.remembers || s.diskFails || !election.mayStand() || tableWaits) {
       return;
     }
     if (g.election.lacksCandidate()) {
@@ -107,12 +107,6 @@ final class FailoverFlow {
       String text = "Next failover delay: I will not start a failover of %s within %s ms";
       s.act(new CoreAction.Note(CoreAction.Level.NOTICE, text.formatted(g.name(), wait), true));
     }
-  }
-
-  /** The table waits: for {@code restartGrace}, for members, or for an operator. */
-  private static boolean isUndecided(Group g) {
-    Row row = g.term().decision().row();
-    return row == Row.UNDECIDED || row == Row.GUARDED;
   }
 
   /** As {@code SENTINEL FAILOVER}: no ODOWN, no delay, no election; the vote is recorded. */
@@ -296,7 +290,6 @@ final class FailoverFlow {
   }
 
   private void readyToLead(Group g) {
-
     g.failover().enter(Phase.SEND_SLAVEOF_NOONE, s.now);
     s.notice(g, "+failover-state-send-slaveof-noone", Texts.node(g, g.failover().promoted()));
   }
@@ -391,7 +384,6 @@ final class FailoverFlow {
   }
 
   private void abort(Group g, String event) {
-
     if (g.failover().handover() != null || g.failover().isForced() && s.departures.earlyRetry()) {
       g.election.endBackoff(); // nothing was tried yet if the master fails now
     }

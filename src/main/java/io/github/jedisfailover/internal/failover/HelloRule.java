@@ -6,7 +6,6 @@ import java.util.function.Predicate;
 /** Telling others what we believe, hearing what they believe, and following the newer belief. */
 final class HelloRule {
   private final CoreState s;
-
   private final PeerRule peers;
   private final VoterWatch watch;
   private final IdentityRule identities;
@@ -14,7 +13,6 @@ final class HelloRule {
   HelloRule(CoreState state, PeerRule peers, VoterWatch watch, IdentityRule identities) {
     this.watch = watch;
     this.s = state;
-
     this.peers = peers;
     this.identities = identities;
   }

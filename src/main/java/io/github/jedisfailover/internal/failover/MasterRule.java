@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.failover;
 
 import static io.github.jedisfailover.internal.failover.Times.NEVER;
 
+import io.github.jedisfailover.internal.failover.GroupRecord.Member;
 import io.github.jedisfailover.internal.failover.GroupRecord.Role;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -236,7 +237,7 @@ final class MasterRule {
     if (g.promotionSeen() || n.runId().isEmpty() || n.loads()) {
       return;
     }
-    GroupRecord next = n == g.master() ? withMaster(g, g.record()) : g.record();
+    GroupRecord next = n == g.master() ? withMaster(g, g.record()) : withoutStaleMark(g, n);
     for (WatchedNode r : g.replicas.values()) {
       next = g.isMasterInUse() && r.member() && r.hasFreshInfo() ? withMember(g, next, r) : next;
     }
@@ -249,7 +250,7 @@ final class MasterRule {
   private GroupRecord withMaster(Group g, GroupRecord record) {
     WatchedNode m = g.master();
     if (!record.accepts(m.runId())) {
-      GroupRecord.Member empty = new GroupRecord.Member(m.runId(), Role.RESTARTED, false);
+      Member empty = new Member(m.runId(), Role.RESTARTED, false);
       boolean restarted =
           !record.runId().isEmpty() && m.info().data().empty() && !g.hasForeignMaster();
       return restarted ? record.with(m.address(), empty) : record;
@@ -259,6 +260,17 @@ final class MasterRule {
     }
     g.term().masterSeen(m.info().data().offset(), s.now);
     return record.withMasterData(m.info().data().history(), isDurable(m));
+  }
+
+  /** A replica may catch up unobserved, just before its master fails. */
+  private static GroupRecord withoutStaleMark(Group g, WatchedNode r) {
+    long linkDown = r.info().linkDownSeconds() * 1_000;
+    boolean linkedLately = linkDown >= 0 && linkDown < STALE_PERIODS * g.settings.downAfterMillis();
+    return g.record()
+        .member(r.runId())
+        .filter(m -> m.stale() && linkedLately && !r.info().master())
+        .map(m -> g.record().with(r.address(), new Member(m.runId(), m.role(), false)))
+        .orElse(g.record());
   }
 
   private static boolean isDurable(WatchedNode master) {
@@ -272,17 +284,15 @@ final class MasterRule {
   private static GroupRecord withMember(Group g, GroupRecord record, WatchedNode r) {
     WatchedNode m = g.master();
     if (r.follows(m.address()) && r.info().data().history().equals(record.replicationId())) {
-      return record.with(r.address(), new GroupRecord.Member(r.runId(), Role.REPLICA, false));
+      return record.with(r.address(), new Member(r.runId(), Role.REPLICA, false));
     }
-    Optional<GroupRecord.Member> known = record.member(r.runId());
+    Optional<Member> known = record.member(r.runId());
     long masterAnsweredFor = m.infoAt() - (r.infoAt() - r.info().linkDownSeconds() * 1_000);
     boolean lostLink = !r.info().master() && r.info().linkDownSeconds() > 0;
     if (lostLink && masterAnsweredFor > STALE_PERIODS * g.settings.downAfterMillis()) {
-      Role role = known.map(GroupRecord.Member::role).orElse(Role.FORMER);
+      Role role = known.map(Member::role).orElse(Role.FORMER);
       boolean ours = known.isPresent() || m.address().equals(r.reportedMaster());
-      return ours
-          ? record.with(r.address(), new GroupRecord.Member(r.runId(), role, true))
-          : record;
+      return ours ? record.with(r.address(), new Member(r.runId(), role, true)) : record;
     }
     // A replica that was promoted beside a master in use does not succeed it later.
     boolean outlived =

@@ -77,7 +77,8 @@ record ReplicationStatus(
     if (isUnsynced()) {
       return startedEmpty();
     }
-    boolean otherId = !record.replicationId().isEmpty() && !hasRecordedId();
+    boolean wasLinked = isMaster() || info.linkDownSeconds() >= 0;
+    boolean otherId = wasLinked && !record.replicationId().isEmpty() && !hasRecordedId();
     boolean noOffset = !isMaster() && info.offset() == NO_OFFSET;
     return data().empty() && !isAccepted() && (otherId || noOffset);
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.connection.BriefTalks;
 import io.github.jedisfailover.internal.connection.Connections;
 import io.github.jedisfailover.internal.connection.VoterLogin;
+import io.github.jedisfailover.internal.failover.BootRule;
 import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -22,9 +23,10 @@ final class OtherVoters implements AutoCloseable {
     this.talks = new BriefTalks(SeedScan.connection(VoterLogin.of(config).build(), myId));
   }
 
-  /** One address for each voter that answers and watches the group. */
-  List<NodeAddress> mastersOf(String masterName) {
-    return voters.stream().flatMap(voter -> ask(voter, masterName).stream()).toList();
+  /** The master that the voters agree on, or else the given decision. */
+  BootRule.Decision decide(String masterName, BootRule.Decision ofSeeds) {
+    List<NodeAddress> watched = voters.stream().flatMap(v -> ask(v, masterName).stream()).toList();
+    return BootRule.fromVoters(watched, voters.size() + 1, ofSeeds);
   }
 
   private Optional<NodeAddress> ask(NodeAddress voter, String masterName) {

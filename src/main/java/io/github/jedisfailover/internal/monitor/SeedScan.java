@@ -75,7 +75,7 @@ final class SeedScan implements Runnable {
       List<NodeAddress> seeds = names.lookUp();
       BootRule.Decision decision = BootRule.decide(askAll(seeds));
       if (decision.master() == null) {
-        decision = BootRule.fromVoters(voters.mastersOf(masterName), decision);
+        decision = voters.decide(masterName, decision);
       }
       if (decision.master() != null) {
         NodeAddress master = names.among(seeds, decision.master()); // replicas may have named it

@@ -84,12 +84,15 @@ class BootRuleTest {
   }
 
   @Test
-  void theOtherVotersBreakATie() {
+  void aMajorityOfTheVotersBreaksATie() {
     BootRule.Decision tie = BootRule.decide(Map.of(A, master(), B, master()));
-    assertThat(BootRule.fromVoters(List.of(B), tie).master()).isEqualTo(B);
-    assertThat(BootRule.fromVoters(List.of(B, B), tie).certain()).isFalse();
-    assertThat(BootRule.fromVoters(List.of(A, B), tie)).isEqualTo(tie);
-    assertThat(BootRule.fromVoters(List.of(), tie)).isEqualTo(tie);
+    assertThat(BootRule.fromVoters(List.of(B, B), 3, tie).master()).isEqualTo(B);
+    assertThat(BootRule.fromVoters(List.of(B, B), 3, tie).certain()).isFalse();
+    assertThat(BootRule.fromVoters(List.of(B), 2, tie).master()).isEqualTo(B);
+    assertThat(BootRule.fromVoters(List.of(B), 3, tie)).isEqualTo(tie);
+    assertThat(BootRule.fromVoters(List.of(A, B), 3, tie)).isEqualTo(tie);
+    assertThat(BootRule.fromVoters(List.of(B, B), 5, tie)).isEqualTo(tie);
+    assertThat(BootRule.fromVoters(List.of(), 1, tie)).isEqualTo(tie);
   }
 
   @Test

@@ -292,10 +292,24 @@ class MasterRuleTest {
   }
 
   @Test
+  void aStaleReplicaThatCaughtUpUnobservedIsPromoted() {
+    assertThat(isStaleAfter(10)).isTrue();
+    g.script.silent.add(MASTER);
+    g = g.restartMonitor();
+    g.script.linkDown.put(REPLICA_1, 1L);
+    g.script.priorities.put(REPLICA_1, 1);
+    g.watch();
+    g.loseMaster();
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+  }
+
+  @Test
   void aStaleReplicaIsNotPromotedEvenByARestartedMonitor() {
     assertThat(isStaleAfter(10)).isTrue();
     g.script.silent.add(MASTER);
     g = g.restartMonitor();
+    g.script.linkDown.put(REPLICA_1, 11L);
     g.script.priorities.put(REPLICA_1, 1);
     g.watch();
     g.loseMaster();

@@ -81,6 +81,9 @@ class ReplicationStatusTest {
     assertThat(isBlank(replica(REPLICA_1).keys(0))).as("drained queue").isFalse();
     assertThat(isBlank(replica(REPLICA_1).keys(0).withoutPosition())).isTrue();
     assertThat(isBlank(replica(REPLICA_1).keys(0).id("other"))).isTrue();
+    assertThat(isBlank(replica(REPLICA_1).keys(0).id("other").linkDown(-1)))
+        .as("a drained former master that has not synchronized yet")
+        .isFalse();
     assertThat(isBlank(replica(REPLICA_1).withoutPosition().id("other"))).as("has keys").isFalse();
   }
 

@@ -3,11 +3,9 @@ package io.github.jedisfailover.internal.failover.sim;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Compares each change of the master process with what Redis Sentinel would choose in the same
@@ -38,8 +36,8 @@ final class DecisionAudit {
   /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
   private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
 
-  /** The processes whose last promotion was sent while Sentinel considered the master down. */
-  private final Set<String> sentWhileDown = new HashSet<>();
+  /** When the last promotion was sent to a process, if Sentinel considered the master down. */
+  private final Map<String, Long> sentWhileDown = new HashMap<>();
 
   final BitSet acknowledged = new BitSet();
   final List<Verdict> exceptions = new ArrayList<>();
@@ -92,7 +90,7 @@ final class DecisionAudit {
   /** A monitor sends a promotion. A frozen replica executes it later, and nobody can recall it. */
   void promotionSent(SimRedis next) {
     if (wasDown()) {
-      sentWhileDown.add(next.runId);
+      sentWhileDown.put(next.runId, w.now);
     } else {
       sentWhileDown.remove(next.runId);
     }
@@ -134,7 +132,9 @@ final class DecisionAudit {
 
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
-    boolean down = sentWhileDown.remove(next.runId) || wasDown();
+    Long sentAt = sentWhileDown.remove(next.runId);
+    boolean pending = sentAt != null && w.now - sentAt <= w.settings.failoverTimeoutMillis();
+    boolean down = pending || wasDown();
     Optional<SimRedis> replica =
         alternatives.containsKey(next.runId)
             ? alternatives.remove(next.runId)

@@ -199,7 +199,7 @@ final class SimWorld extends SimNet {
     }
     BootRule.Decision found = BootRule.decide(servers.infos(m));
     if (found.master() == null) {
-      found = BootRule.fromVoters(peers.mastersKnownToOthers(m), found);
+      found = BootRule.fromVoters(peers.mastersKnownToOthers(m), monitors.size(), found);
     }
     if (found.master() == null) {
       m.notes.add(found.reason());
