@@ -309,7 +309,6 @@ class MasterRuleTest {
     assertThat(isStaleAfter(10)).isTrue();
     g.script.silent.add(MASTER);
     g = g.restartMonitor();
-    g.script.linkDown.put(REPLICA_1, 11L);
     g.script.priorities.put(REPLICA_1, 1);
     g.watch();
     g.loseMaster();

@@ -110,7 +110,7 @@ final class TestGroup {
   }
 
   void cutReplicationLinks() {
-    List.of(REPLICA_1, REPLICA_2).forEach(node -> script.linkDown.put(node, 0L));
+    List.of(REPLICA_1, REPLICA_2).forEach(node -> script.linkDown.putIfAbsent(node, 0L));
   }
 
   void restartMaster(Data data) {
