@@ -179,6 +179,7 @@ class ArchitectureTest {
               "internal.connection",
               "internal.store",
               "internal.listener",
+              "internal.text",
               "internal.monitor.link"),
           row(
               "internal.process",

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.failover.MasterOption;
 import io.github.jedisfailover.internal.failover.MasterSettings;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
@@ -121,12 +122,20 @@ final class DataRun {
     if (goals.master() != null) {
       return Verdict.LEFT_ALONE;
     }
-    SimMonitor monitor = w.monitors.get(0);
-    SimRedis recorded = w.nodes.get(monitor.master());
-    if (recorded == null) {
-      w.invariants.check(monitor.disk == null, "a monitor with state names no master");
+    List<SimMonitor> waiting = w.monitors.stream().filter(m -> m.master() == null).toList();
+    if (!waiting.isEmpty() && waiting.stream().allMatch(m -> m.disk == null)) {
+      long mostAgreeing =
+          w.nodeOrder.stream()
+              .mapToLong(node -> w.monitors.stream().filter(m -> node.equals(m.master())).count())
+              .max()
+              .orElse(0);
+      w.invariants.check(
+          mostAgreeing <= w.monitors.size() / 2, "a monitor ignores the master of a majority");
       return Verdict.NO_STATE;
     }
+    SimMonitor monitor = w.monitors.get(0);
+    SimRedis recorded = w.nodes.get(monitor.master());
+    w.invariants.check(recorded != null, "a monitor with state names no master");
     SimRedis theirs =
         recorded.alive && recorded.master()
             ? recorded

@@ -13,7 +13,7 @@ enum Verdict {
   MASTER_IS_REPLICA("worse e: two disks that nothing orders (row 9)"),
   UNPROVEN_SNAPSHOT("worse f: the unreplicated tail of a snapshot of unknown age (row 7)"),
   LATE_MONITORS("worse g: a replica fell behind unobserved"),
-  NO_STATE("worse: monitors without any state find several masters"),
+  NO_STATE("worse: monitors without state find several masters"),
   LEFT_ALONE("worse: a node looks foreign (rows C and D), or is not known as a member"),
   OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),
   BYPASSING_CLIENTS("worse: writes of clients that bypass the monitors (rows 6 and 7)");
