@@ -31,4 +31,14 @@ public interface MasterLease {
    *     none at all
    */
   long leftNanos();
+
+  /**
+   * Whether {@code replicated} writes need the lease too. They do not if every voter waits until it
+   * has detached enough replicas before it promotes one.
+   *
+   * @return {@code true} unless that is known
+   */
+  default boolean isNeededForReplicatedWrites() {
+    return true;
+  }
 }

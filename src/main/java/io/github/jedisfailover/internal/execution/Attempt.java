@@ -61,7 +61,7 @@ public final class Attempt {
     try {
       return answer(lane, connection, command, rounds.guard(), write);
     } catch (JedisConnectionException e) {
-      throw outOfTime(e);
+      throw rounds.explained(e);
     }
   }
 
@@ -89,7 +89,7 @@ public final class Attempt {
           && !worth.getAsBoolean()) {
         throw new TooStaleException(lane.pool().address());
       }
-      throw left > 0 ? outOfTime(e) : e;
+      throw rounds.explained(e);
     } catch (Error e) {
       lane.released();
       throw e;

@@ -60,7 +60,7 @@ final class BatchAttempt {
         if (attempt.replies < attempt.sent) {
           connection.setBroken(); // the rest would be taken for the replies of the next borrower
         }
-        attempt.failure = rounds.patienceMillis() > 0 ? Attempt.outOfTime(e) : e;
+        attempt.failure = rounds.explained(e);
         attempt.doubt = write == null ? null : new Doubt("answered, and nothing came after it", e);
         if (connection.isBroken() && !(e.getCause() instanceof SocketTimeoutException)) {
           lane.pool().distrustConnectionsAsOldAs(connection);
@@ -89,6 +89,7 @@ final class BatchAttempt {
       List<QueuedCommand<?>> commands,
       ScriptMemory.Speller speller,
       ReadGuard.Call guard) {
+    guard.probe(lane, connection);
     CommandArguments question = guard.question(lane, connection);
     Object answer = null;
     if (question != null) {
@@ -100,11 +101,12 @@ final class BatchAttempt {
       LentConnection.ask(connection, last);
     }
     try {
+      int patience = guard.questionMillis(lane);
       answer =
           question == null
               ? null
-              : LentConnection.answerWithin(connection, guard.patienceMillis(lane));
-      receive(connection, commands);
+              : guard.running(lane, () -> LentConnection.answerWithin(connection, patience));
+      guard.running(lane, () -> receive(connection, commands));
       answer = last == null ? answer : LentConnection.answerWithin(connection, 0);
     } catch (JedisConnectionException e) {
       guard.failed(lane, e, answer);
@@ -129,11 +131,12 @@ final class BatchAttempt {
     }
   }
 
-  private void receive(Connection connection, List<QueuedCommand<?>> commands) {
+  private int receive(Connection connection, List<QueuedCommand<?>> commands) {
     for (QueuedCommand<?> queued : commands) {
       queued.arrived(next(connection));
       replies++;
     }
+    return replies;
   }
 
   /** The first read sends what is left in the buffer. */

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.lag.Fate;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.DataWrites;
+import io.github.jedisfailover.internal.routing.ExternalEffects;
 import io.github.jedisfailover.internal.routing.QuickReads;
 import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
@@ -82,6 +83,10 @@ final class BatchCall {
 
   private void attemptAll(CallTrace trace) {
     List<QueuedCommand<?>> pending = commands;
+    if (commands.get(0).hasArrived()) { // A pipeline of Jedis' own has made the first attempt.
+      ledger().attempted(commands.size(), commands.stream().map(this::reply).toList());
+      pending = pending();
+    }
     RuntimeException fatal = null;
     while (!pending.isEmpty() && fatal == null) {
       Lane lane;
@@ -109,6 +114,9 @@ final class BatchCall {
         rounds.skip(lane);
         continue;
       }
+      if (attempt.hasErrors() && pending.stream().anyMatch(c -> isForMaster(lane, c))) {
+        continue;
+      }
       doubt = attempt.doubt();
       if (write != null && isCut(attempt)) {
         Fate fate = fateAfter(lane, attempt);
@@ -123,9 +131,24 @@ final class BatchCall {
         return;
       }
       fatal = book(lane, attempt, pending);
-      pending = Arrays.stream(ledger.pending()).<QueuedCommand<?>>mapToObj(commands::get).toList();
+      pending = pending();
     }
     settle(fatal);
+  }
+
+  private BatchLedger ledger() {
+    if (ledger == null) {
+      ledger = new BatchLedger(commands.stream().map(this::effect).toList());
+    }
+    return ledger;
+  }
+
+  private List<QueuedCommand<?>> pending() {
+    return Arrays.stream(ledger.pending()).<QueuedCommand<?>>mapToObj(commands::get).toList();
+  }
+
+  private boolean isForMaster(Lane lane, QueuedCommand<?> read) {
+    return read.hasArrived() && rounds.passesToMaster(lane, read.reply());
   }
 
   /** Whether the master was lost before it could confirm what it was sent. */
@@ -152,9 +175,6 @@ final class BatchCall {
    * @return a failure that no repeat can mend, or {@code null}
    */
   private RuntimeException book(Lane lane, BatchAttempt attempt, List<QueuedCommand<?>> pending) {
-    if (ledger == null) {
-      ledger = new BatchLedger(commands.stream().map(this::effect).toList());
-    }
     RuntimeException failure = attempt.failure();
     Failure kind = failure == null ? null : FailureClassifier.classify(failure, null);
     List<BatchLedger.Reply> replies = new ArrayList<>(attempt.replies());
@@ -165,7 +185,7 @@ final class BatchCall {
       }
       replies.add(reply(command));
     }
-    ledger.attempted(attempt.sent(), replies);
+    ledger().attempted(attempt.sent(), replies);
     if (failure == null) {
       rounds.succeeded(lane);
       return null;
@@ -190,7 +210,13 @@ final class BatchCall {
     if (command.reads()) {
       return BatchLedger.Effect.NONE;
     }
+    if (ExternalEffects.isMessage(command.command().getArguments())) {
+      return BatchLedger.Effect.MESSAGE;
+    }
     SideEffect effect = SideEffects.of(command.command().getArguments());
+    if (effect == SideEffect.READ) {
+      return BatchLedger.Effect.NONE; // It runs only at the master, such as PING or SCAN.
+    }
     return context.retry().repeats().contains(effect)
         ? BatchLedger.Effect.REPEATABLE
         : BatchLedger.Effect.ONCE;
@@ -199,7 +225,10 @@ final class BatchCall {
   /** One that may not last tells no more than none. */
   private BatchLedger.Reply reply(QueuedCommand<?> command) {
     BatchLedger.Reply said = said(command);
-    boolean doubtful = doubt != null && said == BatchLedger.Reply.ANSWER && isWrite(command);
+    boolean rejected =
+        command.reply() instanceof JedisDataException error
+            && FailureClassifier.wasRejected(error, command.command().getArguments());
+    boolean doubtful = doubt != null && !rejected && isWrite(command);
     return doubtful ? BatchLedger.Reply.DOUBTFUL : said;
   }
 
@@ -215,11 +244,8 @@ final class BatchCall {
   }
 
   private void settle(RuntimeException fatal) {
-    if (ledger == null) {
-      ledger = new BatchLedger(commands.stream().map(this::effect).toList());
-    }
     boolean[] gaveUpOn = new boolean[commands.size()];
-    for (int command : ledger.pending()) {
+    for (int command : ledger().pending()) {
       gaveUpOn[command] = true;
     }
     ledger.giveUp();

@@ -97,6 +97,11 @@ public final class BatchExecutor {
       if (session != null && wanted == CommandIntent.MASTER_ONLY) {
         session.wrote();
       }
+      if (intent == CommandIntent.MASTER_ONLY) {
+        context.following().visited();
+      } else if (guard == null) {
+        context.following().readElsewhere(policy);
+      }
     }
   }
 

@@ -24,6 +24,9 @@ import java.util.stream.IntStream;
  *       one did not.
  * </ol>
  *
+ * <p>A demoted master refuses writes but still delivers messages. A delivered message keeps its
+ * reply and does not prevent the retry of the commands around it.
+ *
  * <p>Pure. Not thread-safe.
  */
 final class BatchLedger {
@@ -34,7 +37,9 @@ final class BatchLedger {
     /** Idempotent, and the user lets such writes be repeated. */
     REPEATABLE,
     /** Must not run twice. */
-    ONCE
+    ONCE,
+    /** Delivers a message. It must not run twice, and does not depend on the data. */
+    MESSAGE
   }
 
   /** What came back for a command. */
@@ -99,12 +104,20 @@ final class BatchLedger {
    */
   void attempted(int sent, List<Reply> replies) {
     Seen[] seen = new Seen[pending.length];
+    int open = 0;
     for (int i = 0; i < seen.length; i++) {
-      seen[i] = seen(i, sent, replies);
-      if (seen[i] == Seen.SILENCE && effects[pending[i]] != Effect.NONE) {
-        maybeApplied[pending[i]] = true;
+      Seen state = seen(i, sent, replies);
+      int command = pending[i];
+      if (state == Seen.ANSWER && effects[command] == Effect.MESSAGE) {
+        verdicts[command] = Verdict.ANSWERED;
+        continue;
       }
+      maybeApplied[command] |= state == Seen.SILENCE && effects[command] != Effect.NONE;
+      seen[open] = state;
+      pending[open++] = command;
     }
+    seen = Arrays.copyOf(seen, open);
+    pending = Arrays.copyOf(pending, open);
     int first = 0;
     while (first < seen.length && seen[first] == Seen.ANSWER) {
       verdicts[pending[first++]] = Verdict.ANSWERED;
@@ -147,7 +160,7 @@ final class BatchLedger {
     for (int i = first; i <= last; i++) {
       Effect effect = effects[pending[i]];
       boolean answered = seen[i] == Seen.ANSWER || seen[i] == Seen.DOUBTFUL;
-      if (effect == Effect.ONCE || effect == Effect.REPEATABLE && answered) {
+      if (effect != Effect.NONE && (effect != Effect.REPEATABLE || answered)) {
         return false;
       }
     }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandNames;
+import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
@@ -10,6 +11,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -21,6 +23,8 @@ public final class CallWatch implements AutoCloseable {
   static final String TRANSACTION = "transaction";
   static final String BORROW = "borrow";
 
+  private static final Log log = Log.of(CallWatch.class);
+
   private final String client;
   private final int database;
   private final FailoverMetrics metrics;
@@ -31,6 +35,7 @@ public final class CallWatch implements AutoCloseable {
   private final ReadCounts reads;
   private final WriteGap gap;
   private final FailedCalls failures;
+  private final AtomicBoolean denialLogged = new AtomicBoolean();
 
   /** What the rest of the client is told, in the threads of the calls: quick, without I/O. */
   public interface Listener {
@@ -182,5 +187,17 @@ public final class CallWatch implements AutoCloseable {
   @Override
   public void close() {
     failures.tellRest();
+  }
+
+  /** A replica has denied a read, which goes to the master instead. */
+  void deniedAt(NodeAddress replica, String command) {
+    if (!denialLogged.getAndSet(true)) {
+      log.warn(
+          "[{}] replica {} denied {} (NOPERM), so such reads are retried at the master. Redis does"
+              + " not replicate ACL users: give the user the same permissions on every node",
+          client,
+          replica,
+          command);
+    }
   }
 }

@@ -42,6 +42,7 @@ final class CandidateRounds {
   private JedisException refusal; // null unless waiting for a node would be of no use
   private Parking.Visit parked; // null until the call has to wait
   private boolean toldStale;
+  private boolean masterOnly;
 
   /**
    * @param turn moves the start among nodes that take turns
@@ -112,7 +113,7 @@ final class CandidateRounds {
     boolean spared = false; // a replica that is busy is no reason to keep the master busy too
     for (int i = 0; i < round.candidates(intent); i++) {
       Lane lane = round.candidate(intent, turn, i);
-      if (spared && !lane.isReplica()) {
+      if (lane.isReplica() ? masterOnly : spared) {
         continue;
       }
       if (context.failsFast() && !lane.isReplica() && !lane.pool().isReachable()) {
@@ -154,6 +155,24 @@ final class CandidateRounds {
     noteStale();
     tried.add(lane);
     behind.add(lane);
+  }
+
+  /**
+   * Sends a read to the master if a replica denies it: Redis does not replicate its users, so a
+   * permission may exist only there.
+   *
+   * @return whether the call goes on
+   */
+  boolean passesToMaster(Lane lane, Object reply) {
+    boolean passes =
+        lane.isReplica()
+            && FailureClassifier.isDenial(reply)
+            && context.routes().policy().allowsMaster();
+    if (passes) {
+      masterOnly = true;
+      context.watch().deniedAt(lane.pool().address(), what.get());
+    }
+    return passes;
   }
 
   /**
@@ -309,7 +328,12 @@ final class CandidateRounds {
 
   /** How long an answer may take, in milliseconds; 0 for as long as the connection waits. */
   int patienceMillis() {
-    return context.isLimited() ? (int) Math.max(1, remainingNanos() / 1_000_000) : 0;
+    return AttemptTimeout.millis(context, context.clock().nanos() - start);
+  }
+
+  /** A timeout that only the short deadline of a view has caused says nothing about the node. */
+  RuntimeException explained(RuntimeException failure) {
+    return context.isLimited() ? Attempt.outOfTime(failure) : failure;
   }
 
   /** Whether there will be no further attempt. */

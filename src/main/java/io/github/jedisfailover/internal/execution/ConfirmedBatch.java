@@ -7,7 +7,6 @@ import io.github.jedisfailover.internal.shared.Batch;
 import io.github.jedisfailover.internal.shared.SharedCall;
 import java.util.List;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /** The replicated writes of many callers, with one question for copies behind them. */
 final class ConfirmedBatch implements Batch {
@@ -24,17 +23,18 @@ final class ConfirmedBatch implements Batch {
   public void run(Connection connection, List<SharedCall> calls) {
     all = new GuardedWrite(context.writes(), context, Durability.REPLICATED, () -> Long.MAX_VALUE);
     all.at(master);
+    all.notePosition(connection);
     for (SharedCall call : calls) {
       all.concerns(call.command());
       LentConnection.ask(connection, call.command());
     }
     all.ask(connection);
-    Object reply = null;
     for (SharedCall call : calls) {
-      reply = LentConnection.answerWithin(connection, 0);
+      Object reply = LentConnection.answerWithin(connection, 0);
       call.replied(reply);
+      all.replied(reply);
     }
-    all.answeredAll(connection, reply instanceof JedisDataException);
+    all.answered(connection);
   }
 
   /** What is known of all of them; {@code null} if it was never run. */

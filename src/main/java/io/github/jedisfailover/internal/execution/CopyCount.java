@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -21,17 +22,32 @@ final class CopyCount {
     0x0a, 0x00, 0x5d, (byte) 0x9b, 0x5c, 0x40, 0x0f, 0x7f, (byte) 0xa2, (byte) 0xda
   };
 
+  /** Sets a key and deletes it again. Only the deletion is replicated, and nothing is logged. */
+  private static final String TOUCH =
+      """
+      #!lua flags=allow-oom
+      redis.set_repl(redis.REPL_NONE)
+      if not redis.call('SET', KEYS[1], '', 'NX', 'PX', 1) then
+        return redis.error_reply('ERR the key ' .. KEYS[1] .. ' is in use')
+      end
+      redis.set_repl(redis.REPL_REPLICA)
+      return redis.call('DEL', KEYS[1])
+      """;
+
   /**
-   * The first needs Redis 7.0, some memory and the right to run scripts, the second the right to
-   * use this channel.
+   * In the order of preference. The first needs Redis 7.0 and free memory, the second the
+   * permission for this channel, and the third Redis 7.0 and the permission for this key.
    */
   private static final List<CommandArguments> TRACES =
       List.of(
           new CommandArguments(Command.FUNCTION).add("RESTORE").add(NO_FUNCTIONS),
-          new CommandArguments(Command.PUBLISH).add("jedis-failover").add(""));
+          new CommandArguments(Command.PUBLISH).add("jedis-failover").add(""),
+          new CommandArguments(Command.EVAL).add(TOUCH).add(1).add("jedis-failover:wait"));
+
+  private static final int NO_TRACE = TRACES.size();
 
   private final MasterOffsets offsets = new MasterOffsets();
-  private volatile int usual;
+  private final AtomicInteger denied = new AtomicInteger(); // One bit for each trace.
   private volatile boolean answered;
 
   MasterOffsets offsets() {
@@ -51,14 +67,27 @@ final class CopyCount {
    * @param patience how long it may take
    */
   Question ask(Connection lent, boolean traced, int copies, Patience patience) {
-    int trace = usual;
-    if (!traced) {
+    int trace = traced ? NO_TRACE : permitted(0);
+    if (!traced && trace == NO_TRACE) {
+      denied.set(0); // An operator may have granted a permission since.
+      trace = 0;
+    }
+    return askBehind(lent, trace, copies, patience);
+  }
+
+  private Question askBehind(Connection lent, int trace, int copies, Patience patience) {
+    if (trace != NO_TRACE) {
       LentConnection.ask(lent, TRACES.get(trace));
     }
-    offsets.ask(lent);
+    CommandArguments offset = offsets.ask(lent);
     CommandArguments wait = new CommandArguments(Command.WAIT);
     LentConnection.ask(lent, wait.add(copies).add(patience.serverMillis()));
-    return new Question(lent, traced ? -1 : trace, copies, patience);
+    return new Question(lent, trace, offset, copies, patience);
+  }
+
+  /** The first trace from this one on that the server has not denied; else {@link #NO_TRACE}. */
+  private int permitted(int from) {
+    return Integer.numberOfTrailingZeros(~denied.get() >>> from) + from;
   }
 
   /**
@@ -82,56 +111,53 @@ final class CopyCount {
   /** One that is under way. Not thread-safe. */
   final class Question {
     private final Connection lent;
-    private final int trace; // negative for none
+    private final int trace;
+    private final CommandArguments offset;
     private final int copies;
     private final Patience patience;
-    private boolean untraced;
     private Position place;
 
-    private Question(Connection lent, int trace, int copies, Patience patience) {
+    private Question(
+        Connection lent, int trace, CommandArguments offset, int copies, Patience patience) {
       this.lent = lent;
       this.trace = trace;
+      this.offset = offset;
       this.copies = copies;
       this.patience = patience;
     }
 
-    /** How long the master waits for its replicas. */
-    long patienceMillis() {
-      return patience.serverMillis();
-    }
-
     /**
-     * Waits for it.
+     * Waits for it, and asks again with the next trace if the server rejects one. No other reply
+     * may be outstanding on the connection.
      *
      * @return how many replicas, or an exception if the server does not tell
      * @throws redis.clients.jedis.exceptions.JedisConnectionException if there is none
      */
     Object answer() {
-      Object refusal = trace < 0 ? null : LentConnection.answerWithin(lent, 0);
-      place = offsets.answer(lent);
+      Object traced = trace == NO_TRACE ? null : LentConnection.answerWithin(lent, 0);
+      place = offsets.answer(lent, offset);
       Object count = LentConnection.answerIn(lent, (int) patience.millis());
-      untraced = refusal instanceof JedisDataException;
-      if (untraced) {
-        usual = (trace + 1) % TRACES.size();
-        return refusal;
+      if (count instanceof JedisDataException && place == null) {
+        place = offsets.askDemoted(lent);
+      }
+      if (traced instanceof JedisDataException error) {
+        return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error);
       }
       answered |= count instanceof Long;
       return count;
     }
 
+    private Object withNextTrace(JedisDataException error) {
+      if (!FailureClassifier.isOutOfSpace(error)) {
+        denied.accumulateAndGet(1 << trace, (known, bit) -> known | bit);
+      }
+      int next = permitted(trace + 1);
+      return next == NO_TRACE ? error : askBehind(lent, next, copies, patience).answer();
+    }
+
     /** Where the master was before it waited, also if no more came; {@code null} if not known. */
     Position place() {
       return place;
-    }
-
-    /** Whether the server took no trace, but may take another one. */
-    boolean isWorthAnother(int asked) {
-      return untraced && asked < TRACES.size();
-    }
-
-    /** The same with another trace. */
-    Question another(Patience more) {
-      return ask(lent, false, copies, more);
     }
   }
 }

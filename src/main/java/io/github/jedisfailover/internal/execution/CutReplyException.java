@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /** The master has answered a write, and was lost before it could tell of its copies. */
 final class CutReplyException extends JedisConnectionException {
@@ -15,5 +16,14 @@ final class CutReplyException extends JedisConnectionException {
 
   Object reply() {
     return reply;
+  }
+
+  /** Returns the reply to the command's caller, or throws it if it is an error. */
+  @SuppressWarnings("unchecked") // It was built for that command.
+  <T> T replay() {
+    if (reply instanceof JedisDataException error) {
+      throw error;
+    }
+    return (T) reply;
   }
 }

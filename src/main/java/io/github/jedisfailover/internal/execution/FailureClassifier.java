@@ -8,11 +8,13 @@ import io.github.jedisfailover.internal.pool.UnreadRequestException;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -48,13 +50,28 @@ final class FailureClassifier {
   private static final Set<String> WAITS = Set.of("EXEC", "WAIT", "WAITAOF");
 
   /**
-   * The server's own words for a script's first write: a node that refuses one refuses all, so none
-   * came before. Redis 6.2 puts others in front.
+   * The server's own sentences, before it runs a script or at the script's first write. A node that
+   * refuses one write refuses all, so none came before. Redis 6.2 puts other words in front.
    */
-  private static final List<String> NO_WRITES =
+  private static final List<String> SCRIPT_REFUSALS =
       List.of(
-          "READONLY You can't write against a read only replica",
-          "NOREPLICAS Not enough good replicas to write");
+          "READONLY You can't write against a read only ",
+          "READONLY Can not run script with write flag on readonly replica",
+          "NOREPLICAS Not enough good replicas to write",
+          "LOADING Redis is loading the dataset",
+          "LOADING Valkey is loading the dataset",
+          "BUSY Redis is busy running",
+          "BUSY Valkey is busy running",
+          "MASTERDOWN Link with MASTER is down");
+
+  /** The server sends these errors instead of running a command. A retry would not help. */
+  private static final List<String> REJECTIONS = List.of("OOM", "NOPERM", "MISCONF", "EXECABORT");
+
+  private static final String UNKNOWN_SCRIPT = "NOSCRIPT No matching script";
+
+  /** A missing permission: of a command, and of a script's call from Redis 7.2 and before it. */
+  private static final List<String> DENIALS =
+      List.of("NOPERM", "ERR ACL failure in script:", "ERR The user executing the script");
 
   private static final String OF_A_SCRIPT = "ERR Error running script";
 
@@ -71,14 +88,13 @@ final class FailureClassifier {
     }
     if (failure instanceof JedisDataException) {
       String name = command == null ? "" : CommandNames.name(command);
-      boolean script = SCRIPTS.contains(name);
-      if (script && refusesAllWrites(failure.getMessage())) {
-        return Failure.REFUSED;
+      if (SCRIPTS.contains(name)) {
+        return isScriptRefusal(failure.getMessage(), command) ? Failure.REFUSED : Failure.FATAL;
       }
       if (!isRefusal(failure.getMessage())) {
         return Failure.FATAL;
       }
-      return script || WAITS.contains(name) ? Failure.UNKNOWN : Failure.REFUSED;
+      return WAITS.contains(name) ? Failure.UNKNOWN : Failure.REFUSED;
     }
     if (isSettled(failure)) {
       return Failure.FATAL;
@@ -86,13 +102,54 @@ final class FailureClassifier {
     return failure instanceof JedisConnectionException ? Failure.UNKNOWN : Failure.FATAL;
   }
 
-  private static boolean refusesAllWrites(String message) {
+  private static boolean isScriptRefusal(String message, CommandArguments script) {
     return message != null
-        && NO_WRITES.stream()
-            .anyMatch(
-                words ->
-                    message.startsWith(words)
-                        || message.startsWith(OF_A_SCRIPT) && message.contains("-" + words));
+        && SCRIPT_REFUSALS.stream()
+            .filter(
+                s ->
+                    message.startsWith(s)
+                        || message.startsWith(OF_A_SCRIPT) && message.contains("-" + s))
+            .anyMatch(sentence -> !quotes(script, sentence));
+  }
+
+  /** A script that has the server's sentence in its text or arguments may have returned it. */
+  private static boolean quotes(CommandArguments script, String sentence) {
+    String ending = sentence.substring(sentence.lastIndexOf('\'') + 1); // Lua may escape a quote.
+    for (Rawable argument : script) {
+      if (new String(argument.getRaw(), StandardCharsets.ISO_8859_1).contains(ending)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Whether the error proves that the server did not run the command. */
+  static boolean wasRejected(JedisDataException error, CommandArguments command) {
+    boolean script = SCRIPTS.contains(CommandNames.name(command));
+    return classify(error, command) == Failure.REFUSED
+        || (script ? isUnknownScript(error, command) : beginsWith(error.getMessage(), REJECTIONS));
+  }
+
+  /** Whether the node does not know the script. A script can return this error too. */
+  static boolean isUnknownScript(JedisDataException error, CommandArguments script) {
+    return String.valueOf(error.getMessage()).startsWith(UNKNOWN_SCRIPT)
+        && !quotes(script, UNKNOWN_SCRIPT);
+  }
+
+  /** Whether the node refused the write because it is a replica. */
+  static boolean isDemotion(JedisDataException error, CommandArguments command) {
+    return String.valueOf(error.getMessage()).contains("READONLY ")
+        && classify(error, command) == Failure.REFUSED;
+  }
+
+  /** Whether the user lacks a permission at this node. */
+  static boolean isDenial(Object reply) {
+    return reply instanceof JedisDataException error && beginsWith(error.getMessage(), DENIALS);
+  }
+
+  /** Whether the error says only that the node takes no writes at present. */
+  static boolean isOutOfSpace(JedisDataException error) {
+    return beginsWith(error.getMessage(), List.of("OOM", "MISCONF"));
   }
 
   static Trouble trouble(RuntimeException failure) {

@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.lag.Need;
 import io.github.jedisfailover.internal.pool.CommandWitness;
 import io.github.jedisfailover.internal.routing.CommandClassifier;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.JobsAndLocks;
 import io.github.jedisfailover.internal.routing.KeyHashes;
+import io.github.jedisfailover.internal.routing.WideWrites;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.EnumSet;
@@ -76,7 +78,7 @@ public final class Following implements Past, CommandWitness {
     }
     long since = moments.seenBy(thisThread());
     List<Object> keys = read.getKeys();
-    if (keys.isEmpty()) { // KEYS, a search, or one that we do not know
+    if (keys.isEmpty() || read.getCommand() == Command.SORT_RO) { // It may read any key.
       return Moments.later(since, moments.lastChange());
     }
     for (int i = 0; i < keys.size(); i++) {
@@ -118,7 +120,7 @@ public final class Following implements Past, CommandWitness {
     }
     changed(command, now);
     moments.wasAtMaster(thisThread(), now);
-    if (JobsAndLocks.isIn(command, reply)) {
+    if (JobsAndLocks.isIn(command, reply) || WideWrites.contain(command)) {
       moments.heardNews(now);
     }
   }
@@ -133,6 +135,18 @@ public final class Following implements Past, CommandWitness {
       for (Rawable argument : command) { // its name does no harm
         moments.changed(KeyHashes.of(argument), now);
       }
+    }
+  }
+
+  @Override
+  public void visited() {
+    moments.wasAtMaster(thisThread(), clock.nanos());
+  }
+
+  /** A read has ended that went by another policy, such as that of a view or a session. */
+  void readElsewhere(ReadFrom policy) {
+    if (!policy.allowsReplica() || isMonotonic()) {
+      visited();
     }
   }
 

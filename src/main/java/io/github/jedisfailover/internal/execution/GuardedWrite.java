@@ -12,20 +12,17 @@ import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.pool.WriteCheck;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.DataWrites;
 import io.github.jedisfailover.internal.routing.SideEffects;
-import io.github.jedisfailover.internal.routing.StreamedWrites;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
  * One write, or several that travel together, with all attempts: its caller has the reply only if
@@ -39,9 +36,13 @@ final class GuardedWrite implements WriteCheck {
   private int wanted;
   // Of the present attempt:
   private NodePool master;
-  private final List<CommandArguments> written = new ArrayList<>(1);
-  private boolean traced;
+  private WriteSet writes = new WriteSet();
+  private long leftAtStart;
+  private OptionalLong leaseEnd = OptionalLong.empty();
   private Position before; // of the master; null if not known
+  private final List<CommandArguments> sent = new ArrayList<>(1); // only kept with that position
+  private Position after; // null if not known
+  private CopyCount.Patience patience;
   private CopyCount.Question question;
   private Object had; // copies, or what went wrong
 
@@ -83,8 +84,7 @@ final class GuardedWrite implements WriteCheck {
     try {
       reply = connection.executeCommand(command);
     } catch (JedisDataException e) {
-      confirm(e);
-      throw e;
+      throw confirmed(e);
     } catch (RuntimeException e) {
       throw LentConnection.hasReplied(connection) ? new MapperException(e) : e;
     }
@@ -95,18 +95,18 @@ final class GuardedWrite implements WriteCheck {
   <T> T run(NodePool node, SharedAttempt<T> attempt) {
     at(node);
     concerns(attempt.arguments());
+    sent.add(attempt.arguments());
     T reply;
     try {
       reply = attempt.execute();
     } catch (JedisDataException e) {
-      confirm(e);
-      throw e;
+      throw confirmed(e);
     }
     return confirmed(reply);
   }
 
   private <T> T confirmed(T reply) {
-    if (isCut()) {
+    if (isCut() && !writes.changedNothing(reply)) {
       throw new CutReplyException(reply, (RuntimeException) had);
     }
     confirm(reply);
@@ -126,13 +126,14 @@ final class GuardedWrite implements WriteCheck {
   void wentWith(GuardedWrite all, RuntimeException cut) {
     wanted = all.wanted;
     before = all.before;
-    question = all.question;
+    after = all.after;
+    patience = all.patience;
     had = cut == null ? all.had : cut;
   }
 
   /** Whether all was answered, but the question for its copies. */
   boolean isCut() {
-    return promised == Durability.REPLICATED && had instanceof RuntimeException;
+    return isReplicated() && had instanceof RuntimeException && writes.mayHaveRun();
   }
 
   /**
@@ -141,8 +142,7 @@ final class GuardedWrite implements WriteCheck {
    * @param rounds of the call
    */
   Fate fate(CandidateRounds rounds) {
-    Position after = question == null ? null : question.place();
-    Settlement open = new Settlement(before, written, after);
+    Settlement open = new Settlement(master.address(), before, sent, after);
     return open.isPossible() ? open.find(context, rounds, this::recount) : Fate.UNKNOWN;
   }
 
@@ -155,7 +155,9 @@ final class GuardedWrite implements WriteCheck {
             CommandIntent.MASTER_ONLY,
             0,
             context.routes().table(),
-            context.clock().nanos(),
+            context.clock().nanos()
+                + leftNanos.getAsLong()
+                - context.config().callTimeout().toNanos(),
             null,
             () -> what);
     try {
@@ -169,11 +171,12 @@ final class GuardedWrite implements WriteCheck {
   private void recount(NodePool node, Connection connection) {
     master = node;
     guard.lastingObstacle(context, promised, leftNanos, "WAIT"); // its replicas may be on their way
+    renewLease();
     LentConnection.check(connection, null);
     wanted = guard.promise().copies();
-    question = guard.copies().ask(connection, false, wanted, patience());
+    patience = patience(leftNanos.getAsLong());
     try {
-      had = answer();
+      had = guard.copies().ask(connection, false, wanted, patience).answer();
     } catch (JedisConnectionException e) {
       had = e;
     }
@@ -194,14 +197,22 @@ final class GuardedWrite implements WriteCheck {
         throw new NotAppliedException(text + e.getMessage(), e);
       }
     }
+    notePosition(connection);
     LentConnection.check(connection, this);
+  }
+
+  /**
+   * Must precede the first command: Jedis writes to the socket whenever its buffer is full, and
+   * other threads then see offsets that include those commands.
+   */
+  void notePosition(Connection connection) {
+    before = isReplicated() ? guard.copies().offsets().latest(connection) : null;
   }
 
   private Object tried(Connection connection) {
     LentConnection.check(connection, null);
-    question = guard.copies().ask(connection, false, 0, patience());
     try {
-      return answer();
+      return guard.copies().ask(connection, false, 0, patience(leftAtStart)).answer();
     } catch (JedisConnectionException e) {
       throw new LeaseFailedException(Reason.CONNECT, "Lost before it was used", e);
     }
@@ -210,86 +221,81 @@ final class GuardedWrite implements WriteCheck {
   /** The commands that follow go there. */
   void at(NodePool node) {
     master = node;
-    written.clear();
-    question = null;
+    writes = new WriteSet();
+    leftAtStart = leftNanos.getAsLong();
+    leaseEnd = OptionalLong.empty();
+    renewLease();
     before = null;
+    sent.clear();
+    after = null;
     had = null;
+  }
+
+  /** Notes until when this master cannot be replaced. A reply that comes before that is final. */
+  void renewLease() {
+    OptionalLong end = guard.leaseEnd(context, promised, master);
+    leaseEnd = end.isPresent() ? end : leaseEnd;
   }
 
   @Override
   public boolean concerns(CommandArguments command) {
-    boolean concerned = DataWrites.contain(command);
-    if (concerned) {
-      written.add(command);
-      traced = StreamedWrites.contain(command);
-    } else if (command.getCommand() == Command.EXEC) {
-      traced = false; // an error within it is none of its own
+    if (before != null) {
+      sent.add(command);
     }
-    return concerned;
+    return writes.add(command);
   }
 
+  /** The time that Jedis needs to send a long pipeline is not taken from that for replication. */
   @Override
   public void ask(Connection connection) {
     had = null;
-    if (promised == Durability.REPLICATED) {
+    if (isReplicated()) {
       wanted = guard.promise().copies();
-      before = guard.copies().offsets().latest(connection);
-      question = guard.copies().ask(connection, traced, wanted, patience());
+      patience = patience(context.isLimited() ? leftNanos.getAsLong() : leftAtStart);
+      question = guard.copies().ask(connection, writes.isTraced(), wanted, patience);
     }
   }
 
-  private CopyCount.Patience patience() {
-    return CopyCount.Patience.of(
-        context.config().copyTimeout().toMillis(), leftNanos.getAsLong() / 1_000_000);
+  private CopyCount.Patience patience(long left) {
+    return CopyCount.Patience.of(context.config().copyTimeout().toMillis(), left / 1_000_000);
   }
 
   @Override
-  public void answered(Connection connection, JedisDataException error) {
-    if (promised == Durability.REPLICATED) {
-      answeredAll(connection, error != null && !isUntouched(error));
-    }
+  public void replied(Object reply) {
+    writes.replied(reply);
   }
 
-  /**
-   * @param failed whether the write that was to leave a trace may have ended with an error
-   */
-  void answeredAll(Connection connection, boolean failed) {
+  @Override
+  public void answered(Connection connection) {
+    if (!isReplicated()) {
+      return;
+    }
     try {
-      had = answer();
-      if (traced && failed && had instanceof Long) {
-        question = guard.copies().ask(connection, false, wanted, patience()); // it left no trace
-        had = answer();
+      had = question.answer();
+      if (had instanceof Long copies && copies >= wanted && writes.needsLateTrace()) {
+        had = guard.copies().ask(connection, false, wanted, patience).answer();
       }
     } catch (JedisConnectionException e) {
       had = e;
       context.trouble().accept(master.address());
     }
-  }
-
-  private Object answer() {
-    Object answer = question.answer();
-    for (int asked = 1; question.isWorthAnother(asked); asked++) {
-      question = question.another(patience());
-      answer = question.answer();
-    }
-    return answer;
-  }
-
-  /** Nothing was done and nothing was looked at. */
-  private static boolean isUntouched(Object reply) {
-    return reply instanceof JedisNoScriptException
-        || reply instanceof JedisDataException error
-            && FailureClassifier.isRefusal(error.getMessage());
+    after = question.place();
   }
 
   @Override
   public void confirm(Object reply) {
-    if (written.isEmpty() || isUntouched(reply)) {
-      return;
+    if (!writes.changedNothing(reply)) {
+      String category = CallWatch.category(SideEffects.of(writes.last()));
+      confirm(reply, CommandNames.name(writes.last()), category);
     }
-    CommandArguments last = written.get(written.size() - 1);
-    String category = CallWatch.category(SideEffects.of(last));
-    confirm(reply, CommandNames.name(last), category);
+  }
+
+  /** As {@link #confirm(Object)}, but first asks the next master if this one was lost. */
+  void settle(Object reply) {
+    if (isCut() && !writes.changedNothing(reply)) {
+      fate(CommandNames.name(writes.last()));
+    }
+    confirm(reply);
   }
 
   /**
@@ -307,11 +313,13 @@ final class GuardedWrite implements WriteCheck {
 
   /** Why what the present attempt was answered may not last; {@code null} if it will. */
   Doubt doubt() {
-    if (written.isEmpty()) {
+    if (!writes.mayHaveRun()) {
       return null;
     }
-    Doubt ofCopies = promised == Durability.REPLICATED ? doubtOfCopies() : null;
-    return ofCopies == null ? guard.doubtOf(master) : ofCopies;
+    Doubt ofCopies = isReplicated() ? doubtOfCopies() : null;
+    return ofCopies == null
+        ? guard.doubtOf(context, promised, master, leaseEnd, leftNanos)
+        : ofCopies;
   }
 
   private Doubt doubtOfCopies() {
@@ -320,7 +328,7 @@ final class GuardedWrite implements WriteCheck {
     }
     if (copies < wanted) {
       String text = "applied, but only %d of %d replicas had it after %d ms";
-      String why = text.formatted(copies, wanted, question.patienceMillis());
+      String why = text.formatted(copies, wanted, patience.serverMillis());
       return new Doubt(why, copies.intValue(), null);
     }
     WritePromise now = guard.promise();

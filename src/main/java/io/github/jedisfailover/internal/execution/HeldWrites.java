@@ -3,9 +3,10 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.pool.WriteCheck;
 import io.github.jedisfailover.internal.routing.CommandNames;
+import io.github.jedisfailover.internal.routing.DataWrites;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.Protocol.Command;
 
 /**
  * Looks after the writes of a holder who has a connection to himself and knows only Jedis: its own
@@ -15,14 +16,16 @@ import redis.clients.jedis.exceptions.JedisDataException;
 final class HeldWrites implements WriteCheck {
   private final GuardedWrite write;
   private final CallContext context;
+  private final NodePool node;
   private long start;
+  private boolean admitted;
   private boolean begun;
   private boolean asked;
 
   HeldWrites(WriteGuard guard, CallContext context, NodePool node) {
     this.context = context;
+    this.node = node;
     this.write = guard.write(context, this::leftNanos);
-    write.at(node);
   }
 
   private long leftNanos() {
@@ -31,32 +34,45 @@ final class HeldWrites implements WriteCheck {
 
   @Override
   public boolean concerns(CommandArguments command) {
-    boolean concerned = write.concerns(command);
-    if (concerned && !begun) {
+    admitted &= command.getCommand() != Command.DISCARD;
+    if (!admitted && DataWrites.contain(command)) {
       start = context.clock().nanos();
       write.await(CommandNames.name(command));
-      begun = true;
+      admitted = true;
+      if (!begun) {
+        write.at(node);
+        begun = true;
+      }
     }
-    return concerned;
+    return begun && write.concerns(command);
   }
 
+  /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
   @Override
   public void ask(Connection connection) {
     asked = true;
+    start = context.clock().nanos();
+    write.renewLease();
     write.ask(connection);
   }
 
   @Override
-  public void answered(Connection connection, JedisDataException error) {
-    write.answered(connection, error);
+  public void replied(Object reply) {
+    write.replied(reply);
+  }
+
+  @Override
+  public void answered(Connection connection) {
+    write.answered(connection);
   }
 
   @Override
   public void confirm(Object reply) {
     if (asked) { // what is queued only has no outcome
       asked = false;
+      admitted = false;
       begun = false;
-      write.confirm(reply);
+      write.settle(reply);
     }
   }
 }

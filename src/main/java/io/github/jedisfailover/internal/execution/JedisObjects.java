@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodeDialler;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandIntent;
@@ -129,7 +130,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   public Jedis lent(Jedis jedis) {
     LentJedis lent = (LentJedis) jedis;
     lent.lent.set(true);
-    context.writes().held(context, lent.node, jedis.getConnection());
+    context.writes().held(context, lent.node, LentConnection.held(jedis.getConnection()));
     return jedis;
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * How far a master has come, asked in passing: by its offset the next master shows which writes it
@@ -21,13 +22,22 @@ final class MasterOffsets {
   private static final String NOT_TOLD = "";
 
   private volatile Position latest; // null before the first answer
+  private volatile boolean roleDenied;
 
-  /** Sends the question, if it may be answered. */
-  void ask(Connection lent) {
-    String history = LentConnection.historyOn(lent);
-    if (!NOT_TOLD.equals(history)) {
-      LentConnection.ask(lent, history == null ? ReplicationInfo.QUESTION : ROLE);
+  /**
+   * Sends the question, if it may be answered.
+   *
+   * @return what was sent, for {@link #answer}; {@code null} if nothing was
+   */
+  CommandArguments ask(Connection lent) {
+    if (NOT_TOLD.equals(LentConnection.historyOn(lent))) {
+      return null;
     }
+    // A master can get a new replication ID while its connections stay open.
+    CommandArguments question =
+        roleDenied || latest(lent) == null ? ReplicationInfo.QUESTION : ROLE;
+    LentConnection.ask(lent, question);
+    return question;
   }
 
   /**
@@ -35,23 +45,56 @@ final class MasterOffsets {
    *
    * @return {@code null} if it does not tell
    */
-  Position answer(Connection lent) {
-    String history = LentConnection.historyOn(lent);
-    if (NOT_TOLD.equals(history)) {
+  Position answer(Connection lent, CommandArguments asked) {
+    if (asked == null) {
       return null;
     }
     Object answer = LentConnection.answerWithin(lent, 0);
-    Position told = null;
-    if (history == null) {
-      told = ReplicationInfo.read(answer).map(Progress::position).orElse(null);
-      LentConnection.noteHistory(lent, told == null ? NOT_TOLD : told.history());
-    } else if (answer instanceof List<?> role && role.get(1) instanceof Long offset) {
-      told = new Position(history, offset);
+    if (answer instanceof JedisDataException error) {
+      if (!FailureClassifier.isRefusal(error.getMessage())) {
+        denied(lent, asked);
+      }
+      return null;
     }
-    if (told != null) {
+    if (asked != ROLE) {
+      return ReplicationInfo.read(answer).map(said -> position(lent, said)).orElse(null);
+    }
+    if (answer instanceof List<?> role && role.get(1) instanceof Long offset) {
+      Position told = new Position(LentConnection.historyOn(lent), offset);
       hear(told);
+      return told;
     }
-    return told;
+    return null;
+  }
+
+  private void denied(Connection lent, CommandArguments asked) {
+    if (asked == ROLE) {
+      roleDenied = true;
+    } else {
+      LentConnection.noteHistory(lent, NOT_TOLD);
+    }
+  }
+
+  /** Asks a node that was demoted where its own writes ended; {@code ROLE} does not tell that. */
+  Position askDemoted(Connection lent) {
+    if (NOT_TOLD.equals(LentConnection.historyOn(lent))) {
+      return null;
+    }
+    LentConnection.ask(lent, ReplicationInfo.QUESTION);
+    return answer(lent, ReplicationInfo.QUESTION);
+  }
+
+  private Position position(Connection lent, Progress said) {
+    if (said.kind() == Progress.Kind.MASTER) {
+      LentConnection.noteHistory(lent, said.position().history());
+      hear(said.position());
+      return said.position();
+    }
+    if (said.kind() != Progress.Kind.IN_STEP) {
+      return said.position(); // It has received nothing from the next master yet.
+    }
+    // A full resynchronization has discarded its own history, and perhaps some of its writes.
+    return said.former().isEmpty() ? null : new Position(said.former(), said.formerUntil() - 1);
   }
 
   /** Two threads at once: the earlier one is true too. */

@@ -4,7 +4,9 @@ import io.github.jedisfailover.internal.lag.Proofs;
 import io.github.jedisfailover.internal.probe.Probes;
 import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /**
  * Whether the master of one client answers, and whether it may be asked for its offset: it is by
@@ -39,6 +41,7 @@ final class MasterSilence {
   private final String client;
   private final InfoRefusals refusals;
   private final AtomicLong lastAsked;
+  private final AtomicInteger slowReads = new AtomicInteger();
   private volatile Trip quickest; // null before the first
   private volatile boolean silent;
   private volatile long silentSince;
@@ -67,9 +70,23 @@ final class MasterSilence {
     return !refusals.isByMaster() && now - last >= PACE_NANOS && lastAsked.compareAndSet(last, now);
   }
 
-  /** It has left a read without an answer for too long. */
-  void wasSilent() {
-    if (!silent) {
+  /** Runs a read of this client that may keep the master from answering anybody. */
+  <T> T whileBusy(Supplier<T> read) {
+    slowReads.incrementAndGet();
+    try {
+      return read.get();
+    } finally {
+      slowReads.decrementAndGet();
+    }
+  }
+
+  /**
+   * It has left a read without an answer for too long.
+   *
+   * @return whether it counts as silent; it does not while it may be running a slow read
+   */
+  boolean wasSilent() {
+    if (!silent && slowReads.get() == 0) {
       long now = clock.nanos();
       boolean again = heardAt != 0 && now - heardAt < FIRST_HOLD_NANOS;
       holdNanos =
@@ -78,6 +95,7 @@ final class MasterSilence {
       silentIn = probes.proofs().reign();
       silent = true;
     }
+    return silent;
   }
 
   /**
@@ -95,8 +113,11 @@ final class MasterSilence {
     tellEnd(reign);
   }
 
-  /** Of a read that waits for it. */
+  /** Of a read that waits for it; 0 for the usual timeout. */
   int patienceMillis() {
+    if (slowReads.get() > 0 && !silent) {
+      return 0;
+    }
     Trip known = quickest;
     boolean measured = known != null && known.reign().equals(probes.proofs().reign());
     return measured ? PATIENCE_MILLIS + (int) (known.nanos() / 1_000_000) : FIRST_PATIENCE_MILLIS;

@@ -125,6 +125,10 @@ public final class NodeSearch {
         return result;
       } catch (RuntimeException e) {
         Trouble why = Attempt.book(lane, e, context.trouble());
+        if (rounds.passesToMaster(lane, e)) {
+          last = e;
+          return null;
+        }
         if (FailureClassifier.classify(e, command) == Failure.FATAL) {
           throw e;
         }

@@ -143,9 +143,7 @@ final class PinnedTransaction extends AbstractTransaction {
     String name = CommandNames.name(command.getArguments());
     GuardedWrite write = guarded(name, DataWrites.contain(command.getArguments()));
     try {
-      return write == null
-          ? connection.executeCommand(command)
-          : write.run(node(), connection, command);
+      return write == null ? connection.executeCommand(command) : confirmed(write, command);
     } catch (NotAppliedException | OutcomeUnknownException e) {
       throw e;
     } catch (JedisConnectionException e) {
@@ -160,6 +158,15 @@ final class PinnedTransaction extends AbstractTransaction {
       }
       noticeTrouble();
       throw notApplied(name + " was refused", e);
+    }
+  }
+
+  private <T> T confirmed(GuardedWrite write, CommandObject<T> command) {
+    try {
+      return write.run(node(), connection, command);
+    } catch (CutReplyException cut) {
+      write.settle(cut.reply());
+      return cut.replay();
     }
   }
 

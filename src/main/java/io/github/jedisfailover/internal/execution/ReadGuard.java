@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.lag.Proofs;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.probe.Probes;
 import io.github.jedisfailover.internal.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.routing.QuickReads;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
@@ -35,6 +37,9 @@ final class ReadGuard {
   private static final long LACKS_NANOS = 1_000_000;
 
   private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
+
+  /** A master that has answered within this time is not probed before a slow read. */
+  private static final long RECENT_NANOS = 5_000_000;
 
   private static final CommandArguments PING = new CommandArguments(Protocol.Command.PING);
 
@@ -73,6 +78,11 @@ final class ReadGuard {
   /** Whether a moment is all that a read needs: then there is a quick way, without an object. */
   boolean isPlain() {
     return past instanceof Following following && bounds.isNothing() && !following.isMonotonic();
+  }
+
+  /** Whether its reads are ordered with the thread's other reads and writes. */
+  boolean follows() {
+    return past instanceof Following;
   }
 
   /** Whose turn it is: a thread whose reads never go back in time stays with one replica. */
@@ -135,21 +145,24 @@ final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(need, start);
+    return new Call(need, start, !QuickReads.contain(read));
   }
 
   /** For reads that one node is to serve together. */
   Call call(List<QueuedCommand<?>> reads, long start) {
     long since = Moments.NEVER;
+    boolean slow = false;
     for (QueuedCommand<?> read : reads) {
+      slow |= !QuickReads.contain(read.command().getArguments());
       since = Moments.later(since, since(read.command().getArguments()));
     }
-    return new Call(since == Moments.NEVER ? bounds : bounds.since(since), start);
+    return new Call(since == Moments.NEVER ? bounds : bounds.since(since), start, slow);
   }
 
   /** One read, with all its attempts. Not thread-safe. */
   final class Call {
     private final long start;
+    private final boolean slow;
     private Need need;
     private boolean takesAny;
     private final LostMaster lost = new LostMaster(probes);
@@ -163,8 +176,10 @@ final class ReadGuard {
 
     /**
      * @param need what it must see
+     * @param slow whether the read itself may keep a node busy
      */
-    private Call(Need need, long start) {
+    private Call(Need need, long start, boolean slow) {
+      this.slow = slow;
       this.need = need;
       this.start = start;
       this.footing = past instanceof Following following ? following.footing() : null;
@@ -192,10 +207,9 @@ final class ReadGuard {
       }
       if (!master.isSilent()) {
         long waited = Math.min(clock.nanos() - start, ((Following) past).silence());
-        if (waited < PATIENCE_NANOS) {
+        if (waited < PATIENCE_NANOS || !master.wasSilent()) {
           return false; // it may only be busy, or all its connections are
         }
-        master.wasSilent();
       }
       need = bounds;
       if (footing != null) {
@@ -300,17 +314,16 @@ final class ReadGuard {
      *     of the read
      */
     <T> T run(Lane lane, Connection connection, CommandObject<T> command) {
+      probe(lane, connection);
       CommandArguments question = question(lane, connection);
       CommandArguments last = lastQuestion(lane);
-      if (question == null && last == null) {
-        T reply = connection.executeCommand(command);
-        confirm(lane, null);
-        return reply;
-      }
       T reply;
       try {
-        int patience = patienceMillis(lane);
-        reply = LentConnection.executeBetween(connection, question, patience, command, last);
+        int patience = questionMillis(lane);
+        reply =
+            running(
+                lane,
+                () -> LentConnection.executeBetween(connection, question, patience, command, last));
       } catch (JedisConnectionException e) {
         failed(lane, e, LentConnection.answerOn(connection));
         throw e;
@@ -328,16 +341,47 @@ final class ReadGuard {
       CommandArguments question = question(lane, attempt.connection());
       attempt
           .call()
-          .between(question, question == null ? 0 : patienceMillis(lane), lastQuestion(lane));
+          .between(question, question == null ? 0 : questionMillis(lane), lastQuestion(lane));
       T reply;
       try {
-        reply = attempt.execute();
+        reply = running(lane, attempt::execute);
       } catch (JedisConnectionException e) {
         failed(lane, e, null);
         throw e;
       }
       confirm(lane, attempt.call().answer());
       return reply;
+    }
+
+    /**
+     * Whether a {@code PING} must go ahead of this read. Redis replies only after it has run all
+     * commands of a packet, so a question in the packet of a slow read cannot show that it is
+     * alive.
+     */
+    boolean needsProbe(Lane lane) {
+      return slow
+          && patienceMillis(lane) > 0
+          && past instanceof Following following
+          && following.silence() > RECENT_NANOS;
+    }
+
+    /** Sends that {@code PING} if it is needed, and waits for the reply. */
+    void probe(Lane lane, Connection connection) {
+      if (needsProbe(lane)) {
+        askedNanos = clock.nanos();
+        try {
+          LentConnection.ask(connection, PING);
+          LentConnection.answerWithin(connection, patienceMillis(lane));
+        } catch (JedisConnectionException e) {
+          failed(lane, e, null);
+          throw e;
+        }
+      }
+    }
+
+    /** Waits for the read. While a slow one runs at the master, its silence means nothing. */
+    <T> T running(Lane lane, Supplier<T> read) {
+      return slow && isMaster(lane) ? master.whileBusy(read) : read.get();
     }
 
     /**
@@ -358,14 +402,15 @@ final class ReadGuard {
       asks = false;
       askedNanos = 0;
       if (need.isNothing() && footing == null) {
-        return isMaster(lane) && takesAny ? PING : null;
+        return isMaster(lane) && takesAny && !slow ? PING : null;
       }
       Proofs proofs = probes.proofs();
       reign = proofs.reign();
       askedNanos = clock.nanos();
       if (isMaster(lane)) {
         asks = footing != null || need.since() && master.isDue();
-        return asks && footing == null ? ReplicationInfo.QUESTION : isWaivable() ? PING : null;
+        CommandArguments ping = isWaivable() && !slow ? PING : null;
+        return asks && footing == null ? ReplicationInfo.QUESTION : ping;
       }
       NodeAddress node = lane.pool().address();
       proof = proof(proofs, node, askedNanos);
@@ -379,6 +424,11 @@ final class ReadGuard {
     }
 
     /** Longest wait for the answer to the question; 0 for the usual time-out. */
+    int questionMillis(Lane lane) {
+      return slow ? 0 : patienceMillis(lane);
+    }
+
+    /** Longest wait for a sign of life of the node; 0 for the usual time-out. */
     int patienceMillis(Lane lane) {
       return isMaster(lane) && (isWaivable() || takesAny) ? master.patienceMillis() : 0;
     }

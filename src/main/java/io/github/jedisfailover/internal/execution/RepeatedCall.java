@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.internal.routing.Cursors;
 import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.Optional;
 import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -60,6 +62,11 @@ final class RepeatedCall<T> {
   T run() {
     try {
       return tried();
+    } catch (OutcomeUnknownException | CursorLostException | JedisDataException e) {
+      throw e;
+    } catch (JedisException e) {
+      // An interrupt, for example, must not hide that an earlier attempt may have been applied.
+      throw maybeApplied ? outcomeUnknown("(" + e.getMessage() + ")") : e;
     } finally {
       rounds.end();
     }
@@ -94,7 +101,7 @@ final class RepeatedCall<T> {
         if (write == null || !isCut(e)) {
           failedAt(lane, e);
         } else if (fateAfter(lane, e) == Fate.KEPT) {
-          return confirmed((CutReplyException) e); // nobody knows the place of another one
+          return confirmed(e);
         }
       }
     }
@@ -102,7 +109,10 @@ final class RepeatedCall<T> {
 
   private T attempt(Lane lane) {
     SharedAttempt<T> shared =
-        SharedAttempt.of(context, session, lane, command, rounds.intent(), rounds.start(), write);
+        rounds.guard() != null && rounds.guard().needsProbe(lane)
+            ? null
+            : SharedAttempt.of(
+                context, session, lane, command, rounds.intent(), rounds.start(), write);
     return shared == null
         ? Attempt.run(lane, rest(), rounds, write)
         : shared.run(rounds.guard(), write);
@@ -137,10 +147,12 @@ final class RepeatedCall<T> {
     return fate;
   }
 
-  @SuppressWarnings("unchecked") // what this command was answered
-  private T confirmed(CutReplyException cut) {
+  private T confirmed(RuntimeException failure) {
+    if (!(failure instanceof CutReplyException cut)) {
+      throw outcomeUnknown("on a lost master");
+    }
     write.confirm(cut.reply());
-    return (T) cut.reply();
+    return cut.replay();
   }
 
   /**
@@ -154,6 +166,14 @@ final class RepeatedCall<T> {
       return;
     }
     Failure kind = FailureClassifier.classify(failure, command.getArguments());
+    if (kind == Failure.FATAL && failure instanceof JedisDataException) {
+      lane.answered(); // A script's own error says nothing about the node, whatever its text.
+      if (!rounds.passesToMaster(lane, failure)) {
+        throw failure;
+      }
+      last = failure;
+      return;
+    }
     Trouble why = Attempt.book(lane, failure, context.trouble());
     if (kind == Failure.FATAL) {
       throw failure;
@@ -249,10 +269,13 @@ final class RepeatedCall<T> {
     boolean answered = last instanceof CutReplyException;
     String what = answered ? last.getMessage() : "sent, no reply; it may have been applied";
     Object reply = answered ? ((CutReplyException) last).reply() : null;
+    RuntimeException cause = reply instanceof JedisDataException error ? error : last;
+    Object value = reply instanceof JedisDataException ? null : reply;
     return context
         .watch()
         .unknown(
-            category(), new OutcomeUnknownException(name + " " + where + ": " + what, last, reply));
+            category(),
+            new OutcomeUnknownException(name + " " + where + ": " + what, cause, value));
   }
 
   private String master() {

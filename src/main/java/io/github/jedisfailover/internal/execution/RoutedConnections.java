@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.OnSwitch;
+import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import java.util.Map;
@@ -54,7 +55,7 @@ public final class RoutedConnections implements ConnectionProvider {
 
   /** As {@link #getConnection()} for a call that began at this time. */
   Connection getConnection(long start) {
-    return atMaster(lane -> lane.pool().borrow(), start);
+    return LentConnection.held(atMaster(lane -> lane.pool().borrow(), start));
   }
 
   @Override

@@ -128,6 +128,8 @@ public final class RoutingExecutor implements CommandExecutor {
     } finally {
       if (session != null && intent == CommandIntent.MASTER_ONLY) {
         session.wrote();
+      } else if (intent == CommandIntent.ANY_NODE && (guard == null || !guard.follows())) {
+        context.following().readElsewhere(context.routes().policy());
       }
     }
   }

@@ -24,9 +24,6 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
  * or started again, does not have them. Bounded; thread-safe.
  */
 public final class ScriptMemory {
-  /** More than the first word: a script may answer with an error of that name by itself. */
-  private static final String UNKNOWN_SCRIPT = "NOSCRIPT No matching script";
-
   /** Somebody else may flush the scripts of a node: a pipeline notices that after this time. */
   private static final long BELIEVED_NANOS = 1_000_000_000L;
 
@@ -76,11 +73,11 @@ public final class ScriptMemory {
    */
   <T> CommandObject<T> healed(CommandObject<T> command, JedisNoScriptException failure) {
     CommandArguments arguments = command.getArguments();
-    if (!failure.getMessage().startsWith(UNKNOWN_SCRIPT) || !byDigest(arguments)) {
-      return null;
-    }
-    byte[] text = text(arguments);
-    return text == null ? null : new CommandObject<>(spelt(arguments, text), command.getBuilder());
+    byte[] text = byDigest(arguments) ? text(arguments) : null;
+    CommandArguments withText = text == null ? null : spelt(arguments, text);
+    return withText != null && FailureClassifier.isUnknownScript(failure, withText)
+        ? new CommandObject<>(withText, command.getBuilder())
+        : null;
   }
 
   /** For one attempt at a transaction, where a script cannot be healed afterwards. */

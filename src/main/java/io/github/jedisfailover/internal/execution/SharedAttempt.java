@@ -108,10 +108,12 @@ final class SharedAttempt<T> {
     }
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);
+    long left = AttemptTimeout.millis(context, now - start) * 1_000_000L;
+    boolean hurried = context.isLimited() || left > 0 && left < socketNanos(config) && !copies;
     call.limit(
         sendBy,
-        context.isLimited() ? deadline : deadline + socketNanos(config),
-        !context.isLimited());
+        hurried ? Math.max(deadline, now + left) : deadline + socketNanos(config),
+        !hurried);
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
     if (copies) {
       attempt.replicated = write;

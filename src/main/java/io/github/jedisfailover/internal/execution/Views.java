@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.probe.Probes;
@@ -23,6 +24,9 @@ import redis.clients.jedis.providers.ConnectionProvider;
  */
 public final class Views {
   private static final Runnable NOTHING = () -> {};
+  private static final String PARTLY_APPLIED =
+      "Pipeline applied in part: the master was demoted and refused a write, but ran a later"
+          + " command that must not run twice";
 
   private final CallContext context;
   private final Routes routes;
@@ -109,16 +113,23 @@ public final class Views {
   }
 
   /** For pipelines of Jedis' own: what a demoted master has refused. */
-  public List<Object> atNextMaster(List<CommandArguments> refused) {
-    List<QueuedCommand<?>> again = new ArrayList<>(refused.size());
-    refused.forEach(
-        c -> again.add(batches.queue(new CommandObject<>(c, BuilderFactory.RAW_OBJECT))));
+  public List<Object> atNextMaster(List<CommandArguments> commands, List<Object> answered) {
+    List<QueuedCommand<?>> again = new ArrayList<>(commands.size());
+    for (int i = 0; i < commands.size(); i++) {
+      again.add(batches.queue(new CommandObject<>(commands.get(i), BuilderFactory.RAW_OBJECT)));
+      again.get(i).arrived(answered.get(i));
+    }
     batches.run(again, CommandIntent.MASTER_ONLY);
     List<Object> replies = new ArrayList<>(again.size());
-    for (QueuedCommand<?> command : again) {
+    for (int i = 0; i < again.size(); i++) {
       try {
-        replies.add(command.get());
+        replies.add(again.get(i).get());
       } catch (JedisDataException e) {
+        if (FailureClassifier.isDemotion(e, commands.get(i))) {
+          throw context
+              .watch()
+              .unknown(CallWatch.PIPELINE, new OutcomeUnknownException(PARTLY_APPLIED, e));
+        }
         replies.add(e);
       }
     }

@@ -7,9 +7,11 @@ import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Knows whether what a master confirms now will last as its {@link Durability} says: whether nobody
@@ -114,7 +116,26 @@ public final class WriteGuard {
     if (now != null && !now.holds()) {
       return "its writes would not be kept through a failover: " + now.obstacle();
     }
-    return left == NO_LEASE || left > 0 ? null : CUT_OFF;
+    return left > 0 || !needsLease(promised, left) ? null : CUT_OFF;
+  }
+
+  /**
+   * A replaced master gets no acknowledgements, because a failover first detaches its replicas. So
+   * replicated writes need the lease only where the monitors may promote without doing that.
+   */
+  private boolean needsLease(Durability promised, long left) {
+    return left != NO_LEASE
+        && (promised != Durability.REPLICATED || lease.isNeededForReplicatedWrites());
+  }
+
+  /** Until when this master cannot be replaced after a failure; empty if that is not known. */
+  OptionalLong leaseEnd(CallContext context, Durability promised, NodePool master) {
+    if (promised == Durability.REPLICATED && !lease.isNeededForReplicatedWrites()) {
+      return OptionalLong.empty();
+    }
+    long now = context.clock().nanos();
+    long left = lease.leftNanos(); // first: once it is the next master's, this one is retired
+    return left > 0 && !master.isRetired() ? OptionalLong.of(now + left) : OptionalLong.empty();
   }
 
   /**
@@ -125,7 +146,12 @@ public final class WriteGuard {
    */
   String lastingObstacle(
       CallContext context, Durability promised, LongSupplier leftNanos, String what) {
-    String obstacle = obstacle(promised);
+    return awaitNone(context, () -> obstacle(promised), leftNanos, what);
+  }
+
+  private static String awaitNone(
+      CallContext context, Supplier<String> obstacles, LongSupplier leftNanos, String what) {
+    String obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
     }
@@ -137,16 +163,35 @@ public final class WriteGuard {
           && !context.closed().getAsBoolean()) {
         parked.waits();
         context.topology().awaitNewerThan(context.routes().table().version(), PACE);
-        obstacle = obstacle(promised);
+        obstacle = obstacles.get();
       }
     }
     return obstacle;
   }
 
-  /** Whether the node that has just answered may be a master that was replaced. */
-  Doubt doubtOf(NodePool master) {
-    long left = lease.leftNanos(); // first: once it is the next master's, this one is retired
-    boolean alone = left == NO_LEASE || left > 0 && !master.isRetired();
-    return alone ? null : new Doubt("answered, but " + CUT_OFF, null);
+  /**
+   * Whether the node that has just answered may be a master that was replaced. A switchover or a
+   * pause of this JVM ends the lease too, so a reply waits for the lease to return.
+   *
+   * @param leaseEnd as known when the write was sent
+   */
+  Doubt doubtOf(
+      CallContext context,
+      Durability promised,
+      NodePool master,
+      OptionalLong leaseEnd,
+      LongSupplier leftNanos) {
+    boolean inTime = leaseEnd.isPresent() && context.clock().nanos() - leaseEnd.getAsLong() < 0;
+    if (inTime || !needsLease(promised, lease.leftNanos())) {
+      return null;
+    }
+    try {
+      Supplier<String> obstacle =
+          () -> lease.leftNanos() > 0 || master.isRetired() ? null : CUT_OFF;
+      boolean leased = awaitNone(context, obstacle, leftNanos, "lease") == null;
+      return leased && !master.isRetired() ? null : new Doubt("answered, but " + CUT_OFF, null);
+    } catch (JedisException interrupted) {
+      return new Doubt("answered, but " + CUT_OFF, interrupted);
+    }
   }
 }

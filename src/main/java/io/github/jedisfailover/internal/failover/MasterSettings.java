@@ -75,7 +75,7 @@ public record MasterSettings(
     return (int) number(MasterOption.COPIES);
   }
 
-  boolean promotesUncertain() {
+  public boolean promotesUncertain() {
     return number(MasterOption.PROMOTE_UNCERTAIN) != 0;
   }
 

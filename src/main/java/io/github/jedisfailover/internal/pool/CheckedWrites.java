@@ -1,41 +1,60 @@
 package io.github.jedisfailover.internal.pool;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.LinkedList;
+import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Tells a {@link WriteCheck} when its turn is among the commands and replies on a connection. The
- * writes of a transaction count with its {@code EXEC}. Not thread-safe: of the borrower.
+ * Calls a {@link WriteCheck} at the right points among the commands and replies of a connection.
+ * The writes of a transaction count with its {@code EXEC}.
+ *
+ * <p>The check's questions are always the last thing under way, so that their answers cannot be
+ * mistaken for the borrower's replies. Only the borrower may use this class, except that another
+ * thread may send commands to a subscription.
  */
 final class CheckedWrites {
   private final WriteCheck check;
   private final boolean speaksUp;
-  private final Deque<Long> questions = new ArrayDeque<>(1); // each behind so many commands
-  private long sent;
-  private long answered;
+  private final Connection connection;
+  private final Supplier<Object> socket;
+
+  /** Replies that are outstanding. A subscription gets more than it is owed. */
+  private final AtomicLong owed = new AtomicLong();
+
+  /** Replies that were read before the borrower asked for them; a reply may be null. */
+  private final Queue<Object> early = new LinkedList<>();
+
   private boolean due;
-  private boolean queued; // a write that waits for its EXEC
+  private boolean queued; // A write waits for its EXEC.
+  private boolean asked;
   private boolean inWhole;
-  private JedisDataException error;
 
   /**
    * @param speaksUp whether the holder does not ask the check himself
+   * @param socket reads the next reply, and throws it if it is an error
    */
-  CheckedWrites(WriteCheck check, boolean speaksUp) {
+  CheckedWrites(
+      WriteCheck check, boolean speaksUp, Connection connection, Supplier<Object> socket) {
     this.check = check;
     this.speaksUp = speaksUp;
+    this.connection = connection;
+    this.socket = socket;
   }
 
   /**
-   * Before it is sent.
+   * Takes a command before it is sent.
    *
    * @param inMulti whether it will only be queued
    */
   void sends(CommandArguments command, boolean inMulti) {
+    while (asked) {
+      early.add(receive());
+    }
     boolean concerned = check.concerns(command);
     if (inMulti) {
       queued |= concerned;
@@ -43,39 +62,49 @@ final class CheckedWrites {
       due |= concerned || queued && command.getCommand() == Command.EXEC;
       queued = false;
     }
-    sent++;
+    owed.incrementAndGet();
   }
 
-  /** What was sent leaves now. */
-  void leaves(NodeConnection connection) {
+  /** Called before the output buffer is flushed. */
+  void leaves() {
     if (due) {
       due = false;
       check.ask(connection);
-      questions.add(sent);
+      asked = true;
     }
   }
 
-  /**
-   * A reply has come.
-   *
-   * @param reply an error is one too
-   */
-  void replied(NodeConnection connection, Object reply) {
-    answered++;
-    error = reply instanceof JedisDataException newest ? newest : error;
-    if (questions.isEmpty() || questions.peek() != answered) {
-      return;
-    }
-    questions.remove();
-    JedisDataException last = error;
-    error = null;
-    check.answered(connection, last);
+  /** Returns the borrower's next reply, or throws it if it is an error. */
+  Object read() {
+    Object reply = early.isEmpty() ? receive() : early.remove();
     if (!inWhole) {
       confirm(reply);
     }
+    if (reply instanceof JedisDataException error) {
+      throw error;
+    }
+    return reply;
   }
 
-  /** A call of the holder that reads replies: he is refused, or gets, what it returns. */
+  private Object receive() {
+    Object reply;
+    try {
+      reply = socket.get();
+    } catch (JedisDataException e) {
+      reply = e;
+    }
+    long left = owed.updateAndGet(count -> Math.max(0, count - 1));
+    if (asked) {
+      check.replied(reply);
+      if (left == 0) {
+        asked = false;
+        check.answered(connection);
+      }
+    }
+    return reply;
+  }
+
+  /** Runs a call of the holder that reads replies, and confirms its result as a whole. */
   <T> T whole(Supplier<T> call) {
     inWhole = true;
     T result;
@@ -92,7 +121,7 @@ final class CheckedWrites {
   }
 
   private void confirm(Object reply) {
-    if (speaksUp) {
+    if (speaksUp && !asked && !due && early.isEmpty()) {
       check.confirm(reply);
     }
   }

@@ -16,4 +16,7 @@ public interface CommandWitness {
 
   /** A message has come that no command asked for. */
   default void heardNews() {}
+
+  /** This thread has received a reply of the master, and must not read older data afterwards. */
+  default void visited() {}
 }

@@ -83,6 +83,14 @@ public final class LentConnection {
     }
   }
 
+  /** The application sends commands of its own on it, until it is given back. */
+  public static Connection held(Connection lent) {
+    if (lent instanceof NodeConnection connection) {
+      connection.held();
+    }
+    return lent;
+  }
+
   /** For a holder that may not look at each reply: until the connection is given back. */
   public static Connection followedBy(Connection lent, NextMaster next) {
     if (lent instanceof NodeConnection connection) {

@@ -6,9 +6,11 @@ import redis.clients.jedis.CommandArguments;
 /** Runs in order what another master has refused since it is none any more. */
 public interface NextMaster {
   /**
-   * Runs all of them, or throws.
+   * Runs those that had no effect, or throws.
    *
+   * @param commands from the first one that was refused on
+   * @param replies of the demoted master
    * @return a reply for each, errors of the server among them
    */
-  List<Object> run(List<CommandArguments> refused);
+  List<Object> run(List<CommandArguments> commands, List<Object> replies);
 }

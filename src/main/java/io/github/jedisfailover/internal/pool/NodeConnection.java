@@ -128,7 +128,7 @@ final class NodeConnection extends Connection {
    * @param speaksUp whether the holder does not ask the check himself
    */
   void checkedBy(WriteCheck check, boolean speaksUp) {
-    checked = check == null ? null : new CheckedWrites(check, speaksUp);
+    checked = check == null ? null : new CheckedWrites(check, speaksUp, this, this::readBetween);
   }
 
   /** Until it is given back: what is refused for want of the role is run there. */
@@ -151,6 +151,7 @@ final class NodeConnection extends Connection {
 
   /** Until it is given back. */
   void limit(int millis) {
+    socket.limitWrites(millis);
     int usual = getSoTimeout();
     if (usual == 0 || millis < usual) {
       usualTimeout = usual;
@@ -161,6 +162,13 @@ final class NodeConnection extends Connection {
   /** Who is told of the commands that run here from now on. */
   void witnessedBy(CommandWitness witness) {
     transcript = witness == CommandWitness.NOBODY ? null : new Transcript(witness);
+  }
+
+  /** Until it is given back, its reads count as visits to the master. */
+  void held() {
+    if (transcript != null) {
+      transcript.held(true);
+    }
   }
 
   KnownScripts scripts() {
@@ -193,18 +201,7 @@ final class NodeConnection extends Connection {
 
   @Override
   protected Object readProtocolWithCheckingBroken() {
-    if (checked == null) {
-      return readBetween();
-    }
-    Object reply;
-    try {
-      reply = readBetween();
-    } catch (JedisDataException e) {
-      checked.replied(this, e);
-      throw e;
-    }
-    checked.replied(this, reply);
-    return reply;
+    return checked == null ? readBetween() : checked.read();
   }
 
   private Object readBetween() {
@@ -323,6 +320,15 @@ final class NodeConnection extends Connection {
     return asks ? server.askBehind(count, super::getMany) : super.getMany(count);
   }
 
+  private List<Object> getEarly(int count) {
+    try {
+      return checked == null ? getAll(count) : checked.whole(() -> getAll(count));
+    } catch (RuntimeException e) {
+      setBroken(); // These replies are lost, and later ones would take their places.
+      throw e;
+    }
+  }
+
   private List<Object> getAll(int count) {
     inMany = true;
     try {
@@ -342,13 +348,16 @@ final class NodeConnection extends Connection {
     if (spent && Leftovers.unsubscribes(command)) {
       return; // there is nothing left to end
     }
+    if (unanswered != null) {
+      unanswered.makeRoom(this::getEarly); // First, because it may flush.
+    }
     leftovers.sent(command);
     if (checked != null) {
       checked.sends(command, leftovers.isQueueing());
     }
     replied = false;
     if (unanswered != null) {
-      unanswered.sends(command, this::getAll);
+      unanswered.sends(command);
     }
     questions.beforeSending(command);
     if (transcript != null) {
@@ -373,7 +382,7 @@ final class NodeConnection extends Connection {
       return;
     }
     if (checked != null) {
-      checked.leaves(this);
+      checked.leaves();
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
@@ -421,6 +430,10 @@ final class NodeConnection extends Connection {
    */
   boolean isBack() {
     writingSince = 0;
+    socket.limitWrites(0);
+    if (transcript != null) {
+      transcript.held(false);
+    }
     if (usualTimeout >= 0 && !isBroken()) {
       setSoTimeout(usualTimeout);
       usualTimeout = -1;

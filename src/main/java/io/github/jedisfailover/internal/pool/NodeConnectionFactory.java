@@ -57,13 +57,23 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.witness = witness;
   }
 
-  /** Does something with this patience. */
-  static <T> T within(int millis, Supplier<T> step) {
-    PATIENCE.set(millis);
+  /** A step that borrows or connects. */
+  interface Step<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  /** Does something with this patience, or with the present one if that is shorter. */
+  static <T, E extends Exception> T within(int millis, Step<T, E> step) throws E {
+    Integer outer = PATIENCE.get();
+    PATIENCE.set(outer == null ? millis : Math.min(outer, millis));
     try {
-      return step.get();
+      return step.run();
     } finally {
-      PATIENCE.remove();
+      if (outer == null) {
+        PATIENCE.remove();
+      } else {
+        PATIENCE.set(outer);
+      }
     }
   }
 

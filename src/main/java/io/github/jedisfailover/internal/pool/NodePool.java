@@ -27,6 +27,9 @@ public final class NodePool {
   /** The evictor's thread is shared by the whole JVM: closing never waits for it for long. */
   private static final Duration EVICTOR_PATIENCE = Duration.ofMillis(100);
 
+  /** An attempt near its deadline gets this long: a write that is cut has an unknown outcome. */
+  public static final int SHORTEST_ATTEMPT_MILLIS = 200;
+
   private final NodeAddress address;
   private final NodeRole role;
   private final long generation;
@@ -176,7 +179,8 @@ public final class NodePool {
     try {
       Duration left = loans.enter(maxWait, worth);
       entered = true;
-      lent = loans.take(left, refusal);
+      boolean waited = role == NodeRole.MASTER && left.compareTo(maxWait) < 0;
+      lent = waited ? takeWithin(left) : loans.take(left, refusal);
       meter.lent(lent, begin);
       return lent;
     } catch (Exception e) {
@@ -186,6 +190,12 @@ public final class NodePool {
         loans.leave();
       }
     }
+  }
+
+  /** A caller that has waited for its turn does not get the whole timeout again to connect. */
+  private Connection takeWithin(Duration left) throws Exception {
+    int millis = (int) Math.max(SHORTEST_ATTEMPT_MILLIS, left.toMillis());
+    return NodeConnectionFactory.within(millis, () -> loans.take(left, refusal));
   }
 
   /**

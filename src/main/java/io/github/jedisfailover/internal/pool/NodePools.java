@@ -82,6 +82,7 @@ public final class NodePools implements AutoCloseable {
     this.clock = clock;
     this.metrics = metrics;
     this.witness = witness;
+    timeouts.callTimeout(config.callTimeout());
     sharing = new Sharing(metrics, timeouts);
     retired =
         new RetiredPools(
@@ -243,6 +244,7 @@ public final class NodePools implements AutoCloseable {
     try {
       boolean same = opened == connections;
       config = changed;
+      timeouts.callTimeout(changed.callTimeout());
       connections = opened;
       pools.values().forEach(p -> p.configure(maxWait(p.role()), !same));
     } finally {

@@ -87,6 +87,14 @@ final class NodeSocket extends DefaultJedisSocketFactory {
     socket.setSendBufferSize(Math.max(WIDE_BYTES, socket.getSendBufferSize()));
   }
 
+  /** See {@link WatchedSocket#limitWrites}. */
+  void limitWrites(int millis) {
+    WatchedSocket made = socket;
+    if (made != null) {
+      made.limitWrites(millis);
+    }
+  }
+
   /** Past Jedis' buffer. */
   InputStream input() throws IOException {
     return outer.getInputStream();
@@ -94,7 +102,8 @@ final class NodeSocket extends DefaultJedisSocketFactory {
 
   /** The same, and with the time-out of reads. */
   OutputStream output() throws IOException {
-    return socket.timed(outer.getOutputStream());
+    socket.limitWrites(socket.getSoTimeout());
+    return outer.getOutputStream();
   }
 
   boolean isOpen() {

@@ -2,7 +2,9 @@ package io.github.jedisfailover.internal.pool;
 
 import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.runtime.Pauses;
 import io.github.jedisfailover.internal.shared.SharedConnection;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -24,11 +26,21 @@ final class TimeoutWatch {
   private volatile boolean started;
   private volatile Thread thread;
   private volatile long nextLook;
+  private volatile int callMillis;
   private long remindedAt; // of the thread
 
   void start(DaemonThreads threads) {
     threads.startLasting("timeouts", this::look);
     started = true;
+  }
+
+  /** The client's {@code callTimeout}. */
+  int callMillis() {
+    return callMillis;
+  }
+
+  void callTimeout(Duration timeout) {
+    callMillis = (int) timeout.toMillis();
   }
 
   /** Without its thread the system keeps the time. */
@@ -48,6 +60,19 @@ final class TimeoutWatch {
       }
       nextLook = now + pause;
       LockSupport.parkNanos(this, pause);
+      allowForPause(now + pause);
+    }
+  }
+
+  /**
+   * If this thread woke late, the readers were probably paused too, and their replies are there.
+   */
+  private void allowForPause(long planned) {
+    long now = MonotonicClock.SYSTEM.nanos();
+    long end = now + Pauses.graceNanos(now - planned);
+    while (end - now > 0 && !Thread.currentThread().isInterrupted()) {
+      LockSupport.parkNanos(this, end - now);
+      now = MonotonicClock.SYSTEM.nanos();
     }
   }
 

@@ -20,9 +20,15 @@ final class Transcript {
   private final Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
   private boolean inMulti;
+  private boolean held;
 
   Transcript(CommandWitness witness) {
     this.witness = witness;
+  }
+
+  /** Whether the application holds the connection, so that routing has not chosen the master. */
+  void held(boolean byApplication) {
+    held = byApplication;
   }
 
   void sent(CommandArguments command) {
@@ -51,6 +57,9 @@ final class Transcript {
   /** The next reply has come, or an error. */
   void answered(Object reply) {
     CommandArguments command = sent.poll();
+    if (held) {
+      witness.visited();
+    }
     if (command == null) {
       witness.heardNews();
     } else if (command.getCommand() == Command.MULTI) {

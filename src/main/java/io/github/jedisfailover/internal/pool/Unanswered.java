@@ -50,15 +50,19 @@ final class Unanswered {
     List<Object> read(int count);
   }
 
+  /** Fetches the replies early if too much is kept. Called before each command. */
+  void makeRoom(Replies connection) {
+    if (!tied && (bytes >= MOST_BYTES || sent.size() >= MOST)) {
+      early.addAll(answers(sent.size(), connection));
+    }
+  }
+
   /** Before it is sent. */
-  void sends(CommandArguments command, Replies connection) {
+  void sends(CommandArguments command) {
     if (tied || command.getCommand() instanceof Command known && TIES.contains(known)) {
       tied = true;
       sent.clear();
       return;
-    }
-    if (bytes >= MOST_BYTES || sent.size() >= MOST) {
-      early.addAll(answers(sent.size(), connection));
     }
     sent.add(command);
     for (Rawable argument : command) {
@@ -89,9 +93,9 @@ final class Unanswered {
       first++;
     }
     if (first < count && !tied && sent.size() >= count) {
-      List<CommandArguments> refused = new ArrayList<>(sent.subList(first, count));
+      List<Object> rest = next.run(sent.subList(first, count), replies.subList(first, count));
       replies = new ArrayList<>(replies.subList(0, first));
-      replies.addAll(next.run(refused)); // reads too: they did not see what was refused before
+      replies.addAll(rest);
     }
     sent.subList(0, Math.min(count, sent.size())).clear();
     bytes = sent.isEmpty() ? 0 : bytes;

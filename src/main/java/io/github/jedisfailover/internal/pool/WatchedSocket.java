@@ -20,6 +20,12 @@ final class WatchedSocket extends Socket {
   private static final long NOTHING = 0;
   private static final long OVER = 2;
 
+  /** A large value is written in parts, so that a slow network is not taken for a blocked one. */
+  private static final int WRITE_BYTES = 128 << 10;
+
+  /** How long a reader gets to take a reply that has arrived. */
+  private static final long PICK_UP_NANOS = 10_000_000;
+
   /** When the present step must have ended, always an odd number, or one of the above. */
   private final AtomicLong due = new AtomicLong(NOTHING);
 
@@ -28,6 +34,7 @@ final class WatchedSocket extends Socket {
 
   private final TimeoutWatch watch;
   private volatile int millis;
+  private volatile int writeLimit; // 0 for the usual one
   private volatile boolean bySystem; // who keeps the time
   private volatile Runnable onSilence;
 
@@ -83,22 +90,40 @@ final class WatchedSocket extends Socket {
     return new WatchedStream(super.getInputStream());
   }
 
-  /** Java has no time-out for writes: those of this stream have that of reads. */
-  OutputStream timed(OutputStream stream) {
-    return new FilterOutputStream(stream) {
+  /** Limits how long a write may be blocked; 0 restores the usual limit. */
+  void limitWrites(int limit) {
+    writeLimit = limit;
+  }
+
+  /**
+   * Jedis lets a write block for as long as the node reads nothing. Here it ends with the call, but
+   * not before the timeout of reads.
+   */
+  @Override
+  public OutputStream getOutputStream() throws IOException {
+    return new FilterOutputStream(super.getOutputStream()) {
       @Override
       public void write(byte[] from, int offset, int length) throws IOException {
-        begin(writeDue, millis);
-        try {
-          out.write(from, offset, length);
-        } catch (IOException e) {
-          throw isOver(writeDue) ? new SocketTimeoutException("Write timed out") : e;
-        }
-        if (isOver(writeDue)) {
-          throw new SocketTimeoutException("Write timed out");
+        for (int done = 0; done < length; done += WRITE_BYTES) {
+          begin(writeDue, writeMillis());
+          try {
+            out.write(from, offset + done, Math.min(WRITE_BYTES, length - done));
+          } catch (IOException e) {
+            throw isOver(writeDue) ? new SocketTimeoutException("Write timed out") : e;
+          }
+          if (isOver(writeDue)) {
+            throw new SocketTimeoutException("Write timed out");
+          }
         }
       }
     };
+  }
+
+  private int writeMillis() {
+    if (writeLimit > 0) {
+      return writeLimit;
+    }
+    return millis == 0 ? 0 : Math.max(millis, watch.callMillis());
   }
 
   private void begin(AtomicLong step, int timeout) {
@@ -127,10 +152,21 @@ final class WatchedSocket extends Socket {
       return Long.MAX_VALUE;
     }
     long left = end - now;
+    if (left <= 0 && step == due && hasInput()) {
+      return PICK_UP_NANOS;
+    }
     if (left <= 0 && step.compareAndSet(end, OVER)) {
       closeQuietly();
     }
     return left <= 0 ? Long.MAX_VALUE : left;
+  }
+
+  private boolean hasInput() {
+    try {
+      return isConnected() && super.getInputStream().available() > 0;
+    } catch (IOException e) {
+      return false;
+    }
   }
 
   private void closeQuietly() {
@@ -172,7 +208,7 @@ final class WatchedSocket extends Socket {
       } catch (IOException e) {
         throw isOver(due) ? new SocketTimeoutException("Read timed out") : e;
       }
-      if (isOver(due)) {
+      if (isOver(due) && count <= 0) { // Bytes that were read count, as in Jedis.
         throw new SocketTimeoutException("Read timed out");
       }
       return count;

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.pool;
 
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Looks after the writes of whoever has borrowed a connection: what it asks travels in their
@@ -20,13 +19,14 @@ public interface WriteCheck {
   /** What was sent is about to leave, with one of those commands in it: the place for questions. */
   void ask(Connection connection);
 
+  /** A reply to a command ahead of those questions has come. An error is a reply too. */
+  void replied(Object reply);
+
   /**
-   * The last reply before the answers to those questions has come, and they are next. Throws
-   * nothing: what it finds out is asked for later.
-   *
-   * @param error the last one among the replies; {@code null} if there was none
+   * The answers to those questions are next, and no other reply is outstanding. Throws nothing:
+   * what it finds out is asked for later.
    */
-  void answered(Connection connection, JedisDataException error);
+  void answered(Connection connection);
 
   /**
    * For a holder that does not know of this check: whether he may have the reply.

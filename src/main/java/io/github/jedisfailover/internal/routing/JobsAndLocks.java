@@ -12,37 +12,15 @@ import redis.clients.jedis.commands.ProtocolCommand;
  */
 public final class JobsAndLocks {
   private static final Set<String> NAMES =
-      Set.of(
-          "LPOP",
-          "RPOP",
-          "LMPOP",
-          "LMOVE",
-          "RPOPLPUSH",
-          "BLPOP",
-          "BRPOP",
-          "BLMPOP",
-          "BLMOVE",
-          "BRPOPLPUSH",
-          "SPOP",
-          "ZPOPMIN",
-          "ZPOPMAX",
-          "ZMPOP",
-          "BZPOPMIN",
-          "BZPOPMAX",
-          "BZMPOP",
-          "XREAD",
-          "XREADGROUP",
-          "XCLAIM",
-          "XAUTOCLAIM",
-          "GETDEL",
-          "HGETDEL",
-          "SETNX");
+      Set.of("XREAD", "XCLAIM", "XAUTOCLAIM", "GETDEL", "HGETDEL", "SETNX");
+
+  private static final int FIRST_OPTION = 3;
 
   private static final boolean[] KNOWN = new boolean[Protocol.Command.values().length];
 
   static {
     for (Protocol.Command command : Protocol.Command.values()) {
-      KNOWN[command.ordinal()] = NAMES.contains(CommandNames.upper(command));
+      KNOWN[command.ordinal()] = contains(CommandNames.upper(command));
     }
   }
 
@@ -52,31 +30,38 @@ public final class JobsAndLocks {
    * @param reply what the caller gets; without a job or a lock it has learned nothing
    */
   public static boolean isIn(CommandArguments command, Object reply) {
+    ProtocolCommand name = command.getCommand();
+    if (name == Protocol.Command.SET) {
+      // With GET the reply is the old value, so nil means that the lock was acquired.
+      return has(command, "NX") && (reply == null) == has(command, "GET");
+    }
     if (reply == null || reply instanceof Long number && number == 0) {
       return false;
     }
-    ProtocolCommand name = command.getCommand();
-    if (name == Protocol.Command.SET) {
-      return takesLock(command);
-    }
     return name instanceof Protocol.Command known
         ? KNOWN[known.ordinal()]
-        : NAMES.contains(CommandNames.upper(name));
+        : contains(CommandNames.upper(name));
   }
 
-  /** {@code SET key value NX}, with more options or without. */
-  private static boolean takesLock(CommandArguments command) {
+  private static boolean contains(String name) {
+    return NAMES.contains(name) || Pops.contain(name);
+  }
+
+  private static boolean has(CommandArguments set, String option) {
     int i = 0;
-    boolean found = false;
-    for (Rawable argument : command) {
-      found |= i > 2 && isNx(argument);
-      i++;
+    for (Rawable argument : set) {
+      if (i++ >= FIRST_OPTION && isOption(argument.getRaw(), option)) {
+        return true;
+      }
     }
-    return found;
+    return false;
   }
 
-  private static boolean isNx(Rawable option) {
-    byte[] raw = option.getRaw();
-    return raw.length == 2 && (raw[0] | ' ') == 'n' && (raw[1] | ' ') == 'x';
+  private static boolean isOption(byte[] raw, String option) {
+    boolean same = raw.length == option.length();
+    for (int i = 0; same && i < raw.length; i++) {
+      same = (raw[i] & ~' ') == option.charAt(i);
+    }
+    return same;
   }
 }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.shared;
 
 import io.github.jedisfailover.internal.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.runtime.Pauses;
 import io.github.jedisfailover.internal.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.shared.SharedCall.State;
 import java.io.IOException;
@@ -102,6 +103,7 @@ public final class SharedConnection {
   }
 
   private void await(SharedCall call) {
+    long graceEnd = 0;
 
     while (call.isOpen()) {
       long now = clock.nanos();
@@ -114,6 +116,10 @@ public final class SharedConnection {
         left =
             Math.min(
                 left, call.patienceNanos - Math.min(now - call.queuedAt, carrier.silentNanos(now)));
+      }
+      if (left <= 0 && seen == State.SENT) {
+        graceEnd = graceEnd == 0 ? now + Pauses.graceNanos(-left) : graceEnd;
+        left = graceEnd - now;
       }
       if (left > 0) {
         carrier.sleep(call, left > NEAR_NANOS && call.patienceNanos == 0 ? 0 : left);

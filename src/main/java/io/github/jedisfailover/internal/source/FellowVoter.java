@@ -54,7 +54,8 @@ final class FellowVoter implements LeaseVoter {
         stand.votedEpoch(),
         group.quorum(),
         group.peers().size() + 1,
-        group.promise());
+        group.promise(),
+        !group.settings().promotesUncertain());
   }
 
   @Override

@@ -38,7 +38,10 @@ class FailureClassifierTest {
           EVALSHA | READONLY You can't write against a read only replica. | REFUSED
           EVAL | ERR Error running script (call to f_abc): @user_script:1: @user_script: 1: -READONLY You can't write against a read only replica.  | REFUSED
           FCALL | NOREPLICAS Not enough good replicas to write. | REFUSED
-          EVAL | READONLY since I say so | UNKNOWN
+          EVAL | READONLY since I say so | FATAL
+          EVAL | BUSY the seat is taken | FATAL
+          EVAL | BUSY Redis is busy running a script. You can only call SCRIPT KILL or SHUTDOWN NOSAVE. | REFUSED
+          FCALL | LOADING Redis is loading the dataset in memory | REFUSED
           BLPOP | UNBLOCKED client unblocked via CLIENT UNBLOCK | FATAL
           WAIT | UNBLOCKED force unblock from blocking operation | UNKNOWN
           WAITAOF | UNBLOCKED force unblock from blocking operation | UNKNOWN
@@ -50,6 +53,18 @@ class FailureClassifierTest {
             FailureClassifier.classify(
                 new JedisDataException(reply), new CommandArguments(command)))
         .isEqualTo(expected);
+  }
+
+  @Test
+  void aScriptThatQuotesTheServerMayHaveWritten() {
+    JedisDataException error =
+        new JedisDataException("READONLY You can't write against a read only replica.");
+    CommandArguments script =
+        new CommandArguments(Protocol.Command.EVAL)
+            .add(
+                "return redis.error_reply('READONLY You can\\'t write against a read only replica.')");
+
+    assertThat(FailureClassifier.classify(error, script)).isEqualTo(Failure.FATAL);
   }
 
   @Test

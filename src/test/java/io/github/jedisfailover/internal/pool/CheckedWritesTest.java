@@ -15,10 +15,14 @@ class CheckedWritesTest {
   private static final JedisDataException ERROR = new JedisDataException("ERR");
 
   private final List<String> told = new ArrayList<>();
-  private final CheckedWrites writes = new CheckedWrites(new Writes(), true);
+  private final List<Object> socket = new ArrayList<>();
+  private final CheckedWrites writes =
+      new CheckedWrites(new Writes(), true, null, () -> socket.remove(0));
 
   /** Takes SET for a write. */
   private final class Writes implements WriteCheck {
+    private boolean failed;
+
     @Override
     public boolean concerns(CommandArguments command) {
       return command.getCommand() == Command.SET;
@@ -30,8 +34,14 @@ class CheckedWritesTest {
     }
 
     @Override
-    public void answered(Connection connection, JedisDataException error) {
-      told.add(error == null ? "answered" : "answered after an error");
+    public void replied(Object reply) {
+      failed |= reply == ERROR;
+    }
+
+    @Override
+    public void answered(Connection connection) {
+      told.add(failed ? "answered after an error" : "answered");
+      failed = false;
     }
 
     @Override
@@ -44,12 +54,13 @@ class CheckedWritesTest {
     for (Command command : commands) {
       writes.sends(new CommandArguments(command), false);
     }
-    writes.leaves(null);
+    writes.leaves();
   }
 
   private void reply(Object... replies) {
     for (Object reply : replies) {
-      writes.replied(null, reply);
+      socket.add(reply);
+      writes.read();
     }
   }
 
@@ -68,26 +79,36 @@ class CheckedWritesTest {
   }
 
   @Test
-  void repliesThatAreReadLateKeepTheirQuestions() {
+  void repliesAheadOfAQuestionAreFetchedBeforeTheNextCommand() {
     send(Command.SET, Command.GET);
     reply("a");
+    socket.add("b");
     send(Command.SET);
-    reply(ERROR, "c");
-    assertThat(told)
-        .containsExactly(
-            "asked",
-            "asked",
-            "answered after an error",
-            "confirmed " + ERROR,
-            "answered",
-            "confirmed c");
+    socket.add("c");
+
+    assertThat(List.of(writes.read(), writes.read())).containsExactly("b", "c");
+    assertThat(told).containsExactly("asked", "answered", "asked", "answered", "confirmed c");
+  }
+
+  @Test
+  void messagesOfASubscriptionAreNotCountedAsReplies() {
+    send(Command.SUBSCRIBE);
+    reply("subscribed", "message", "message");
+    send(Command.UNSUBSCRIBE);
+    reply("unsubscribed");
+    told.clear();
+
+    send(Command.SET);
+    reply("OK");
+
+    assertThat(told).containsExactly("asked", "answered", "confirmed OK");
   }
 
   @Test
   void aTransactionCountsWithItsEnd() {
     writes.sends(new CommandArguments(Command.MULTI), true);
     writes.sends(new CommandArguments(Command.SET), true);
-    writes.leaves(null);
+    writes.leaves();
     reply("OK", "QUEUED");
     told.clear();
     send(Command.EXEC);

@@ -17,13 +17,14 @@ class UnansweredTest {
   private final List<Object> waiting = new ArrayList<>();
   private final Unanswered unanswered =
       new Unanswered(
-          refused -> {
+          (refused, replies) -> {
             refused.forEach(c -> runAgain.add((Command) c.getCommand()));
             return refused.stream().<Object>map(c -> "again").toList();
           });
 
   private void send(Command command, Object reply) {
-    unanswered.sends(new CommandArguments(command).add("key"), this::read);
+    unanswered.makeRoom(this::read);
+    unanswered.sends(new CommandArguments(command).add("key"));
     waiting.add(reply);
   }
 
@@ -74,7 +75,8 @@ class UnansweredTest {
   void repliesOfABulkLoadAreFetchedBeforeTheyAreAskedFor() {
     byte[] picture = new byte[1_000_000];
     for (int i = 0; i < 20; i++) {
-      unanswered.sends(new CommandArguments(Command.SET).add("k").add(picture), this::read);
+      unanswered.makeRoom(this::read);
+      unanswered.sends(new CommandArguments(Command.SET).add("k").add(picture));
       waiting.add(i < 15 ? (Object) i : REFUSAL);
     }
     assertThat(waiting).hasSizeLessThan(10);

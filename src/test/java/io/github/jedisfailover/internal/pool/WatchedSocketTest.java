@@ -179,7 +179,7 @@ class WatchedSocketTest {
   void aWriteThatNobodyTakesEndsWithATimeoutToo() throws IOException {
     WatchedSocket socket = (WatchedSocket) connected(50);
 
-    assertThatThrownBy(() -> socket.timed(socket.getOutputStream()).write(new byte[32 << 20]))
+    assertThatThrownBy(() -> socket.getOutputStream().write(new byte[32 << 20]))
         .isInstanceOf(SocketTimeoutException.class);
     assertThat(socket.isClosed()).isTrue();
   }

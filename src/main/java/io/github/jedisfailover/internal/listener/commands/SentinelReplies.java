@@ -27,6 +27,8 @@ public final class SentinelReplies {
     if (master.copies().copies() > 0) {
       fields.add("copies", master.copies().copies());
       fields.add("copies-obstacle", master.copiesObstacle());
+      fields.add(
+          "copies-when-uncertain", master.settings().promotesUncertain() ? "promote" : "wait");
     }
     return fields.reply();
   }

@@ -57,7 +57,8 @@ final class LeaseQuestions {
         vote.isForSomebody() ? vote.epoch() : 0,
         (int) number(fields, "quorum"),
         (int) number(fields, "num-other-sentinels") + 1,
-        promise(fields));
+        promise(fields),
+        fields.get("copies-when-uncertain", "").equals("wait"));
   }
 
   private static WritePromise promise(InstanceFields fields) {

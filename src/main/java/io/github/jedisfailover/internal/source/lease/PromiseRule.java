@@ -1,36 +1,57 @@
 package io.github.jedisfailover.internal.source.lease;
 
-import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /**
- * What voters promise together of confirmed writes; pure. Any of them may lead the next failover:
- * the one that asks for most copies counts, and what hinders one hinders all.
+ * Combines what the voters promise for replicated writes. Pure. Any voter may lead the next
+ * failover, so the highest number of copies counts, and an obstacle of one applies to all.
+ *
+ * <p>The promise depends on the voters' settings and not on their health. It therefore stays as it
+ * was while no voter answers, or while a restarted voter has not heard the others yet.
  */
 final class PromiseRule {
-  /** Before any has spoken of the master. */
+  /** Before any voter has answered. */
   static final WritePromise UNHEARD =
       new WritePromise(0, "no monitor has said yet how many copies it counts");
 
+  /** The obstacle that a voter of any release reports until it has heard a majority. */
+  private static final String STARTING = "most voters have not told yet what they count";
+
   private PromiseRule() {}
 
+  /** Whether an answer replaces the voter's previous one. */
+  static boolean isNews(VoterWord word) {
+    return !word.promise().obstacle().equals(STARTING);
+  }
+
   /**
-   * @param all the last answer of each voter that gave one; those that count for no lease any more
-   *     are left out
+   * @param all the last answer of each voter that was {@link #isNews news}
    */
-  static WritePromise of(NodeAddress master, Collection<Heard> all, long now) {
-    List<WritePromise> promises =
-        all.stream()
-            .filter(h -> h.word().master().equals(master) && h.patienceEnds() > now)
-            .map(h -> h.word().promise())
-            .toList();
+  static WritePromise of(Collection<Heard> all) {
+    List<WritePromise> promises = current(all).stream().map(VoterWord::promise).toList();
     return promises.stream()
         .filter(p -> !p.holds())
         .findFirst()
         .or(() -> promises.stream().max(Comparator.comparingInt(WritePromise::copies)))
         .orElse(UNHEARD);
+  }
+
+  /** Whether some voter may promote a replica while others still acknowledge writes. */
+  static boolean needsLease(Collection<Heard> all) {
+    return all.isEmpty() || !current(all).stream().allMatch(VoterWord::waitsForReplicas);
+  }
+
+  /** A voter that has stopped answering while others still do may have been removed. */
+  private static List<VoterWord> current(Collection<Heard> all) {
+    long newest = all.stream().mapToLong(Heard::askedAt).max().orElse(0);
+    return all.stream()
+        .filter(
+            h -> newest - h.askedAt() < TimeUnit.MILLISECONDS.toNanos(h.word().downAfterMillis()))
+        .map(Heard::word)
+        .toList();
   }
 }

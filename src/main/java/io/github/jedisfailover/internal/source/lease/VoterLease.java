@@ -43,13 +43,15 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private final DaemonThreads threads;
   private final AtomicBoolean begun = new AtomicBoolean();
   private final ClosableGate gate = new ClosableGate();
-  private final Map<LeaseVoter, Heard> heard = new HashMap<>(); // these four under the gate
+  private final Map<LeaseVoter, Heard> heard = new HashMap<>(); // these five under the gate
+  private final Map<LeaseVoter, Heard> promised = new HashMap<>();
   private TopologySnapshot newest = TopologySnapshot.UNKNOWN;
   private NodeAddress master; // null between two of them
   private long switches;
   private volatile long usedAt = LeaseRule.NEVER;
   private volatile long until = LeaseRule.NEVER;
   private volatile WritePromise promise = PromiseRule.UNHEARD;
+  private volatile boolean neededForReplicated = true;
 
   /**
    * Asks nobody yet.
@@ -77,7 +79,12 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     return until - now;
   }
 
-  /** As fresh as the lease, and worth nothing without one. */
+  @Override
+  public boolean isNeededForReplicatedWrites() {
+    return neededForReplicated;
+  }
+
+  /** What the voters said last. They are asked for as long as {@link #leftNanos} is. */
   public WritePromise promise() {
     return promise;
   }
@@ -135,7 +142,6 @@ public final class VoterLease implements MasterLease, AutoCloseable {
 
   private void weigh() {
     if (master != null) {
-      promise = PromiseRule.of(master, heard.values(), now()); // first: who has a lease asks for it
       until = LeaseRule.until(master, heard.values(), voters.size(), now());
     }
   }
@@ -187,6 +193,11 @@ public final class VoterLease implements MasterLease, AutoCloseable {
 
   private void note(LeaseVoter voter, VoterWord word, long askedAt, long answeredAt) {
     heard.put(voter, Heard.after(heard.get(voter), word, askedAt, answeredAt));
+    if (PromiseRule.isNews(word)) {
+      promised.put(voter, heard.get(voter));
+      neededForReplicated = PromiseRule.needsLease(promised.values());
+      promise = PromiseRule.of(promised.values());
+    }
     weigh();
   }
 

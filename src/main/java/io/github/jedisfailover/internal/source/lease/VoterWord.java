@@ -18,6 +18,7 @@ import java.util.List;
  * @param quorum how many voters must call the master down
  * @param voters how many it knows, itself included
  * @param promise of writes that replicas have confirmed; a Sentinel makes none
+ * @param waitsForReplicas whether it promotes only after it has detached enough replicas
  */
 public record VoterWord(
     NodeAddress master,
@@ -29,7 +30,8 @@ public record VoterWord(
     long votedEpoch,
     int quorum,
     int voters,
-    WritePromise promise) {
+    WritePromise promise,
+    boolean waitsForReplicas) {
   /** From here on it tells clients the new master, and the flags are still the old one's. */
   private static final List<String> PROMOTED = List.of("reconf_slaves", "update_config");
 
@@ -51,7 +53,8 @@ public record VoterWord(
         votedEpoch,
         quorum,
         voters,
-        promise);
+        promise,
+        waitsForReplicas);
   }
 
   /**

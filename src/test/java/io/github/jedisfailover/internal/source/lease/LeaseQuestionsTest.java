@@ -57,7 +57,8 @@ class LeaseQuestionsTest {
                 0,
                 2,
                 3,
-                WritePromise.NONE));
+                WritePromise.NONE,
+                false));
   }
 
   @Test

@@ -117,7 +117,8 @@ class LeaseRuleRandomTest {
                   0,
                   quorum,
                   voters.size(),
-                  WritePromise.NONE);
+                  WritePromise.NONE,
+                  false);
         }
         if (now >= arrivesAt) {
           if (heardByClient && word != null) {

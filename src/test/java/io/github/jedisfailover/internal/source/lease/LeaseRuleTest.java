@@ -19,7 +19,17 @@ class LeaseRuleTest {
   private static VoterWord word(String flags, String failover, long silence, long voted) {
     List<String> all = List.of(flags.split(","));
     return new VoterWord(
-        MASTER, all, failover, silence, DOWN_AFTER, 5, voted, QUORUM, VOTERS, WritePromise.NONE);
+        MASTER,
+        all,
+        failover,
+        silence,
+        DOWN_AFTER,
+        5,
+        voted,
+        QUORUM,
+        VOTERS,
+        WritePromise.NONE,
+        false);
   }
 
   private static VoterWord well() {
@@ -28,7 +38,17 @@ class LeaseRuleTest {
 
   private static VoterWord names(NodeAddress master) {
     return new VoterWord(
-        master, List.of("master"), "", 0, DOWN_AFTER, 5, 5, QUORUM, VOTERS, WritePromise.NONE);
+        master,
+        List.of("master"),
+        "",
+        0,
+        DOWN_AFTER,
+        5,
+        5,
+        QUORUM,
+        VOTERS,
+        WritePromise.NONE,
+        false);
   }
 
   /** Answered after 10 ms. */
@@ -123,10 +143,30 @@ class LeaseRuleTest {
   void whoWasAskedBeforeTheVoteWasHeardMayLeadSince() {
     VoterWord well =
         new VoterWord(
-            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 1, VOTERS, WritePromise.NONE);
+            MASTER,
+            List.of("master"),
+            "",
+            0,
+            DOWN_AFTER,
+            5,
+            5,
+            1,
+            VOTERS,
+            WritePromise.NONE,
+            false);
     VoterWord voted =
         new VoterWord(
-            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 6, 1, VOTERS, WritePromise.NONE);
+            MASTER,
+            List.of("master"),
+            "",
+            0,
+            DOWN_AFTER,
+            5,
+            6,
+            1,
+            VOTERS,
+            WritePromise.NONE,
+            false);
     Heard again = Heard.after(heard(voted, 300), voted, nanos(500), nanos(510));
     assertThat(until(600, again, heard(well, 320), heard(well, 305))).isNegative();
     assertThat(until(600, again, heard(well, 320), heard(well, 315))).isEqualTo(315 + DOWN_AFTER);
@@ -135,12 +175,14 @@ class LeaseRuleTest {
   @Test
   void theMostVotersAndTheLeastQuorumThatAnybodyNamesCount() {
     VoterWord five =
-        new VoterWord(MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 3, 5, WritePromise.NONE);
+        new VoterWord(
+            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 3, 5, WritePromise.NONE, false);
     Heard one = heard(five, 100);
     assertThat(until(400, one, one)).isNegative();
     assertThat(until(400, one, one, one)).isEqualTo(100 + DOWN_AFTER);
     VoterWord alone =
-        new VoterWord(MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 1, 5, WritePromise.NONE);
+        new VoterWord(
+            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 1, 5, WritePromise.NONE, false);
     assertThat(until(400, one, one, one, heard(alone, 100))).isNegative();
   }
 }

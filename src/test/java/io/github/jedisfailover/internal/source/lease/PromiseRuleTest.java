@@ -11,41 +11,50 @@ import org.junit.jupiter.api.Test;
 
 class PromiseRuleTest {
   private static final NodeAddress MASTER = new NodeAddress("h", 1);
-  private static final NodeAddress OTHER = new NodeAddress("h", 2);
   private static final long DOWN_AFTER = 1_000;
 
-  private static Heard says(NodeAddress master, int copies, String obstacle) {
+  private static Heard says(long atMillis, int copies, String obstacle, boolean waits) {
     WritePromise promise = new WritePromise(copies, obstacle);
     VoterWord word =
-        new VoterWord(master, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise);
-    return new Heard(word, 0, 0, 0);
+        new VoterWord(MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, waits);
+    return new Heard(word, TimeUnit.MILLISECONDS.toNanos(atMillis), 0, 0);
   }
 
-  private static WritePromise promise(long millis, Heard... all) {
-    return PromiseRule.of(MASTER, Arrays.asList(all), TimeUnit.MILLISECONDS.toNanos(millis));
+  private static Heard says(int copies, String obstacle) {
+    return says(0, copies, obstacle, true);
+  }
+
+  private static WritePromise promise(Heard... all) {
+    return PromiseRule.of(Arrays.asList(all));
   }
 
   @Test
   void whoeverLeadsTheNextFailoverFindsEnoughCopies() {
-    assertThat(promise(1, says(MASTER, 1, ""), says(MASTER, 2, ""), says(MASTER, 1, "")))
+    assertThat(promise(says(1, ""), says(2, ""), says(1, "")))
         .returns(2, WritePromise::copies)
         .matches(WritePromise::holds);
   }
 
   @Test
   void whatHindersOneHindersAll() {
-    assertThat(promise(1, says(MASTER, 1, ""), says(MASTER, 1, "too few are level")))
+    assertThat(promise(says(1, ""), says(1, "too few are level")))
         .returns("too few are level", WritePromise::obstacle);
-    assertThat(promise(1, says(MASTER, 1, ""), says(MASTER, 0, "it counts none")))
+    assertThat(promise(says(1, ""), says(0, "it counts none")))
         .as("a Sentinel leads as well as others")
         .returns("it counts none", WritePromise::obstacle);
   }
 
   @Test
-  void anOldWordAndOneAboutAnotherMasterCountForNothing() {
-    assertThat(promise(1, says(OTHER, 0, "elsewhere"), says(MASTER, 1, "")))
+  void aVoterThatStoppedAnsweringWhileOthersAnswerDoesNotCount() {
+    assertThat(promise(says(0, "removed"), says(DOWN_AFTER, 1, "", true)))
         .matches(WritePromise::holds);
-    assertThat(promise(DOWN_AFTER, says(MASTER, 1, ""))).isEqualTo(PromiseRule.UNHEARD);
-    assertThat(promise(1)).isEqualTo(PromiseRule.UNHEARD);
+    assertThat(promise()).isEqualTo(PromiseRule.UNHEARD);
+  }
+
+  @Test
+  void theLeaseIsNeededUnlessEveryVoterWaitsForReplicas() {
+    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(1, "")))).isFalse();
+    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(0, 1, "", false)))).isTrue();
+    assertThat(PromiseRule.needsLease(List.of())).isTrue();
   }
 }

@@ -36,7 +36,7 @@ class VoterLeaseTest {
           .map(
               m ->
                   new VoterWord(
-                      m, List.of("master"), "", 0, 240_000, 1, 1, 2, 3, WritePromise.NONE));
+                      m, List.of("master"), "", 0, 240_000, 1, 1, 2, 3, WritePromise.NONE, false));
     }
 
     @Override
