@@ -9,10 +9,12 @@ import io.github.jedisfailover.topology.NodeAddress;
  * @param address as it is told to others
  * @param sockets taken already
  * @param facts what it can tell of the process around it
+ * @param keepAliveSeconds as {@code tcp-keepalive}
  */
 public record ListenerSetup(
     NodeAddress address,
     ListenerConfig config,
     ListenerSockets sockets,
     ListenerAccess access,
-    ListenerFacts facts) {}
+    ListenerFacts facts,
+    int keepAliveSeconds) {}

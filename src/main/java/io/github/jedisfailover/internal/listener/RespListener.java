@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.listener;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.connection.KeepAlive;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
@@ -65,6 +66,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   private final MonotonicClock clock;
   private final String runId;
   private final ListenerFacts facts;
+  private final int keepAliveSeconds;
   private final long startedMillis;
   private final CommandTable commands = new CommandTable();
   private final ListenerClients clients;
@@ -95,6 +97,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     this.clock = clock;
     this.runId = runId;
     this.facts = port.facts();
+    this.keepAliveSeconds = port.keepAliveSeconds();
     this.startedMillis = clock.millis();
   }
 
@@ -130,8 +133,13 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
       }
       return;
     }
-    socket.setTcpNoDelay(true);
-    socket.setKeepAlive(true);
+    try {
+      socket.setTcpNoDelay(true);
+      KeepAlive.set(socket, keepAliveSeconds);
+    } catch (IOException e) {
+      socket.close();
+      throw e;
+    }
     long id = accepted.incrementAndGet();
     ClientConnection connection =
         new ClientConnection(

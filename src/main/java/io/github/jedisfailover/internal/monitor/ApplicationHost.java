@@ -46,6 +46,9 @@ import java.util.concurrent.TimeoutException;
  * Opened in one go and closed in one go, by one thread each.
  */
 final class ApplicationHost implements MonitorHost, AutoCloseable {
+  /** Shorter than Redis' 300 s, because each dead connection holds a thread of the application. */
+  private static final int KEEP_ALIVE_SECONDS = 60;
+
   private static final Log log = Log.of(ApplicationHost.class);
 
   private final MonitorSetup setup;
@@ -132,7 +135,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
               .orElseGet(VoteStore::inMemory);
       DiskWatch disk = new DiskWatch(setup.owner(), store);
       ListenerFacts facts = ListenerFacts.ofApplication(disk::trouble);
-      ListenerSetup port = new ListenerSetup(me, listener, bound, access, facts);
+      ListenerSetup port =
+          new ListenerSetup(me, listener, bound, access, facts, KEEP_ALIVE_SECONDS);
       made = new ApplicationHost(setup, voter, groups, port, store, disk, store.load());
       return made;
     } finally {

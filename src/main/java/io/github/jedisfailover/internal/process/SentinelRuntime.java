@@ -87,7 +87,8 @@ public final class SentinelRuntime implements AutoCloseable {
             config,
             bound,
             ListenerAccess.of(config, CLOCK),
-            new Facts());
+            new Facts(),
+            (int) settings.tcpKeepaliveSeconds());
     monitor = new OpenMonitor(core, host, port, threads, CLOCK, FailoverMetrics.NONE);
   }
 

@@ -91,9 +91,6 @@ final class ObserverRounds {
   private void askOne() {
     VoterPolls.Word word = polls.askOne();
     polls.release();
-    if (word.silent()) {
-      events.forEach(e -> e.leave(word.voter()));
-    }
     word.answer().flatMap(holding::news).ifPresent(pursuit::followAlone);
     Opinions.Outlook before = lastOutlook;
     lastOutlook = word.answer().map(VoterAnswer::outlook).orElse(before);

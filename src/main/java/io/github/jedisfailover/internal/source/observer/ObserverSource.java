@@ -50,7 +50,7 @@ public final class ObserverSource implements SwitchoverSource {
     orders = new VoterOrders(voters, access);
     agenda = new Agenda(clock);
     opinions = new ObserverOpinions(voters, clock);
-    polls = new VoterPolls(group.clientName(), voters, access, opinions::told);
+    polls = new VoterPolls(group.clientName(), voters, access, this::heard);
     succession = new SuccessorCheck(group.clientConfig(), silence);
     ObserverBelief belief = new ObserverBelief(voters.size(), clock);
     pursuit = new MasterVerification(group.clientName(), belief, roles, succession, agenda);
@@ -72,6 +72,14 @@ public final class ObserverSource implements SwitchoverSource {
       threads.startLasting("voter-events-" + (i + 1), events.get(i));
     }
     threads.startLasting("observe", this::observe);
+  }
+
+  /** A voter that is unreachable drops our subscription, and cannot tell us that it has. */
+  private void heard(VoterPolls.Word word) {
+    opinions.told(word);
+    if (word.silent()) {
+      events.forEach(e -> e.leave(word.voter()));
+    }
   }
 
   private void observe() {
