@@ -45,8 +45,8 @@ public enum SentinelDeparture {
    */
   HANDOVER,
   /**
-   * A node is asked at least twice within {@code downAfter}. Without it a frozen one is noticed
-   * after up to twice {@code downAfter}.
+   * The master is pinged at least ten times within {@code downAfter}, and a replica twice. Without
+   * it a frozen node is noticed after up to twice {@code downAfter}.
    */
   CLOSER_PINGS,
   /**

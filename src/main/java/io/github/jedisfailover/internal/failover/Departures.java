@@ -18,8 +18,9 @@ package io.github.jedisfailover.internal.failover;
  * @param splitRetry an election that nobody can win any more is given up at once and tried again
  * @param handover a manual failover of a healthy master pauses its writes until the replica has all
  *     of them, and demotes it before anybody is told
- * @param closerPings a node is asked at least twice within {@code down-after-milliseconds}: one
- *     that freezes is noticed after one and a half of them at the latest, and not after two
+ * @param closerPings the master is pinged at least ten times within {@code
+ *     down-after-milliseconds}, and a replica twice, so a frozen master is noticed after 1.1 times
+ *     that period and not after twice that period
  * @param provenDemotion a node that appears foreign is not made a replica (rows C and D), and a
  *     master with keys is demoted only after a majority has confirmed the epoch
  * @param adoption roles that were changed by people are taken over at once

@@ -21,6 +21,7 @@ final class LinkHealth {
   private String lostBy = "";
   private boolean lost;
   private boolean refusesLogin;
+  private boolean unresponsive;
   private long refusesWritesSince = NEVER;
 
   /** The far end has closed the last connection that stood. */
@@ -43,6 +44,15 @@ final class LinkHealth {
     pingUnsent = false;
     lastPong = now;
     lastAvail = now;
+  }
+
+  /** Remembers a silence longer than {@code limit} across a {@link #reset}, until it answers. */
+  void rememberSilence(long now, long limit) {
+    unresponsive |= silence(now) > limit;
+  }
+
+  boolean isUnresponsive() {
+    return unresponsive;
   }
 
   boolean up() {
@@ -121,6 +131,7 @@ final class LinkHealth {
     lastPong = now;
     if (valid) {
       lastAvail = now;
+      unresponsive = false;
       actPing = NEVER;
       pingUnsent = false;
     }

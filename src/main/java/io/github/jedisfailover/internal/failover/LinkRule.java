@@ -98,7 +98,9 @@ final class LinkRule {
 
   void pingNodes(Group g) {
     long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
-    g.nodes().forEach(n -> pingIfDue(n.link, n.target, often));
+    // The silence of a master counts from the next PING, and writes wait for all of that time.
+    long master = s.departures.closerPings() ? g.settings.downAfterMillis() / 10 : often;
+    g.nodes().forEach(n -> pingIfDue(n.link, n.target, n == g.master() ? master : often));
   }
 
   void pingPeers() {

@@ -26,6 +26,10 @@ final class MasterSwitch {
       g.record(g.record().replaceMaster(g.currentMaster(), to, electedProcess(g, next)));
     }
     HandoverRule.end(s, g, to, "for a newer configuration");
+    // Clients must not wait for a frozen node. This monitor may be about to mark it down, and a
+    // planned switchover pauses a master for less than this limit.
+    long limit = g.settings.downAfterMillis() * 3 / 4;
+    g.nodes().forEach(n -> n.link.rememberSilence(s.now, limit));
     g.switchMaster(next, reason, s.now);
     old.process().forgetInfo();
     g.nodes().forEach(s::askInfo);

@@ -140,6 +140,6 @@ final class SnapshotRule {
   }
 
   private boolean reachable(WatchedNode n) {
-    return !n.sDown() && (n.link.up() || n.link.blinks(s.now));
+    return !n.sDown() && !n.link.isUnresponsive() && (n.link.up() || n.link.blinks(s.now));
   }
 }

@@ -152,7 +152,7 @@ final class ViewMaker {
     List<String> flags = new ArrayList<>();
     add(flags, r.sDown(), "s_down");
     flags.add("slave");
-    add(flags, disconnected(r), "disconnected");
+    add(flags, disconnected(r) || r.link.isUnresponsive(), "disconnected");
     add(flags, r == g.failover().promoted(), "promoted");
     add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.SENT, "reconf_sent");
     add(flags, g.failover().reconf(r) == FailoverAttempt.Reconf.IN_PROGRESS, "reconf_inprog");

@@ -129,7 +129,7 @@ final class MasterVerification implements VoterEvents.Watcher {
     }
     if (held.isEmpty()) {
       follow(found);
-    } else if (succession.isProven(found.master(), held.get())) {
+    } else if (succession.isProven(holding.current().orElseThrow().belief(), found.belief())) {
       conclude(found, Optional.of(true));
     } else {
       log.debug("[{}] {} is not proven to follow {}", owner, found.master(), held.get());

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.source.observer;
 
 import io.github.jedisfailover.internal.source.NodeOrders;
 import io.github.jedisfailover.internal.source.NodeWord;
+import io.github.jedisfailover.internal.source.observer.ObserverRule.Belief;
 import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
@@ -18,21 +19,45 @@ final class SuccessorCheck {
 
   private final NodeOrders nodes;
   private final LastSilence silence;
+  private volatile Heir last; // null before the first switch
+
+  private record Heir(NodeAddress node, String history) {}
 
   SuccessorCheck(JedisClientConfig user, LastSilence silence) {
     this.silence = silence;
     nodes = new NodeOrders(user, "observer", PATIENCE_MILLIS);
   }
 
-  /** Also if the old master is silent, or says that it is one no more. */
-  boolean isProven(NodeAddress heir, NodeAddress old) {
-    Optional<NodeInfo> claim = nodes.askForRole(heir).filter(NodeInfo::master);
+  /**
+   * Also if the old master is silent, or says that it is one no more. It may be frozen, so it is
+   * asked only if nothing else shows that the heir continues its history.
+   *
+   * @param before names the old master
+   * @param news names the heir
+   */
+  boolean isProven(Belief before, Belief news) {
+    Optional<NodeInfo> claim = nodes.askForRole(news.master()).filter(NodeInfo::master);
     if (claim.isEmpty()) {
       return false;
     }
-    Optional<NodeInfo> other = master(old);
-    return other.isEmpty()
-        || NodeWord.parse(claim.get().text()).descendsFrom(other.get().history());
+    NodeAddress old = before.master();
+    if (!wasReplicaOf(before, news.master(), claim.get().formerHistory())) {
+      NodeWord heir = NodeWord.parse(claim.get().text());
+      if (master(old).filter(other -> !heir.descendsFrom(other.history())).isPresent()) {
+        return false;
+      }
+    } else if (news.replicas().stream().noneMatch(r -> r.address().equals(old) && r.reachable())) {
+      noteSilence(old);
+    }
+    last = new Heir(news.master(), claim.get().history());
+    return true;
+  }
+
+  /** Shortly after a switch the list of replicas is outdated, but the master's history is known. */
+  private boolean wasReplicaOf(Belief before, NodeAddress heir, String formerHistory) {
+    return !formerHistory.isEmpty()
+        && (ElectionRule.copies(before).contains(heir)
+            || new Heir(before.master(), formerHistory).equals(last));
   }
 
   /** Whether it does not answer, or says that it is no master any more. */
@@ -42,10 +67,16 @@ final class SuccessorCheck {
 
   private Optional<NodeInfo> master(NodeAddress old) {
     Optional<NodeInfo> word = nodes.askForRole(old);
-    if (word.isEmpty() && silence.told(old).isEmpty()) {
-      silence.of(old, "");
+    if (word.isEmpty()) {
+      noteSilence(old);
     }
     return word.filter(NodeInfo::master);
+  }
+
+  private void noteSilence(NodeAddress old) {
+    if (silence.told(old).isEmpty()) {
+      silence.of(old, "");
+    }
   }
 
   void close() {
