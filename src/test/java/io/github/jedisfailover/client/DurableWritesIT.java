@@ -77,7 +77,7 @@ class DurableWritesIT {
           Map.entry(
               "a script that reads", r -> r.eval("return redis.call('get', KEYS[1])", 1, "k")),
           Map.entry("a pop", r -> r.lpop("jobs")),
-          Map.entry("a wait for nothing", r -> r.blpop(0.05, "none")));
+          Map.entry("a blocking pop", r -> r.blpop(0.05, "jobs")));
 
   private static void fill(UnifiedJedis redis) {
     redis.set("lock", "somebody");

@@ -34,6 +34,7 @@ class MatrixIT {
               + "client.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
               + "(redis.clients.jedis.RedisProtocol)",
           HA + "client.DurableWritesIT#withoutCopiesNothingIsConfirmed",
+          HA + "client.DurableQueueIT",
           HA + "internal.routing.StreamedWritesIT",
           HA + "internal.process.conf.ServerOptionsIT");
 
@@ -49,6 +50,8 @@ class MatrixIT {
               "client.FollowingReadsIT",
               "client.DurableDoorsIT",
               "client.DurableWritesIT",
+              "client.DurableQueueIT",
+              "client.AtMostOnceIT",
               "client.PipelineIT",
               "matrix.EachDoorIT",
               "client.TransactionIT",

@@ -106,7 +106,7 @@ final class GuardedWrite implements WriteCheck {
   }
 
   private <T> T confirmed(T reply) {
-    if (isCut() && !writes.changedNothing(reply)) {
+    if (isCut() && !writes.wereRejected(reply)) {
       throw new CutReplyException(reply, (RuntimeException) had);
     }
     confirm(reply);
@@ -284,7 +284,7 @@ final class GuardedWrite implements WriteCheck {
 
   @Override
   public void confirm(Object reply) {
-    if (!writes.changedNothing(reply)) {
+    if (!writes.wereRejected(reply)) {
       String category = CallWatch.category(SideEffects.of(writes.last()));
       confirm(reply, CommandNames.name(writes.last()), category);
     }
@@ -292,7 +292,7 @@ final class GuardedWrite implements WriteCheck {
 
   /** As {@link #confirm(Object)}, but first asks the next master if this one was lost. */
   void settle(Object reply) {
-    if (isCut() && !writes.changedNothing(reply)) {
+    if (isCut() && !writes.wereRejected(reply)) {
       fate(CommandNames.name(writes.last()));
     }
     confirm(reply);

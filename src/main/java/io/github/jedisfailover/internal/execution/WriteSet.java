@@ -35,7 +35,7 @@ final class WriteSet {
     if (StreamedWrites.contain(command)) {
       traced = true;
     } else {
-      // A pop is either replicated, or it found nothing and needs no acknowledgement.
+      // A pop is replicated unless it finds nothing, and polling must not add to the AOF.
       String name = CommandNames.name(command);
       traced &= Pops.contain(name);
       mayBlock |= Pops.mayBlock(name);
@@ -69,15 +69,14 @@ final class WriteSet {
     return writes > refused;
   }
 
-  /** Whether the caller can have this reply without an acknowledgement, as if it were a read. */
-  boolean changedNothing(Object reply) {
+  /** Whether the master has rejected the writes, so that its reply needs no acknowledgement. */
+  boolean wereRejected(Object reply) {
     if (!mayHaveRun()) {
       return true;
     }
     return writes == 1
-        && (reply instanceof JedisDataException error
-            ? FailureClassifier.wasRejected(error, last)
-            : Pops.tookNothing(reply) && Pops.contain(CommandNames.name(last)));
+        && reply instanceof JedisDataException error
+        && FailureClassifier.wasRejected(error, last);
   }
 
   /** The last write; only valid if {@link #mayHaveRun}. */
