@@ -1,0 +1,64 @@
+package io.github.jedisfailover.model;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.TestFactory;
+
+/**
+ * Runs random programs through every type of client, with and without faults, and checks that the
+ * client keeps its guarantees.
+ *
+ * <ul>
+ *   <li>By default a fixed set of seeds runs, which takes about a minute.
+ *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
+ *       determines the configuration, the programs and the faults, but not the timing of threads,
+ *       so a race may need several replays.
+ *   <li>{@code -Dmodel.first=N -Dmodel.minutes=M} runs the seeds from N on for M minutes. It
+ *       continues after failures and lists all of them at the end.
+ * </ul>
+ */
+class ClientModelIT {
+  private static final String SHORT_ROUND = "1,2,3";
+
+  @TestFactory
+  Stream<DynamicTest> keepsItsGuarantees() {
+    Long minutes = Long.getLong("model.minutes");
+    if (minutes != null) {
+      long first = Long.getLong("model.first", 1000);
+      return Stream.of(
+          dynamicTest("seeds from " + first, () -> explore(first, Duration.ofMinutes(minutes))));
+    }
+    return Stream.of(System.getProperty("model.seed", SHORT_ROUND).split(","))
+        .map(Long::parseLong)
+        .map(seed -> dynamicTest("seed " + seed, () -> replay(seed)));
+  }
+
+  private static void replay(long seed) {
+    ScenarioRun run = ScenarioRun.of(seed);
+    assertTrue(run.passed(), run::report);
+  }
+
+  private static void explore(long first, Duration time) {
+    List<String> failures = new ArrayList<>();
+    long end = System.nanoTime() + time.toNanos();
+    long seed = first;
+    do {
+      long start = System.nanoTime();
+      ScenarioRun run = ScenarioRun.of(seed++);
+      long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+      System.out.println(millis + " ms: " + (run.passed() ? run.summary() : run.report()));
+      if (!run.passed()) {
+        failures.add(run.report());
+      }
+    } while (end - System.nanoTime() > 0);
+    String heading = "%d of the seeds %d to %d failed".formatted(failures.size(), first, seed - 1);
+    System.out.println(heading);
+    assertTrue(failures.isEmpty(), () -> heading + "\n" + String.join("\n", failures));
+  }
+}

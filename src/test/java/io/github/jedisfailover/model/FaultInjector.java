@@ -1,0 +1,146 @@
+package io.github.jedisfailover.model;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Pipeline;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Causes the fault of one phase while the application runs, and waits until it is over. */
+final class FaultInjector {
+  private static final int DROP_ROUNDS = 8;
+
+  private final ReplicatedRedis redis;
+  private final Application application;
+  private final Phase phase;
+  private final Draw draw;
+  private final RedisNode master;
+  private final List<RedisNode> replicas;
+
+  /** Reads the roles now, so the deployment must be healthy. */
+  FaultInjector(ReplicatedRedis redis, Application application, Phase phase, Draw draw) {
+    this.redis = redis;
+    this.application = application;
+    this.phase = phase;
+    this.draw = draw;
+    master = redis.master();
+    replicas = redis.replicas();
+  }
+
+  void inject() {
+    RedisNode replica = draw.from(replicas);
+    switch (phase.fault()) {
+      case NONE -> application.awaitSteps(200);
+      case REPLICATION_LAG -> {
+        replicas.forEach(
+            r -> r.command("CLIENT", "PAUSE", Integer.toString(phase.millis()), "WRITE"));
+        hold();
+      }
+      case SWITCHOVER -> switchover();
+      case FREEZE_MASTER -> freeze(List.of(master), this::hold);
+      case FREEZE_REPLICAS -> freeze(draw.oneOf(replicas, List.of(replica)), this::hold);
+      case KILL_REPLICA -> replica.kill();
+      case DEMOTE_AND_PROMOTE -> demoteAndPromote(new NodeAddress(RedisServers.LOOPBACK, 1));
+      case REVERSE_REPLICATION -> demoteAndPromote(replica.address());
+      case PROMOTE_REPLICA -> {
+        operate(replica, "REPLICAOF", "NO", "ONE");
+        hold();
+        operate(replica, "REPLICAOF", master.address().host(), Integer.toString(master.port()));
+      }
+      case KILL_MASTER -> {
+        master.kill();
+        redis.awaitMasterOtherThan(master);
+      }
+      case FREEZE_UNTIL_FAILOVER ->
+          freeze(List.of(master), () -> redis.awaitMasterOtherThan(master));
+      case PAUSE_JVM -> application.whilePaused(this::hold);
+      case PAUSE_JVM_DURING_SWITCHOVER -> application.whilePaused(this::switchover);
+    }
+    if (phase.dropsConnections()) {
+      for (int round = 0; round < DROP_ROUNDS; round++) {
+        application.awaitSteps(draw.between(5, 20));
+        redis.nodes().stream().filter(RedisNode::isAlive).forEach(this::dropSomeConnections);
+      }
+    }
+  }
+
+  private void hold() {
+    Waiting.hold(phase.millis());
+  }
+
+  private void freeze(List<RedisNode> nodes, Runnable meanwhile) {
+    nodes.forEach(RedisNode::freeze);
+    meanwhile.run();
+    nodes.forEach(RedisNode::thaw);
+  }
+
+  /** The monitors may refuse or abort a switchover under load, which is then requested again. */
+  private void switchover() {
+    List<SwitchoverFailedException> refusals = new ArrayList<>();
+    boolean switched =
+        Waiting.until(
+            () -> {
+              try {
+                redis.switchover();
+                return true;
+              } catch (SwitchoverFailedException e) {
+                refusals.add(e);
+                return false;
+              }
+            });
+    if (!switched) {
+      throw refusals.get(refusals.size() - 1);
+    }
+  }
+
+  /** Without a duration both commands travel in one packet, so no client sees the replica role. */
+  private void demoteAndPromote(NodeAddress target) {
+    String port = Integer.toString(target.port());
+    if (phase.millis() > 0) {
+      operate(master, "REPLICAOF", target.host(), port);
+      hold();
+      operate(master, "REPLICAOF", "NO", "ONE");
+      return;
+    }
+    try (Jedis operator = Endpoints.connect(master.address());
+        Pipeline pipeline = operator.pipelined()) {
+      pipeline.sendCommand(Protocol.Command.REPLICAOF, target.host(), port);
+      pipeline.sendCommand(Protocol.Command.REPLICAOF, "NO", "ONE");
+    }
+  }
+
+  /** Sends a command again if a monitor that reconfigures the node closes the connection. */
+  private static void operate(RedisNode node, String name, String... arguments) {
+    await(name + " at " + node)
+        .dontCatchUncaughtExceptions()
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .atMost(Waiting.PATIENCE)
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .until(() -> node.command(name, arguments) != null);
+  }
+
+  private void dropSomeConnections(RedisNode node) {
+    try (Jedis operator = Endpoints.connect(node.address())) {
+      operator
+          .clientList()
+          .lines()
+          .filter(line -> line.contains(" name=" + Setup.CONNECTION_NAME) && draw.percent(35))
+          .map(line -> line.substring("id=".length(), line.indexOf(' ')))
+          .forEach(id -> operator.sendCommand(Protocol.Command.CLIENT, "KILL", "ID", id));
+    } catch (JedisConnectionException e) {
+      // A monitor has reconfigured the node and has closed all its connections, which is a drop
+      // too.
+    }
+  }
+}

@@ -1,0 +1,99 @@
+package io.github.jedisfailover.model;
+
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import java.time.Duration;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** States what the manual promises for a setup during a phase. */
+record Guarantees(Setup setup, Phase phase) {
+  /**
+   * The time by which a call may exceed {@code callTimeout}. The time for which the JVM was
+   * measured to be paused or starved of CPU during the call is allowed in addition.
+   */
+  static final Duration DEADLINE_SLACK = Duration.ofMillis(800);
+
+  boolean isCalm() {
+    return setup.conditions() == Setup.Conditions.CALM;
+  }
+
+  /**
+   * Whether acknowledged writes may be lost. Monitors with a short {@code downAfter} can fail over
+   * in any phase on a loaded machine. No durability covers an operator who makes the master
+   * replicate from a node that is behind.
+   */
+  boolean mayLoseWrites() {
+    return phase.fault() == Fault.REVERSE_REPLICATION
+        || setup.conditions() == Setup.Conditions.FAILOVERS
+            && setup.durability() != Durability.REPLICATED;
+  }
+
+  /** Whether the client may run the command twice. It never retries scripts or messages. */
+  boolean mayRepeat(Command command) {
+    return setup.retriesWrites()
+        && !isCalm()
+        && command.verb().writes()
+        && !command.verb().isScript()
+        && command.verb() != Verb.PUBLISH;
+  }
+
+  /**
+   * Whether a read may miss earlier writes.
+   *
+   * @param masterWasUnresponsive whether the master did not respond around the time of the read, in
+   *     which case replicas serve what they have
+   */
+  boolean mayReadStale(boolean masterWasUnresponsive) {
+    if (setup.readFrom().equals(ReadFrom.MASTER)) {
+      return false;
+    }
+    return setup.consistency() == Consistency.EVENTUAL
+        || setup.hasFaults()
+        || masterWasUnresponsive;
+  }
+
+  boolean readsAreMonotonic() {
+    return setup.consistency() == Consistency.MONOTONIC || setup.readFrom().equals(ReadFrom.MASTER);
+  }
+
+  /** Whether the step runs on one connection that the library cannot replace for the caller. */
+  boolean holdsConnection(Step step) {
+    return switch (setup.client()) {
+      case FAILOVER_CLIENT -> false;
+      case REDIS_CLIENT -> step.form() != Step.Form.SINGLE;
+      case JEDIS_POOL -> true;
+    };
+  }
+
+  /** Whether the step may fail. A switchover may fail only what is bound to one connection. */
+  boolean mayFail(Step step) {
+    return switch (setup.conditions()) {
+      case CALM -> false;
+      case PLANNED -> holdsConnection(step) || step.form().isBoundToOneMaster();
+      case TRANSIENT, FAILOVERS -> true;
+    };
+  }
+
+  /** Whether the manual names this exception, which is not an error reply, for such a step. */
+  boolean documents(Step step, RuntimeException failure) {
+    if (failure instanceof OutcomeUnknownException || Outcome.saysNotApplied(failure)) {
+      boolean isPlain = failure.getClass() == JedisException.class;
+      return !isPlain || phase.interrupts() || failure.getCause() instanceof NoSuchElementException;
+    }
+    return failure instanceof JedisConnectionException && holdsConnection(step);
+  }
+
+  /** Returns how long one call of the step may take. A subscription has no deadline. */
+  Optional<Duration> deadline(Step step) {
+    if (step.form() == Step.Form.SUBSCRIPTION) {
+      return Optional.empty();
+    }
+    Duration limit = setup.callTimeout().plus(DEADLINE_SLACK);
+    return Optional.of(step.blocks() ? limit.plusMillis(Verb.BLOCK_MILLIS) : limit);
+  }
+}

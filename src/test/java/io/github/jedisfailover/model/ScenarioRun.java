@@ -1,0 +1,93 @@
+package io.github.jedisfailover.model;
+
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Runs one scenario on a deployment of its own, so that its seed alone can replay it. */
+final class ScenarioRun {
+  private static final int STEPS_AFTER_FAULT = 60;
+
+  private final Scenario scenario;
+  private final List<String> findings = new ArrayList<>();
+  private final Set<Violation.Kind> kinds = EnumSet.noneOf(Violation.Kind.class);
+
+  private ScenarioRun(Scenario scenario) {
+    this.scenario = scenario;
+  }
+
+  static ScenarioRun of(long seed) {
+    ScenarioRun run = new ScenarioRun(Scenario.draw(seed));
+    run.run();
+    return run;
+  }
+
+  private void run() {
+    Object stage = "the start";
+    try (ReplicatedRedis redis = scenario.setup().deploy();
+        Application application = start(Endpoints.of(redis))) {
+      for (Phase phase : scenario.phases()) {
+        stage = phase;
+        run(redis, application, phase).forEach(violation -> add(phase, violation));
+      }
+    } catch (RuntimeException e) {
+      String origin = Stream.of(e.getStackTrace()).limit(8).toList().toString();
+      add(stage, new Violation(Violation.Kind.ABORTED, e + " at " + origin));
+    }
+  }
+
+  private Application start(Endpoints endpoints) {
+    return scenario.setup().childJvm()
+        ? new ChildApplication(scenario, endpoints)
+        : new LocalApplication(scenario, endpoints);
+  }
+
+  private List<Violation> run(ReplicatedRedis redis, Application application, Phase phase) {
+    redis.master().command("FLUSHALL");
+    redis.heal();
+    redis.nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
+    FaultInjector injector =
+        new FaultInjector(redis, application, phase, scenario.faultChoices(phase));
+    application.begin(phase, redis.master().address());
+    application.awaitSteps(phase.leadSteps());
+    injector.inject();
+    application.awaitSteps(STEPS_AFTER_FAULT);
+    application.end();
+    redis.heal();
+    return application.audit(redis.master().address());
+  }
+
+  private void add(Object stage, Violation violation) {
+    String heading = "  in " + stage;
+    if (!findings.contains(heading)) {
+      findings.add(heading);
+    }
+    findings.add("    " + violation);
+    kinds.add(violation.kind());
+  }
+
+  boolean passed() {
+    return kinds.isEmpty();
+  }
+
+  /** Returns one line with the seed, the kinds of violations and the configuration. */
+  String summary() {
+    return "seed "
+        + scenario.seed()
+        + (passed() ? " passed" : " FAILED " + kinds)
+        + " with "
+        + scenario.setup();
+  }
+
+  /** Returns the summary with the offending steps, and how to replay them. */
+  String report() {
+    return summary()
+        + "\n"
+        + String.join("\n", findings)
+        + "\n  Replay it with -Dmodel.seed="
+        + scenario.seed();
+  }
+}

@@ -1,0 +1,175 @@
+package io.github.jedisfailover.model;
+
+import io.github.jedisfailover.FailoverBuilder;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.RedisProtocol;
+
+/**
+ * The configuration of the client and the monitors in one scenario. To add a dimension, add a
+ * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or {@link
+ * #deploy}.
+ *
+ * @param retriesWrites whether the client opts in to retrying writes with an unknown outcome
+ * @param childJvm whether the client runs in a separate JVM, which can be paused
+ */
+record Setup(
+    Conditions conditions,
+    ClientType client,
+    Durability durability,
+    SharedConnections shared,
+    Consistency consistency,
+    ReadFrom readFrom,
+    boolean retriesWrites,
+    RedisProtocol protocol,
+    Discovery discovery,
+    boolean childJvm,
+    int threads) {
+
+  /** The name of the client's connections in {@code CLIENT LIST}. */
+  static final String CONNECTION_NAME = "model-application";
+
+  /** The faults that a scenario may contain. */
+  enum Conditions {
+    /** There are no faults. */
+    CALM,
+    /** There are planned switchovers only. */
+    PLANNED,
+    /** There are faults, but the monitors wait too long to fail over. */
+    TRANSIENT,
+    /** There are faults, and the monitors fail over after one second. */
+    FAILOVERS
+  }
+
+  /** The entry point of the library that the programs use. */
+  enum ClientType {
+    FAILOVER_CLIENT,
+    JEDIS_POOL,
+    REDIS_CLIENT
+  }
+
+  /** How the client finds the master. */
+  enum Discovery {
+    EMBEDDED_VOTER,
+    OBSERVER,
+    SENTINEL_PROTOCOL
+  }
+
+  static Setup draw(Draw draw) {
+    Conditions conditions =
+        draw.oneOf(
+            Conditions.CALM,
+            Conditions.PLANNED,
+            Conditions.TRANSIENT,
+            Conditions.TRANSIENT,
+            Conditions.FAILOVERS);
+    ClientType client =
+        draw.percent(25) ? ClientType.FAILOVER_CLIENT : draw.oneOf(ClientType.values());
+    Durability durability =
+        draw.percent(30) ? Durability.REPLICATED : draw.oneOf(Durability.values());
+    SharedConnections shared = draw.oneOf(SharedConnections.values());
+    Consistency consistency = draw.oneOf(Consistency.values());
+    ReadFrom readFrom =
+        draw.oneOf(
+            ReadFrom.REPLICA_PREFERRED, ReadFrom.REPLICA_PREFERRED, ReadFrom.ANY, ReadFrom.MASTER);
+    boolean retriesWrites = draw.percent(25);
+    RedisProtocol protocol = draw.oneOf(RedisProtocol.RESP2, RedisProtocol.RESP3);
+    Discovery discovery = draw.oneOf(Discovery.values());
+    boolean childJvm = draw.percent(20) && hasFaults(conditions);
+    int threads = draw.between(3, 6);
+    return new Setup(
+        conditions,
+        client,
+        durability,
+        shared,
+        consistency,
+        // A borrowed Jedis is one connection, so a pool that is used for writes has to use the
+        // master.
+        client == ClientType.JEDIS_POOL ? ReadFrom.MASTER : readFrom,
+        retriesWrites,
+        protocol,
+        childJvm && discovery == Discovery.EMBEDDED_VOTER ? Discovery.OBSERVER : discovery,
+        childJvm,
+        threads);
+  }
+
+  private static boolean hasFaults(Conditions conditions) {
+    return conditions == Conditions.TRANSIENT || conditions == Conditions.FAILOVERS;
+  }
+
+  boolean hasFaults() {
+    return hasFaults(conditions);
+  }
+
+  /** Timeouts are short where faults should exceed them, and long where no call may fail. */
+  Duration callTimeout() {
+    return Duration.ofSeconds(hasFaults() ? 2 : 20);
+  }
+
+  Duration socketTimeout() {
+    return Duration.ofMillis(hasFaults() ? 700 : 10_000);
+  }
+
+  private Duration downAfter() {
+    return Duration.ofSeconds(conditions == Conditions.FAILOVERS ? 1 : 30);
+  }
+
+  /** Starts a master, two replicas and three monitors. */
+  ReplicatedRedis deploy() {
+    return ReplicatedRedis.builder()
+        .copies(durability == Durability.REPLICATED ? 1 : 0)
+        .downAfter(downAfter())
+        // With the default backlog, each large pipeline could force a full resynchronization.
+        .serverArguments("--repl-backlog-size", "64mb")
+        .start();
+  }
+
+  <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints) {
+    // A thread needs a second connection to publish while it is subscribed.
+    GenericObjectPoolConfig<Object> pool = new GenericObjectPoolConfig<>();
+    pool.setMaxTotal(2 * threads + 2);
+    pool.setMaxIdle(2 * threads + 2);
+    builder
+        .masterName(endpoints.masterName())
+        .nodes(endpoints.nodes().toArray(NodeAddress[]::new))
+        .clientConfig(
+            DefaultJedisClientConfig.builder()
+                .clientName(CONNECTION_NAME)
+                .protocol(protocol)
+                .timeoutMillis((int) socketTimeout().toMillis())
+                .build())
+        .poolConfig(pool)
+        .startTimeout(Duration.ofSeconds(60))
+        .callTimeout(callTimeout())
+        .copyTimeout(socketTimeout())
+        .durability(durability)
+        .sharedConnections(shared)
+        .consistency(consistency)
+        .readFrom(readFrom);
+    if (retriesWrites) {
+      builder.retry(
+          RetryPolicy.DEFAULT.repeating(
+              SideEffect.LAST_WRITE_WINS,
+              SideEffect.CHECKED,
+              SideEffect.BLOCKING_POP,
+              SideEffect.ACCUMULATES));
+    }
+    NodeAddress[] monitors = endpoints.monitors().toArray(NodeAddress[]::new);
+    return switch (discovery) {
+      case EMBEDDED_VOTER -> builder.monitor(endpoints.embeddedVoter().orElseThrow());
+      case OBSERVER ->
+          builder.monitor(MonitorConfig.builder().voters(monitors).downAfter(downAfter()).build());
+      case SENTINEL_PROTOCOL -> builder.sentinels(monitors);
+    };
+  }
+}

@@ -1,0 +1,40 @@
+package io.github.jedisfailover.model;
+
+/** A broken guarantee, with the steps that show it. */
+record Violation(Kind kind, String detail) {
+
+  /** The guarantee that was broken. */
+  enum Kind {
+    APPLIED_TWICE,
+    /** A command took effect although its exception or error reply said that it had not. */
+    APPLIED_DESPITE_REFUSAL,
+    ACKNOWLEDGED_WRITE_LOST,
+    STALE_READ,
+    /** A reply cannot belong to the command that received it. */
+    FOREIGN_REPLY,
+    UNDOCUMENTED_EXCEPTION,
+    /** A call failed although nothing happened that may fail it. */
+    NEEDLESS_FAILURE,
+    DEADLINE_MISSED,
+    DIFFERS_FROM_JEDIS,
+    /** The client did not recover after a fault, or a call never returned. */
+    NO_PROGRESS,
+    /** The scenario could not be completed, for example because the monitors did not fail over. */
+    ABORTED
+  }
+
+  /** Reads what {@link #toLine} wrote. */
+  static Violation fromLine(String line) {
+    String[] parts = line.split(" ", 2);
+    return new Violation(Kind.valueOf(parts[0]), parts[1].replace('\f', '\n'));
+  }
+
+  String toLine() {
+    return kind + " " + detail.replace("\r", "").replace('\n', '\f');
+  }
+
+  @Override
+  public String toString() {
+    return kind + ": " + detail;
+  }
+}

@@ -1,0 +1,107 @@
+package io.github.jedisfailover.model;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** One thread of the application. It runs its program until it is stopped. */
+final class Worker {
+  private final Client client;
+  private final Program program;
+  private final PhaseModel model;
+  private final StepChecker checker;
+  private final List<StepChecker.Result> history = new ArrayList<>();
+  private final AtomicLong succeeded = new AtomicLong();
+  private final Thread thread;
+  private volatile boolean stopping;
+  private volatile Step current;
+
+  Worker(int number, Client client, Program program, PhaseModel model) {
+    this.client = client;
+    this.program = program;
+    this.model = model;
+    checker = new StepChecker(model);
+    thread = new Thread(this::run, "model-thread-" + number);
+    thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(
+        (t, e) ->
+            model
+                .violations()
+                .add(
+                    Violation.Kind.ABORTED,
+                    current
+                        + " ended its thread: "
+                        + e
+                        + " at "
+                        + Arrays.toString(e.getStackTrace())));
+  }
+
+  private void run() {
+    try (Session session = client.session()) {
+      while (!stopping) {
+        Step step = program.next();
+        current = step;
+        StepChecker.Result result = checker.check(step, () -> Execution.run(client, session, step));
+        Thread.interrupted(); // An interrupt concerns only the step during which it arrives.
+        if (model.guarantees().isCalm()) {
+          history.add(result);
+        }
+        if (result.observations().stream().anyMatch(this::mayTakeEffectLater)) {
+          program.retireKeys();
+        }
+        if (result.succeeded()) {
+          succeeded.incrementAndGet();
+        } else {
+          Waiting.hold(
+              2); // An application backs off too, and a busy loop would starve the servers.
+        }
+      }
+    }
+  }
+
+  private boolean mayTakeEffectLater(Observation observation) {
+    return observation.outcome().kind() == Outcome.Kind.UNKNOWN
+        || model.guarantees().mayRepeat(observation.command());
+  }
+
+  void start() {
+    thread.start();
+  }
+
+  void interrupt() {
+    thread.interrupt();
+  }
+
+  void requestStop() {
+    stopping = true;
+  }
+
+  boolean hasStopped() {
+    return !thread.isAlive();
+  }
+
+  long succeededSteps() {
+    return succeeded.get();
+  }
+
+  /** Returns the steps of a phase without faults. The thread must have stopped. */
+  List<StepChecker.Result> history() {
+    return history;
+  }
+
+  /** Checks the final data of this thread's keys. The thread must have stopped. */
+  void audit(Snapshot data) {
+    checker.audit(data);
+  }
+
+  @Override
+  public String toString() {
+    return thread.getName()
+        + " in "
+        + current
+        + " at "
+        + Stream.of(thread.getStackTrace()).limit(16).toList();
+  }
+}
