@@ -40,7 +40,7 @@ class ClientModelIT {
   }
 
   private static void replay(long seed) {
-    ScenarioRun run = ScenarioRun.of(seed);
+    ScenarioRun run = runAndPrint(seed);
     assertTrue(run.passed(), run::report);
   }
 
@@ -49,10 +49,7 @@ class ClientModelIT {
     long end = System.nanoTime() + time.toNanos();
     long seed = first;
     do {
-      long start = System.nanoTime();
-      ScenarioRun run = ScenarioRun.of(seed++);
-      long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
-      System.out.println(millis + " ms: " + (run.passed() ? run.summary() : run.report()));
+      ScenarioRun run = runAndPrint(seed++);
       if (!run.passed()) {
         failures.add(run.report());
       }
@@ -60,5 +57,13 @@ class ClientModelIT {
     String heading = "%d of the seeds %d to %d failed".formatted(failures.size(), first, seed - 1);
     System.out.println(heading);
     assertTrue(failures.isEmpty(), () -> heading + "\n" + String.join("\n", failures));
+  }
+
+  private static ScenarioRun runAndPrint(long seed) {
+    long start = System.nanoTime();
+    ScenarioRun run = ScenarioRun.of(seed);
+    long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
+    System.out.println(millis + " ms: " + (run.passed() ? run.summary() : run.report()));
+    return run;
   }
 }

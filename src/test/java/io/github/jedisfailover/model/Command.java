@@ -11,6 +11,7 @@ import java.util.List;
  */
 record Command(Verb verb, Family family, String key, String token, int size) {
   static final char PADDING = '~';
+  static final String RAISED_BY = " raised by ";
 
   /** Returns the token, padded to the size of the command. */
   String value() {
@@ -30,7 +31,7 @@ record Command(Verb verb, Family family, String key, String token, int size) {
   /** Returns the error with which a failing script ends. */
   String errorText() {
     List<String> words = Scripts.ERROR_WORDS;
-    return words.get(Math.floorMod(token.hashCode(), words.size())) + " raised by " + token + ".";
+    return words.get(Math.floorMod(token.hashCode(), words.size())) + RAISED_BY + token + ".";
   }
 
   List<String> keys() {

@@ -50,7 +50,7 @@ final class Elements {
           Violation.Kind.FOREIGN_REPLY, "yields " + element + ", which was never pushed to it");
     } else if (push.wasRefused()) {
       trail.report(Violation.Kind.APPLIED_DESPITE_REFUSAL, "holds the element of " + push);
-    } else if (!seen.add(element) && !guarantees.mayRepeat(push.command())) {
+    } else if (!seen.add(element) && !guarantees.mayRepeat(push)) {
       trail.report(Violation.Kind.APPLIED_TWICE, "holds a duplicate from " + push);
     }
   }

@@ -27,6 +27,14 @@ enum Fault {
   PAUSE_JVM,
   PAUSE_JVM_DURING_SWITCHOVER;
 
+  /** Whether a master is demoted or replaced, which also affects idle connections. */
+  boolean changesRoles() {
+    return this == SWITCHOVER
+        || this == DEMOTE_AND_PROMOTE
+        || this == REVERSE_REPLICATION
+        || this == KILL_MASTER;
+  }
+
   /** Returns the faults that a setup allows. A fault that is listed twice is twice as likely. */
   static List<Fault> possibleIn(Setup setup) {
     List<Fault> faults =

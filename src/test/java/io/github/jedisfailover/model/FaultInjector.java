@@ -42,8 +42,7 @@ final class FaultInjector {
     switch (phase.fault()) {
       case NONE -> application.awaitSteps(200);
       case REPLICATION_LAG -> {
-        replicas.forEach(
-            r -> r.command("CLIENT", "PAUSE", Integer.toString(phase.millis()), "WRITE"));
+        delayReplication(phase.millis());
         hold();
       }
       case SWITCHOVER -> switchover();
@@ -66,12 +65,21 @@ final class FaultInjector {
       case PAUSE_JVM -> application.whilePaused(this::hold);
       case PAUSE_JVM_DURING_SWITCHOVER -> application.whilePaused(this::switchover);
     }
-    if (phase.dropsConnections()) {
-      for (int round = 0; round < DROP_ROUNDS; round++) {
-        application.awaitSteps(draw.between(5, 20));
-        redis.nodes().stream().filter(RedisNode::isAlive).forEach(this::dropSomeConnections);
+  }
+
+  /** Closes connections of the client, sometimes while its writes wait for lagging replicas. */
+  void dropConnections() {
+    for (int round = 0; round < DROP_ROUNDS; round++) {
+      application.awaitSteps(draw.between(5, 20));
+      if (draw.percent(50)) {
+        delayReplication(50);
       }
+      redis.nodes().stream().filter(RedisNode::isAlive).forEach(this::dropSomeConnections);
     }
+  }
+
+  private void delayReplication(int millis) {
+    redis.replicas().forEach(r -> operate(r, "CLIENT", "PAUSE", Integer.toString(millis), "WRITE"));
   }
 
   private void hold() {

@@ -33,9 +33,16 @@ record Guarantees(Setup setup, Phase phase) {
             && setup.durability() != Durability.REPLICATED;
   }
 
-  /** Whether the client may run the command twice. It never retries scripts or messages. */
-  boolean mayRepeat(Command command) {
+  /**
+   * Whether the client may run the command twice. It never retries scripts, messages, transactions
+   * or the commands of a borrowed {@code Jedis}.
+   */
+  boolean mayRepeat(Observation observation) {
+    Command command = observation.command();
+    Step.Form form = observation.step().form();
     return setup.retriesWrites()
+        && setup.client() != Setup.ClientType.JEDIS_POOL
+        && (form == Step.Form.SINGLE || form == Step.Form.PIPELINE)
         && !isCalm()
         && command.verb().writes()
         && !command.verb().isScript()

@@ -4,6 +4,7 @@ package io.github.jedisfailover.model;
  * One period of load with one fault. The data are checked and deleted after each phase, while the
  * client and its connections live on.
  *
+ * @param whileIdle whether the fault comes and goes before the load, unseen by any call
  * @param leadSteps how many steps succeed before the fault begins
  * @param millis how long the fault lasts, if it has a duration
  * @param interrupts whether the calling threads are interrupted at random moments
@@ -13,10 +14,22 @@ package io.github.jedisfailover.model;
 record Phase(
     int number,
     Fault fault,
+    Load load,
+    boolean whileIdle,
     int leadSteps,
     int millis,
     boolean interrupts,
     boolean dropsConnections) {
+
+  /** The kinds of steps that the threads prefer. */
+  enum Load {
+    /** Each thread draws its own mix. */
+    MIXED,
+    /** All threads send mostly small single writes. */
+    SMALL_WRITES,
+    /** Every third thread sends mostly large pipelines, and the others small single writes. */
+    BULK_BESIDE_SMALL_WRITES
+  }
 
   static Phase draw(int number, Setup setup, Draw draw) {
     Fault fault = draw.from(Fault.possibleIn(setup));
@@ -32,6 +45,8 @@ record Phase(
     return new Phase(
         number,
         fault,
+        draw.oneOf(Load.MIXED, Load.MIXED, Load.SMALL_WRITES, Load.BULK_BESIDE_SMALL_WRITES),
+        draw.percent(25) && number > 0 && fault.changesRoles() && setup.hasFaults(),
         draw.magnitude(3, 100),
         millis,
         draw.percent(35) && setup.hasFaults(),

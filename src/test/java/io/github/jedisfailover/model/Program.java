@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * threads that send nothing but small writes.
  */
 final class Program {
-  /** After this many bytes in large pipelines a program sends small ones, to bound the memory. */
+  /** Once this many bytes are left in retired lists, pipelines stay small to bound the memory. */
   private static final int BYTE_BUDGET = 40 << 20;
 
   private static final int SLOW_BUDGET = 2;
@@ -40,15 +40,23 @@ final class Program {
   private int tokens;
   private int generation;
   private long bytesLeft = BYTE_BUDGET;
+  private int bytesInLatestList;
   private int slowLeft = SLOW_BUDGET;
   private Optional<Command> cleanUp = Optional.empty();
 
-  Program(Draw draw, int phase, int thread) {
+  Program(Draw draw, Phase phase, int thread) {
     this.draw = draw;
-    this.phase = phase;
+    this.phase = phase.number();
     this.thread = thread;
-    kinds.addAll(Collections.nCopies(12, draw.oneOf(Kind.values())));
-    boolean isSpecialist = draw.percent(40);
+    Kind preferred =
+        switch (phase.load()) {
+          case MIXED -> draw.oneOf(Kind.values());
+          case SMALL_WRITES -> Kind.SINGLE_ADD;
+          case BULK_BESIDE_SMALL_WRITES -> thread % 3 == 0 ? Kind.LARGE_PIPELINE : Kind.SINGLE_ADD;
+        };
+    boolean isMixed = phase.load() == Phase.Load.MIXED;
+    kinds.addAll(Collections.nCopies(isMixed ? 12 : 100, preferred));
+    boolean isSpecialist = draw.percent(isMixed ? 20 : 60);
     for (Kind kind : Kind.values()) {
       kinds.addAll(Collections.nCopies(isSpecialist ? 0 : draw.oneOf(0, 1, 6), kind));
     }
@@ -67,6 +75,7 @@ final class Program {
    */
   void retireKeys() {
     generation++;
+    bytesLeft -= cleanUp.isPresent() ? bytesInLatestList : 0;
     cleanUp = Optional.empty();
   }
 
@@ -128,7 +137,7 @@ final class Program {
         commands.addAll(batch(1, 100));
       }
     }
-    bytesLeft -= bytes;
+    bytesInLatestList = bytes;
     cleanUp = Optional.of(new Command(Verb.DEL, Family.LIST, list, token(), 1));
     return commands;
   }

@@ -63,11 +63,15 @@ final class Reference {
           !observation.command().family().isShared()
               && (observation.command().verb().writes() || !observation.mayBeStale());
       if (isComparable && !observation.outcome().equals(expected.outcome(i))) {
-        differs(observation + ", but plain Jedis gives " + expected.outcome(i));
+        differs(
+            observation.command().verb().name(),
+            observation + ", but plain Jedis gives " + expected.outcome(i));
       }
     }
     if (!actual.messages().equals(expected.messages())) {
-      differs(step + " received " + actual.messages() + ", but plain Jedis " + expected.messages());
+      differs(
+          "messages",
+          step + " received " + actual.messages() + ", but plain Jedis " + expected.messages());
     }
   }
 
@@ -79,12 +83,14 @@ final class Reference {
       Snapshot.Entry found = actual.entries().get(key);
       Snapshot.Entry wanted = expected.entries().get(key);
       if (!Objects.equals(found, wanted)) {
-        differs("%s ends as %.200s, but with plain Jedis as %.200s".formatted(key, found, wanted));
+        differs(
+            "data",
+            "%s ends as %.200s, but with plain Jedis as %.200s".formatted(key, found, wanted));
       }
     }
   }
 
-  private void differs(String detail) {
-    violations.add(Violation.Kind.DIFFERS_FROM_JEDIS, detail);
+  private void differs(String topic, String detail) {
+    violations.add(Violation.Kind.DIFFERS_FROM_JEDIS, topic, detail);
   }
 }

@@ -43,8 +43,7 @@ final class Register implements KeyModel {
     checkReply(observation, replyPattern);
     // The first attempt of a retried pipeline may still run after the second one.
     mayRollBack |=
-        guarantees.mayRepeat(observation.command())
-            && observation.step().form() == Step.Form.PIPELINE;
+        guarantees.mayRepeat(observation) && observation.step().form() == Step.Form.PIPELINE;
     if (observation.hasReply() && !mayRollBack) {
       possible.clear();
     }

@@ -13,13 +13,17 @@ record Scenario(long seed, Setup setup, List<Phase> phases) {
           case CALM, FAILOVERS -> 2;
           case PLANNED, TRANSIENT -> 3;
         };
-    Draw draw = new Draw(seed, 1);
+
     return new Scenario(
-        seed, setup, IntStream.range(0, count).mapToObj(n -> Phase.draw(n, setup, draw)).toList());
+        seed,
+        setup,
+        IntStream.range(0, count)
+            .mapToObj(n -> Phase.draw(n, setup, new Draw(seed, 1, n)))
+            .toList());
   }
 
   Program program(Phase phase, int thread) {
-    return new Program(new Draw(seed, 2, phase.number(), thread), phase.number(), thread);
+    return new Program(new Draw(seed, 2, phase.number(), thread), phase, thread);
   }
 
   /** Returns the choices that the fault injector makes in a phase. */

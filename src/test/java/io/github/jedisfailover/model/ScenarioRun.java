@@ -48,12 +48,21 @@ final class ScenarioRun {
   private List<Violation> run(ReplicatedRedis redis, Application application, Phase phase) {
     redis.master().command("FLUSHALL");
     redis.heal();
-    redis.nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
     FaultInjector injector =
         new FaultInjector(redis, application, phase, scenario.faultChoices(phase));
+    if (phase.whileIdle()) {
+      injector.inject();
+      redis.heal();
+    }
+    redis.nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
     application.begin(phase, redis.master().address());
     application.awaitSteps(phase.leadSteps());
-    injector.inject();
+    if (!phase.whileIdle()) {
+      injector.inject();
+    }
+    if (phase.dropsConnections()) {
+      injector.dropConnections();
+    }
     application.awaitSteps(STEPS_AFTER_FAULT);
     application.end();
     redis.heal();

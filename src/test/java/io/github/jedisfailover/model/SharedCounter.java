@@ -44,7 +44,7 @@ final class SharedCounter {
     if (adds) {
       sawRefusal |= observation.wasRefused();
       unknown += observation.outcome().kind() == Outcome.Kind.UNKNOWN ? 1 : 0;
-      mayHaveRepeated |= guarantees.mayRepeat(observation.command());
+      mayHaveRepeated |= guarantees.mayRepeat(observation);
     }
     if (!observation.hasReply()) {
       return;

@@ -26,7 +26,7 @@ final class SharedQueue {
       elements.pushed(observation);
       return;
     }
-    mayHaveRepeatedPop |= guarantees.mayRepeat(observation.command());
+    mayHaveRepeatedPop |= guarantees.mayRepeat(observation);
     if (observation.outcome().kind() == Outcome.Kind.UNKNOWN) {
       unknownPops++;
     } else if (observation.hasReply() && !observation.reply().equals(Replies.NIL)) {

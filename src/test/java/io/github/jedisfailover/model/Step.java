@@ -44,6 +44,11 @@ record Step(
         commands.stream().map(Command::verb).collect(Collectors.toCollection(TreeSet::new));
     long bytes = commands.stream().mapToLong(Command::size).sum();
     return "step %d %s of %d commands and %d bytes %s"
-        .formatted(number, form, commands.size(), bytes, verbs);
+        .formatted(
+            number,
+            form,
+            commands.size(),
+            bytes,
+            verbs.size() > 6 ? "with " + verbs.size() + " verbs" : verbs);
   }
 }

@@ -99,8 +99,20 @@ final class StepChecker {
               .map(frame -> "\n      at " + frame)
               .collect(Collectors.joining());
       String cause = failure.getCause() == null ? "" : ", caused by " + failure.getCause();
-      report(kind, step + " threw " + failure + cause + origin);
+      report(kind, topic(failure), step + " threw " + failure + cause + origin);
     }
+  }
+
+  /** Returns the type of an exception and the gist of its root cause. */
+  private static String topic(RuntimeException failure) {
+    Throwable root = failure;
+    while (root.getCause() != null) {
+      root = root.getCause();
+    }
+    String message = String.valueOf(root.getMessage());
+    String gist =
+        message.contains(Command.RAISED_BY) ? "script" : message.replaceAll("\\d|@.*", "");
+    return failure.getClass() + " " + gist;
   }
 
   private void checkMessages(List<Observation> publications, List<String> messages) {
@@ -156,8 +168,15 @@ final class StepChecker {
   }
 
   private void report(Violation.Kind kind, String detail) {
+    report(kind, "", detail);
+  }
+
+  private void report(Violation.Kind kind, String topic, String detail) {
     model
         .violations()
-        .add(kind, Thread.currentThread().getName() + ", after step " + previous + ": " + detail);
+        .add(
+            kind,
+            topic,
+            Thread.currentThread().getName() + ", after step " + previous + ": " + detail);
   }
 }

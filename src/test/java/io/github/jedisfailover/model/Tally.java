@@ -48,7 +48,7 @@ final class Tally implements KeyModel {
       return;
     }
     // A retried pipeline runs its removals again, after commands that follow them.
-    boolean mayRepeat = guarantees.mayRepeat(observation.command());
+    boolean mayRepeat = guarantees.mayRepeat(observation);
     mayRollBack |= mayRepeat && observation.step().form() == Step.Form.PIPELINE;
     lowest = mayRollBack ? 0 : lowest;
     switch (effect) {

@@ -30,7 +30,7 @@ final class Trail {
     if (!hasReported) {
       hasReported = true;
       String steps = latest.stream().map(o -> "\n      " + o).collect(Collectors.joining());
-      violations.add(kind, key + " " + problem + steps);
+      violations.add(kind, "key", key + " " + problem + steps);
     }
   }
 }

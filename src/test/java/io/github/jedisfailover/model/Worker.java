@@ -63,7 +63,7 @@ final class Worker {
 
   private boolean mayTakeEffectLater(Observation observation) {
     return observation.outcome().kind() == Outcome.Kind.UNKNOWN
-        || model.guarantees().mayRepeat(observation.command());
+        || model.guarantees().mayRepeat(observation);
   }
 
   void start() {
