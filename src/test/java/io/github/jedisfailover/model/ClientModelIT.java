@@ -24,7 +24,12 @@ import org.junit.jupiter.api.TestFactory;
  * </ul>
  */
 class ClientModelIT {
-  private static final String SHORT_ROUND = "1,2,3";
+  /**
+   * These seeds cover all conditions, client types and durabilities, and a paused JVM. Most of them
+   * have found a fault. Any change to the order of the draws gives them other scenarios, so check
+   * what they cover after such a change.
+   */
+  private static final String SHORT_ROUND = "12,13,32,39,40,47,136,138,451,567";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {

@@ -2,7 +2,6 @@ package io.github.jedisfailover.model;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -14,29 +13,38 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Counts how often each node delivers each published message, with a plain subscriber per node.
- * Messages are replicated, so each node delivers a message once if it was published once.
+ * Messages are replicated, so each node delivers a message once if it was published once. A
+ * restarted node may replay messages from its master's backlog, so each process is counted apart.
  */
 final class Deliveries implements AutoCloseable {
   static final String CHANNEL = "news";
 
-  private final Map<NodeAddress, Map<String, Integer>> counts = new LinkedHashMap<>();
+  private final List<NodeAddress> nodes;
+  private final Map<String, Map<String, Integer>> countsByRunId = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, String> latestMessages = new ConcurrentHashMap<>();
   private final Map<NodeAddress, Jedis> connections = new ConcurrentHashMap<>();
   private final Queue<Observation> published = new ConcurrentLinkedQueue<>();
   private volatile boolean closed;
   private int markers;
 
   Deliveries(List<NodeAddress> nodes) {
-    for (NodeAddress node : nodes) {
-      Map<String, Integer> received = new ConcurrentHashMap<>();
-      counts.put(node, received);
-      Waiting.startDaemon("subscriber", () -> listen(node, received));
-    }
+    this.nodes = nodes;
+    nodes.forEach(node -> Waiting.startDaemon("subscriber", () -> listen(node)));
   }
 
-  private void listen(NodeAddress node, Map<String, Integer> received) {
+  private void listen(NodeAddress node) {
     while (!closed) {
       try (Jedis jedis = Endpoints.connect(node)) {
         connections.put(node, jedis);
+        String runId =
+            jedis
+                .info("server")
+                .lines()
+                .filter(line -> line.startsWith("run_id:"))
+                .findAny()
+                .orElseThrow();
+        Map<String, Integer> received =
+            countsByRunId.computeIfAbsent(runId, id -> new ConcurrentHashMap<>());
         jedis.subscribe(
             new JedisPubSub() {
               @Override
@@ -49,6 +57,7 @@ final class Deliveries implements AutoCloseable {
               @Override
               public void onMessage(String channel, String message) {
                 received.merge(message, 1, Integer::sum);
+                latestMessages.put(node, message);
               }
             },
             CHANNEL);
@@ -70,7 +79,7 @@ final class Deliveries implements AutoCloseable {
           Waiting.until(
               () -> {
                 jedis.publish(CHANNEL, marker);
-                return counts.values().stream().allMatch(received -> received.containsKey(marker));
+                return nodes.stream().map(latestMessages::get).allMatch(marker::equals);
               });
       if (!arrived) {
         throw new IllegalStateException("a message at " + master + " did not reach all nodes");
@@ -82,8 +91,8 @@ final class Deliveries implements AutoCloseable {
     for (Observation publication : published) {
       String message = publication.command().token();
       List<Integer> perNode =
-          counts.values().stream().map(c -> c.getOrDefault(message, 0)).toList();
-      String detail = "the nodes delivered a message " + perNode + " times: ";
+          countsByRunId.values().stream().map(c -> c.getOrDefault(message, 0)).toList();
+      String detail = "the servers delivered a message " + perNode + " times: ";
       if (Collections.max(perNode) > 1) {
         violations.add(Violation.Kind.APPLIED_TWICE, detail + publication);
       } else if (Collections.max(perNode) > 0 && publication.wasRefused()) {
@@ -94,7 +103,7 @@ final class Deliveries implements AutoCloseable {
       }
     }
     published.clear();
-    counts.values().forEach(Map::clear);
+    countsByRunId.values().forEach(Map::clear);
   }
 
   @Override

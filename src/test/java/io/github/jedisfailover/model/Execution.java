@@ -28,6 +28,9 @@ final class Execution {
   /** Whether all commands were queued, so that an exception now speaks for all of them. */
   private boolean queuedAll;
 
+  /** Whether an interrupt ended a subscription. Jedis then leaves its connection subscribed. */
+  private boolean isStillSubscribed;
+
   private Execution(Client client, Session session, Step step) {
     this.client = client;
     this.session = session;
@@ -47,7 +50,7 @@ final class Execution {
       // As with try-with-resources, a Jedis goes back after a failure that may leave it in any
       // state.
       boolean isUsable = execution.failures.isEmpty() || step.form() == Step.Form.SINGLE;
-      session.endStep(step.keepsConnection() && isUsable);
+      session.endStep(step.keepsConnection() && isUsable && !execution.isStillSubscribed);
     } catch (RuntimeException e) {
       execution.failures.add(e);
     }
@@ -192,6 +195,7 @@ final class Execution {
           }
         };
     session.subscribe(listener, step.commands().stream().map(Command::key).toArray(String[]::new));
+    isStillSubscribed = listener.isSubscribed();
   }
 
   private void publishToOwnChannels() {

@@ -95,9 +95,14 @@ record Guarantees(Setup setup, Phase phase) {
     return failure instanceof JedisConnectionException && holdsConnection(step);
   }
 
-  /** Returns how long one call of the step may take. A subscription has no deadline. */
+  /**
+   * Returns how long one call of the step may take. A subscription has no deadline. The time that a
+   * blocking command spends at a server does not count, so it has none while the master is frozen.
+   */
   Optional<Duration> deadline(Step step) {
-    if (step.form() == Step.Form.SUBSCRIPTION) {
+    boolean freezesMaster =
+        phase.fault() == Fault.FREEZE_MASTER || phase.fault() == Fault.FREEZE_UNTIL_FAILOVER;
+    if (step.form() == Step.Form.SUBSCRIPTION || step.blocks() && freezesMaster) {
       return Optional.empty();
     }
     Duration limit = setup.callTimeout().plus(DEADLINE_SLACK);
