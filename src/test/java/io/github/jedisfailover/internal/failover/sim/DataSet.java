@@ -97,6 +97,11 @@ final class DataSet {
     backlog = offset;
   }
 
+  /** Whether INFO shows a position in an earlier history. */
+  boolean continuesAnother() {
+    return formerUntil > 0;
+  }
+
   /** A replica comes: a master without a backlog begins a history of its own for it. */
   void feed(String nextId) {
     if (backlog == NONE) {

@@ -22,6 +22,7 @@ final class DecisionAudit {
   private final SimWorld w;
   private SimRedis master;
   private String process;
+  private int incarnation;
   private long epoch;
 
   /** The data of the node that acknowledged the newest write. Other writes are lost already. */
@@ -36,8 +37,16 @@ final class DecisionAudit {
   /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
   private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
 
-  /** When the last promotion was sent to a process, if Sentinel considered the master down. */
-  private final Map<String, Long> sentWhileDown = new HashMap<>();
+  /**
+   * The state of the master when a promotion was sent.
+   *
+   * @param down whether Sentinel considered it down
+   * @param gone whether its process had exited, and no monitor could know of a new one yet
+   */
+  private record Promotion(long sentAt, boolean down, boolean gone) {}
+
+  /** The last promotion that was sent to each process. */
+  private final Map<String, Promotion> promotions = new HashMap<>();
 
   final BitSet acknowledged = new BitSet();
   final List<Verdict> exceptions = new ArrayList<>();
@@ -87,13 +96,15 @@ final class DecisionAudit {
     return w.now - lastDownAt <= w.decisionMillis();
   }
 
-  /** A monitor sends a promotion. A frozen replica executes it later, and nobody can recall it. */
+  /** A monitor sends a promotion. It may be executed much later, and nobody can recall it. */
   void promotionSent(SimRedis next) {
-    if (wasDown()) {
-      sentWhileDown.put(next.runId, w.now);
-    } else {
-      sentWhileDown.remove(next.runId);
-    }
+    promotions.put(next.runId, promotionNow());
+  }
+
+  private Promotion promotionNow() {
+    SimRedis old = master == null ? null : w.nodes.get(master.address);
+    boolean gone = old != null && (!old.alive || w.now - old.readyAt() <= w.decisionMillis());
+    return new Promotion(w.now, wasDown(), gone);
   }
 
   /** Just before a replica is promoted, which changes what it reports. */
@@ -122,6 +133,7 @@ final class DecisionAudit {
     }
     master = next;
     process = next.runId;
+    incarnation = next.incarnation;
     epoch = by.masterEpoch();
     if (elected || restarted) {
       unavailableSince = w.now;
@@ -132,14 +144,18 @@ final class DecisionAudit {
 
   private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
     long downMillis = w.now - unavailableSince;
-    Long sentAt = sentWhileDown.remove(next.runId);
-    boolean pending = sentAt != null && w.now - sentAt <= w.settings.failoverTimeoutMillis();
-    boolean down = pending || wasDown();
+    Promotion now = promotionNow();
+    Promotion sent = promotions.getOrDefault(next.runId, now);
+    promotions.remove(next.runId);
+    boolean pending = w.now - sent.sentAt() <= w.settings.failoverTimeoutMillis();
+    boolean down = now.down() || pending && sent.down();
+    boolean gone = now.gone() || pending && sent.gone();
     Optional<SimRedis> replica =
         alternatives.containsKey(next.runId)
             ? alternatives.remove(next.runId)
             : SentinelChoice.among(w, old, by, downMillis, next);
-    SimRedis theirs = down || old.alive && !old.master() ? replica.orElse(old) : old;
+    boolean replaced = old.alive ? !old.master() || down && quorumMissed(old) : down;
+    SimRedis theirs = replaced ? replica.orElse(old) : old;
     gained |= !onlyIn(next.data.ids(), theirs.keptWrites()).isEmpty();
     BitSet dropped = onlyIn(theirs.keptWrites(), next.data.ids());
     if (dropped.isEmpty()) {
@@ -148,7 +164,7 @@ final class DecisionAudit {
     boolean tail = dropped.length() - dropped.nextSetBit(0) <= TAIL_IDS;
     Optional<Verdict> exception =
         theirs == old
-            ? excuseForLeaving(old, next, down, tail)
+            ? excuseForLeaving(old, next, down, gone, tail)
             : excuseForPassingOver(old, next, theirs);
     exceptions.add(
         exception.orElseThrow(
@@ -158,6 +174,13 @@ final class DecisionAudit {
                         .formatted(next, dropped.cardinality(), theirs))));
   }
 
+  /** Whether a quorum ran for {@code downAfter} before this master answered PING again. */
+  private boolean quorumMissed(SimRedis old) {
+    boolean back = old.answersSince(w.now) && old.incarnation > incarnation;
+    long since = (back ? old.startedAt : w.now) - (w.settings.downAfterMillis() - 100);
+    return w.monitors.stream().filter(m -> m.startedAt <= since).count() >= w.settings.quorum();
+  }
+
   private BitSet onlyIn(BitSet writes, BitSet others) {
     writes.and(served.ids());
     writes.andNot(others);
@@ -165,7 +188,7 @@ final class DecisionAudit {
   }
 
   private Optional<Verdict> excuseForLeaving(
-      SimRedis old, SimRedis next, boolean down, boolean tail) {
+      SimRedis old, SimRedis next, boolean down, boolean gone, boolean tail) {
     boolean unobserved = !wasWatchedSince(Math.min(old.endedAt, w.now) - 2 * WARM_UP_MILLIS);
     if (next.order == SimRedis.Order.PEOPLE) {
       return Optional.of(Verdict.OPERATOR_PROMOTION);
@@ -180,11 +203,12 @@ final class DecisionAudit {
     } else if (!tail && !unobserved) {
       return Optional.empty();
     }
-    boolean justBack = old.alive && w.now - old.readyAt() <= w.decisionMillis();
-    if (old.alive && old.disk.kind != SimDisk.Kind.AOF && old.version < 7) {
+    // After two restarts, the snapshot has the replication ID of a process that nobody accepted.
+    boolean unknownAge = old.version < 7 || old.incarnation > incarnation + 1;
+    if (old.alive && old.disk.kind != SimDisk.Kind.AOF && unknownAge) {
       return Optional.of(Verdict.UNPROVEN_SNAPSHOT);
     }
-    return !old.alive || justBack ? Optional.of(Verdict.EARLY_FAILOVER) : Optional.empty();
+    return gone ? Optional.of(Verdict.EARLY_FAILOVER) : Optional.empty();
   }
 
   private Optional<Verdict> excuseForPassingOver(SimRedis old, SimRedis next, SimRedis theirs) {

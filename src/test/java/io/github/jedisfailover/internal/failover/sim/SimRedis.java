@@ -45,6 +45,7 @@ final class SimRedis {
   private long keysLoaded = 1;
 
   private long writesAtStart = 1;
+  private boolean loadedPosition = true;
 
   int priority = 100;
 
@@ -106,6 +107,7 @@ final class SimRedis {
     expireKeys(now);
     keysLoaded = data.keys();
     writesAtStart = data.writes;
+    loadedPosition = data.continuesAnother();
     copying.start(replica && disk.tellsHowFar());
   }
 
@@ -143,10 +145,10 @@ final class SimRedis {
     return writesAtStart == 0;
   }
 
-  /** Redis 6.2 shows the same as after the loss of its volume. */
+  /** Redis 6.2, and a master that never had a replica, then look as if the volume was lost. */
   boolean loadedEmptySnapshotWithoutId() {
     boolean snapshot = disk.kind != SimDisk.Kind.AOF && writesAtStart > 0;
-    return snapshot && version < SEVEN && keysLoaded == 0 && master();
+    return snapshot && !loadedPosition && keysLoaded == 0 && master();
   }
 
   /** The writes that it has, or that its next process will load. */

@@ -9,7 +9,8 @@ enum Verdict {
   SERVED_SOONER("worse a: only by writes that Sentinel refused"),
   GUARD("worse b: a persistent group is not started empty, which needs an operator"),
   EARLY_FAILOVER("worse c: the unreplicated tail of a master that exited (row 4)"),
-  EMPTY_SNAPSHOT("worse d: a Redis 6.2 snapshot without keys looks like a lost volume"),
+  EMPTY_SNAPSHOT(
+      "worse d: a snapshot without keys and without a position looks like a lost volume"),
   MASTER_IS_REPLICA("worse e: two disks that nothing orders (row 9)"),
   UNPROVEN_SNAPSHOT("worse f: the unreplicated tail of a snapshot of unknown age (row 7)"),
   LATE_MONITORS("worse g: a replica fell behind unobserved"),
