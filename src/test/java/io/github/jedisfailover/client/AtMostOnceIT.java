@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -141,6 +142,37 @@ class AtMostOnceIT {
       assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
       assertThat(stage.one.command("GET", "order")).isEqualTo("paid");
       assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, GET", "true, GET", "false, PUBLISH", "true, PUBLISH"})
+  void aScriptThatADemotedMasterRanIsRetriedUnlessItPublishes(boolean genuine, String command)
+      throws Exception {
+    String script = "return redis.call('%s', unpack(ARGV))".formatted(command);
+    List<String> arguments = command.equals("GET") ? List.of("order") : List.of("ship", "1");
+    HandFedSource source = HandFedSource.of(stage.master, stage.two);
+    try (RedisFailoverClient own = stage.client();
+        RedisFailover failover =
+            RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
+      AbstractPipeline pipeline = (genuine ? failover.redisClient() : own).pipelined();
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      pipeline.set("order", "paid");
+      Response<Object> reply = pipeline.eval(script, List.of(), arguments);
+
+      Future<Throwable> call = stage.callers.submit(() -> catchThrowable(pipeline::close));
+      await().until(() -> stage.master.calls("eval") > 0);
+      stage.source.say(stage.one, stage.master);
+      source.say(stage.one, stage.master);
+
+      if (command.equals("GET")) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(reply.get()).isEqualTo("paid");
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.one.calls("eval")).isZero();
+      }
     }
   }
 

@@ -124,7 +124,8 @@ class FailoverIT {
   void aScriptRefusedMidwayIsNotRepeated() {
     try (RedisFailoverClient redis = stage.client()) {
       assertThatThrownBy(() -> redis.eval("return redis.error_reply('READONLY by hand')"))
-          .isInstanceOf(OutcomeUnknownException.class);
+          .isInstanceOf(JedisDataException.class);
+      assertThat(stage.master.calls("eval")).isEqualTo(1);
     }
   }
 

@@ -81,9 +81,16 @@ record Guarantees(Setup setup, Phase phase) {
   boolean mayFail(Step step) {
     return switch (setup.conditions()) {
       case CALM -> false;
-      case PLANNED -> holdsConnection(step) || step.form().isBoundToOneMaster();
+      case PLANNED ->
+          holdsConnection(step) || step.form().isBoundToOneMaster() || publishesByScript(step);
       case TRANSIENT, FAILOVERS -> true;
     };
+  }
+
+  /** A demoted master runs such a script behind refused writes, and it must not run twice. */
+  private static boolean publishesByScript(Step step) {
+    return step.form() == Step.Form.PIPELINE
+        && step.commands().stream().anyMatch(command -> command.verb() == Verb.EVAL_PUBLISH);
   }
 
   /** Whether the manual names this exception, which is not an error reply, for such a step. */

@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.internal.lag.Fate;
+import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.DataWrites;
@@ -15,6 +16,7 @@ import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -23,6 +25,10 @@ import redis.clients.jedis.exceptions.JedisException;
  * is known of it. What may be sent again is the {@link BatchLedger}'s decision. Not thread-safe.
  */
 final class BatchCall {
+  private static final String IN_PART =
+      "Pipeline applied in part: a demoted master refused a write, and ran a later command that"
+          + " must not run twice";
+
   private final CallContext context;
   private final ScriptMemory scripts;
   private final CommandIntent intent;
@@ -61,6 +67,11 @@ final class BatchCall {
     return !command.reads() && DataWrites.contain(command.command().getArguments());
   }
 
+  /** A pipeline of Jedis' own has made the first attempt, and each command has its reply. */
+  void attemptedAt(NodePool node) {
+    ledger().attempted(commands.size(), replies(node, commands));
+  }
+
   /**
    * Settles all commands.
    *
@@ -82,11 +93,7 @@ final class BatchCall {
   }
 
   private void attemptAll(CallTrace trace) {
-    List<QueuedCommand<?>> pending = commands;
-    if (commands.get(0).hasArrived()) { // A pipeline of Jedis' own has made the first attempt.
-      ledger().attempted(commands.size(), commands.stream().map(this::reply).toList());
-      pending = pending();
-    }
+    List<QueuedCommand<?>> pending = ledger == null ? commands : pending();
     RuntimeException fatal = null;
     while (!pending.isEmpty() && fatal == null) {
       Lane lane;
@@ -177,15 +184,14 @@ final class BatchCall {
   private RuntimeException book(Lane lane, BatchAttempt attempt, List<QueuedCommand<?>> pending) {
     RuntimeException failure = attempt.failure();
     Failure kind = failure == null ? null : FailureClassifier.classify(failure, null);
-    List<BatchLedger.Reply> replies = new ArrayList<>(attempt.replies());
-    for (QueuedCommand<?> command : pending.subList(0, attempt.replies())) {
+    List<QueuedCommand<?>> answered = pending.subList(0, attempt.replies());
+    for (QueuedCommand<?> command : answered) {
       if (said(command) != BatchLedger.Reply.ANSWER && failure == null) {
         failure = (JedisDataException) command.reply();
         kind = Failure.REFUSED;
       }
-      replies.add(reply(command));
     }
-    ledger().attempted(attempt.sent(), replies);
+    ledger().attempted(attempt.sent(), replies(lane.pool(), answered));
     if (failure == null) {
       rounds.succeeded(lane);
       return null;
@@ -222,6 +228,32 @@ final class BatchCall {
         : BatchLedger.Effect.ONCE;
   }
 
+  /**
+   * A demoted master runs a script that does not write, but without the refused writes before it.
+   * That script had no effect unless it published a message, or the node became master again.
+   */
+  private List<BatchLedger.Reply> replies(NodePool node, List<QueuedCommand<?>> answered) {
+    List<BatchLedger.Reply> replies = new ArrayList<>(answered.size());
+    boolean demoted = false;
+    for (QueuedCommand<?> command : answered) {
+      boolean refused = isRefusedByReplica(command);
+      CommandArguments arguments = command.command().getArguments();
+      boolean noEffect =
+          demoted
+              && !refused
+              && scripts.knowsWithoutMessages(arguments)
+              && rounds.awaitReplaced(node);
+      replies.add(noEffect ? BatchLedger.Reply.REFUSAL : reply(command));
+      demoted |= refused;
+    }
+    return replies;
+  }
+
+  private static boolean isRefusedByReplica(QueuedCommand<?> command) {
+    return command.reply() instanceof JedisDataException error
+        && FailureClassifier.isDemotion(error, command.command().getArguments());
+  }
+
   /** One that may not last tells no more than none. */
   private BatchLedger.Reply reply(QueuedCommand<?> command) {
     BatchLedger.Reply said = said(command);
@@ -251,6 +283,7 @@ final class BatchCall {
     ledger.giveUp();
     int answered = 0;
     int unknown = 0;
+    JedisDataException demotion = null;
     RuntimeException first = null;
     for (int i = 0; i < commands.size(); i++) {
       QueuedCommand<?> command = commands.get(i);
@@ -265,6 +298,7 @@ final class BatchCall {
         default -> answered++;
       }
       if (failure == null) {
+        demotion = isRefusedByReplica(command) ? (JedisDataException) command.reply() : demotion;
         command.settle();
       } else {
         first = first == null ? failure : first;
@@ -272,6 +306,11 @@ final class BatchCall {
       }
     }
     report(first, answered, unknown);
+    if (demotion != null) { // Few programs look at the reply to each write.
+      throw context
+          .watch()
+          .unknown(CallWatch.PIPELINE, new OutcomeUnknownException(IN_PART, demotion));
+    }
   }
 
   private void report(RuntimeException first, int answered, int unknown) {

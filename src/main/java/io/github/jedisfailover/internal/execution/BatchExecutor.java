@@ -1,11 +1,13 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandClassifier;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.RouteTable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisException;
@@ -80,6 +82,16 @@ public final class BatchExecutor {
    * @throws RuntimeException if not all of them were answered by a node
    */
   public void run(List<QueuedCommand<?>> commands, CommandIntent wanted) {
+    run(commands, wanted, call -> {});
+  }
+
+  /** Goes on with commands that have the replies of a demoted master. */
+  void resume(List<QueuedCommand<?>> commands, NodePool demoted) {
+    run(commands, CommandIntent.MASTER_ONLY, call -> call.attemptedAt(demoted));
+  }
+
+  private void run(
+      List<QueuedCommand<?>> commands, CommandIntent wanted, Consumer<BatchCall> prepare) {
     ReadFrom policy = context.routes().policy();
     boolean guarded = session != null || ReadGuard.isNeededFor(policy);
     CommandIntent intent = guarded ? CommandIntent.MASTER_ONLY : wanted;
@@ -92,7 +104,9 @@ public final class BatchExecutor {
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     try {
-      run(new BatchCall(context, scripts, rounds, intent, commands), commands);
+      BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
+      prepare.accept(call);
+      run(call, commands);
     } finally {
       if (session != null && wanted == CommandIntent.MASTER_ONLY) {
         session.wrote();

@@ -326,6 +326,25 @@ final class CandidateRounds {
     begin(context.routes().table());
   }
 
+  /**
+   * Waits until this master has been replaced.
+   *
+   * @return {@code false} if the call ends before that
+   */
+  boolean awaitReplaced(NodePool master) {
+    try {
+      if (!master.isRetired()) {
+        context.trouble().accept(master.address());
+      }
+      while (!master.isRetired() && !isOver()) {
+        awaitNews(Long.MAX_VALUE);
+      }
+    } catch (JedisException interrupted) {
+      return false; // The flag stays set.
+    }
+    return master.isRetired();
+  }
+
   /** How long an answer may take, in milliseconds; 0 for as long as the connection waits. */
   int patienceMillis() {
     return AttemptTimeout.millis(context, context.clock().nanos() - start);

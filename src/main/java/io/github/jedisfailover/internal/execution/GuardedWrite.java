@@ -231,7 +231,7 @@ final class GuardedWrite implements WriteCheck {
     had = null;
   }
 
-  /** Notes until when this master cannot be replaced. A reply that comes before that is final. */
+  /** Notes until when this master cannot be replaced. A switchover does not affect that. */
   void renewLease() {
     OptionalLong end = guard.leaseEnd(context, promised, master);
     leaseEnd = end.isPresent() ? end : leaseEnd;

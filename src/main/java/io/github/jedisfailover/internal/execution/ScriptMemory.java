@@ -9,6 +9,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
@@ -64,6 +65,18 @@ public final class ScriptMemory {
   /** Whether it is a script by its digest, with a text known here, that only reads. */
   boolean knowsReadOnly(CommandArguments arguments) {
     return arguments.getCommand() == Command.EVALSHA_RO && text(arguments) != null;
+  }
+
+  /** Whether it is a script with a known text, and neither text nor arguments name PUBLISH. */
+  boolean knowsWithoutMessages(CommandArguments arguments) {
+    byte[] text = arguments.getCommand() == Command.EVALSHA ? text(arguments) : null;
+    CommandArguments withText = text == null ? arguments : spelt(arguments, text);
+    boolean without = withText.getCommand() == Command.EVAL;
+    for (Iterator<Rawable> all = withText.iterator(); without && all.hasNext(); ) {
+      String argument = new String(all.next().getRaw(), StandardCharsets.ISO_8859_1);
+      without = !argument.toLowerCase(Locale.ROOT).contains("publish");
+    }
+    return without;
   }
 
   /**

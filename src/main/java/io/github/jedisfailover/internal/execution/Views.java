@@ -5,9 +5,9 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.lag.Progress;
+import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.probe.Probes;
 import io.github.jedisfailover.internal.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.routing.CommandIntent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +16,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;
 
@@ -24,9 +25,6 @@ import redis.clients.jedis.providers.ConnectionProvider;
  */
 public final class Views {
   private static final Runnable NOTHING = () -> {};
-  private static final String PARTLY_APPLIED =
-      "Pipeline applied in part: the master was demoted and refused a write, but ran a later"
-          + " command that must not run twice";
 
   private final CallContext context;
   private final Routes routes;
@@ -113,23 +111,27 @@ public final class Views {
   }
 
   /** For pipelines of Jedis' own: what a demoted master has refused. */
-  public List<Object> atNextMaster(List<CommandArguments> commands, List<Object> answered) {
+  public List<Object> atNextMaster(
+      NodePool demoted, List<CommandArguments> commands, List<Object> answered) {
     List<QueuedCommand<?>> again = new ArrayList<>(commands.size());
     for (int i = 0; i < commands.size(); i++) {
       again.add(batches.queue(new CommandObject<>(commands.get(i), BuilderFactory.RAW_OBJECT)));
       again.get(i).arrived(answered.get(i));
     }
-    batches.run(again, CommandIntent.MASTER_ONLY);
+    try {
+      batches.resume(again, demoted);
+    } catch (OutcomeUnknownException e) {
+      throw e;
+    } catch (JedisException e) {
+      // The caller gets one outcome for the whole pipeline, and the master ran its first part.
+      String text = "Pipeline applied in part: the master was demoted, and the rest failed: ";
+      throw new OutcomeUnknownException(text + e.getMessage(), e);
+    }
     List<Object> replies = new ArrayList<>(again.size());
-    for (int i = 0; i < again.size(); i++) {
+    for (QueuedCommand<?> command : again) {
       try {
-        replies.add(again.get(i).get());
+        replies.add(command.get());
       } catch (JedisDataException e) {
-        if (FailureClassifier.isDemotion(e, commands.get(i))) {
-          throw context
-              .watch()
-              .unknown(CallWatch.PIPELINE, new OutcomeUnknownException(PARTLY_APPLIED, e));
-        }
         replies.add(e);
       }
     }

@@ -171,7 +171,8 @@ public final class WriteGuard {
 
   /**
    * Whether the node that has just answered may be a master that was replaced. A switchover or a
-   * pause of this JVM ends the lease too, so a reply waits for the lease to return.
+   * pause of this JVM ends the lease too, so a reply waits for the lease or for the next master.
+   * With another master it counts only if it came within the old lease.
    *
    * @param leaseEnd as known when the write was sent
    */
@@ -181,15 +182,17 @@ public final class WriteGuard {
       NodePool master,
       OptionalLong leaseEnd,
       LongSupplier leftNanos) {
-    boolean inTime = leaseEnd.isPresent() && context.clock().nanos() - leaseEnd.getAsLong() < 0;
-    if (inTime || !needsLease(promised, lease.leftNanos())) {
+    if (!needsLease(promised, lease.leftNanos())) {
       return null;
     }
+    boolean inTime = leaseEnd.isPresent() && context.clock().nanos() - leaseEnd.getAsLong() < 0;
     try {
       Supplier<String> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : CUT_OFF;
-      boolean leased = awaitNone(context, obstacle, leftNanos, "lease") == null;
-      return leased && !master.isRetired() ? null : new Doubt("answered, but " + CUT_OFF, null);
+      boolean known = awaitNone(context, obstacle, leftNanos, "lease") == null;
+      return known && (inTime || !master.isRetired())
+          ? null
+          : new Doubt("answered, but " + CUT_OFF, null);
     } catch (JedisException interrupted) {
       return new Doubt("answered, but " + CUT_OFF, interrupted);
     }

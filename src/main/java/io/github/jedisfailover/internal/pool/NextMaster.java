@@ -12,5 +12,5 @@ public interface NextMaster {
    * @param replies of the demoted master
    * @return a reply for each, errors of the server among them
    */
-  List<Object> run(List<CommandArguments> commands, List<Object> replies);
+  List<Object> run(NodePool demoted, List<CommandArguments> commands, List<Object> replies);
 }

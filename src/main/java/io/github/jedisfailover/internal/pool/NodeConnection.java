@@ -133,7 +133,7 @@ final class NodeConnection extends Connection {
 
   /** Until it is given back: what is refused for want of the role is run there. */
   void followedBy(NextMaster next) {
-    unanswered = new Unanswered(next);
+    unanswered = new Unanswered(lender(), next);
   }
 
   /**

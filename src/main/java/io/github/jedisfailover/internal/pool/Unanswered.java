@@ -36,12 +36,14 @@ final class Unanswered {
           Command.MONITOR);
 
   private final NextMaster next;
+  private final NodePool master;
   private final List<CommandArguments> sent = new ArrayList<>();
   private final List<Object> early = new ArrayList<>();
   private long bytes;
   private boolean tied;
 
-  Unanswered(NextMaster next) {
+  Unanswered(NodePool master, NextMaster next) {
+    this.master = master;
     this.next = next;
   }
 
@@ -93,7 +95,8 @@ final class Unanswered {
       first++;
     }
     if (first < count && !tied && sent.size() >= count) {
-      List<Object> rest = next.run(sent.subList(first, count), replies.subList(first, count));
+      List<Object> rest =
+          next.run(master, sent.subList(first, count), replies.subList(first, count));
       replies = new ArrayList<>(replies.subList(0, first));
       replies.addAll(rest);
     }

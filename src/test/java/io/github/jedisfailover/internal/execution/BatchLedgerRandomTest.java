@@ -79,13 +79,13 @@ class BatchLedgerRandomTest {
       ledger.attempted(sent, replies);
     }
 
-    /** A read-only node answers reads and refuses writes. */
+    /** A read-only node answers reads, delivers messages and refuses writes. */
     private Reply serve(int command, boolean refusing) {
       if (effects[command] == Effect.NONE) {
         sights.set(command, new TreeSet<>(applied));
         return Reply.ANSWER;
       }
-      if (refusing) {
+      if (refusing && effects[command] != Effect.MESSAGE) {
         refused = true;
         boolean script = effects[command] == Effect.ONCE && random.nextInt(4) == 0;
         if (script && random.nextBoolean()) {
@@ -102,6 +102,8 @@ class BatchLedgerRandomTest {
       for (int i = 0; i < effects.length; i++) {
         if (effects[i] == Effect.NONE) {
           checkRead(seed, i);
+        } else if (effects[i] == Effect.MESSAGE) {
+          checkWrite(seed, i); // A demoted master delivers it ahead of the writes that it refuses.
         } else {
           checkWrite(seed, i);
           int last = applied.lastIndexOf(i);
@@ -119,7 +121,7 @@ class BatchLedgerRandomTest {
       long times = applied.stream().filter(i -> i == command).count();
       Verdict verdict = ledger.verdict(command);
       assertThat(verdict).as(seed).isNotEqualTo(Verdict.PENDING);
-      if (effects[command] == Effect.ONCE) {
+      if (effects[command] != Effect.REPEATABLE) {
         assertThat(times).as("%s: command %d ran twice", seed, command).isLessThanOrEqualTo(1);
       }
       switch (verdict) {
@@ -135,6 +137,9 @@ class BatchLedgerRandomTest {
         return;
       }
       for (int i = 0; i < effects.length; i++) {
+        if (effects[i] == Effect.MESSAGE) {
+          continue; // It changes no data.
+        }
         boolean seen = sights.get(read).contains(i);
         String what = "%s: read %d and write %d of %s".formatted(seed, read, i, applied);
         if (i > read) {

@@ -17,7 +17,8 @@ class UnansweredTest {
   private final List<Object> waiting = new ArrayList<>();
   private final Unanswered unanswered =
       new Unanswered(
-          (refused, replies) -> {
+          null,
+          (demoted, refused, replies) -> {
             refused.forEach(c -> runAgain.add((Command) c.getCommand()));
             return refused.stream().<Object>map(c -> "again").toList();
           });
