@@ -33,8 +33,9 @@ public interface MasterLease {
   long leftNanos();
 
   /**
-   * Whether {@code replicated} writes need the lease too. They do not if every voter waits until it
-   * has detached enough replicas before it promotes one.
+   * Whether {@code replicated} writes need the lease too. If every voter waits until it has
+   * detached enough replicas before it promotes one, an acknowledgement of all replicas does
+   * instead.
    *
    * @return {@code true} unless that is known
    */

@@ -8,8 +8,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.topology.WritePromise;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -36,6 +38,10 @@ class DurableQueueIT {
   }
 
   private RedisFailoverClient worker(String... morePermissions) {
+    return worker(Duration.ofSeconds(2), morePermissions);
+  }
+
+  private RedisFailoverClient worker(Duration copyTimeout, String... morePermissions) {
     List<String> rule =
         new ArrayList<>(List.of("SETUSER", "app", "on", ">pw", "~*", "+@all", "-@dangerous"));
     rule.addAll(List.of(morePermissions));
@@ -43,7 +49,8 @@ class DurableQueueIT {
       node.command("ACL", rule.toArray(String[]::new));
     }
     JedisClientConfig login = DefaultJedisClientConfig.builder().user("app").password("pw").build();
-    return stage.client(b -> b.clientConfig(login).durability(Durability.REPLICATED));
+    return stage.client(
+        b -> b.clientConfig(login).durability(Durability.REPLICATED).copyTimeout(copyTimeout));
   }
 
   @Test
@@ -63,6 +70,22 @@ class DurableQueueIT {
           .hasMessageStartingWith("OOM");
       assertThat(stage.master.command("LLEN", "jobs")).isEqualTo(198L);
       assertThat(stage.master.command("KEYS", "*")).isEqualTo(List.of("jobs"));
+    }
+  }
+
+  @Test
+  void rejectedMarkersShareOneTimeout() throws Exception {
+    try (RedisFailoverClient worker = worker(Duration.ofSeconds(3))) {
+      worker.set("large", "x".repeat(3_000_000));
+      stage.master.command("CONFIG", "SET", "maxmemory", "2mb");
+      worker.del("warm-up");
+      stage.one.freeze();
+      stage.two.freeze();
+
+      Future<Throwable> call =
+          stage.callers.submit(() -> catchThrowable(() -> worker.expire("large", 100)));
+
+      assertThat(call.get(5, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
     }
   }
 

@@ -254,6 +254,28 @@ class DurableWritesIT {
     }
   }
 
+  /** The voters are no longer asked for the lease while a pop waits for long. */
+  @Test
+  void aPopThatOutlastsItsCallTimeoutWaitsForTheLease() throws Exception {
+    stage.source.leaseNanos = 1;
+    try (RedisFailoverClient redis =
+        stage.client(
+            b ->
+                b.durability(Durability.FENCED)
+                    .callTimeout(Duration.ofSeconds(2))
+                    .copyTimeout(Duration.ofSeconds(2)))) {
+      Future<List<String>> pop = stage.callers.submit(() -> redis.blpop(60, "jobs"));
+      await().during(Duration.ofMillis(2_100)).until(() -> !pop.isDone());
+      stage.source.leaseNanos = 0;
+      stage.master.command("RPUSH", "jobs", "a");
+      stage.callers.stayBlocked(pop);
+
+      stage.source.leaseNanos = Long.MAX_VALUE;
+
+      assertThat(pop.get(10, TimeUnit.SECONDS)).containsExactly("jobs", "a");
+    }
+  }
+
   @Test
   void whereNobodyTellsOfTheMasterNothingIsFenced() {
     try (RedisFailoverClient redis = stage.client()) {

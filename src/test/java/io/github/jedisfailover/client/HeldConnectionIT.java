@@ -1,11 +1,13 @@
 package io.github.jedisfailover.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.topology.WritePromise;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
@@ -105,6 +107,20 @@ class HeldConnectionIT {
       pipeline.sync();
 
       assertThat(first.get()).isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void aPipelineThatADemotedMasterRefusesDoesNotReturnNormally() {
+    try (JedisFailoverPool pool = pool();
+        Jedis jedis = pool.getResource()) {
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      AbstractPipeline pipeline = jedis.pipelined();
+      pipeline.set("a", "1");
+      pipeline.set("b", "2");
+
+      assertThatThrownBy(pipeline::sync).isInstanceOf(OutcomeUnknownException.class);
     }
   }
 

@@ -148,6 +148,19 @@ class ReadConsistencyIT {
   }
 
   @Test
+  void aReadThatMayBeSlowDoesNotWaitForAFrozenMaster() throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.hset("user", "name", "old");
+      stage.syncReplicas();
+      stage.master.freeze();
+
+      // The socket timeout is twice as long.
+      assertThat(stage.callers.submit(() -> redis.hgetAll("user")).get(10, TimeUnit.SECONDS))
+          .containsEntry("name", "old");
+    }
+  }
+
+  @Test
   void aReadThatOnlyTheMasterPermitsGoesThere() {
     for (RedisNode node : List.of(stage.master, stage.one, stage.two)) {
       node.command("ACL", "SETUSER", "app", "on", ">pw", "~orders:*", "+@all", "-scan");

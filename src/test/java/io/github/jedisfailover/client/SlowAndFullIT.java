@@ -141,7 +141,7 @@ class SlowAndFullIT {
       redis.set("key", "value");
       stage.syncReplicas();
       stage.master.freeze();
-      stage.callers.submit(() -> redis.set("key", "hangs"));
+      stage.callers.stayBlocked(stage.callers.submit(() -> redis.set("key", "hangs")));
       Future<String> write = stage.callers.submit(() -> redis.set("key", "other"));
       await("the end of the pool's wait").until(() -> !stage.source.hints.isEmpty());
       assertThat(write.isDone()).isFalse();

@@ -7,6 +7,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
@@ -52,6 +53,23 @@ class DurableWithoutMonitorsIT {
                   assertThatThrownBy(() -> redis.failingFast().incr("n"))
                       .isInstanceOf(MasterUnavailableException.class)
                       .hasMessageContaining("too few monitors"));
+    }
+  }
+
+  /** The client cannot tell this state from a failover that it has not heard of. */
+  @Test
+  void withoutTheLeaseAWriteNeedsEveryReplica() {
+    try (DurableStage stage = new DurableStage(1);
+        RedisFailoverClient redis = observer(stage)) {
+      redis.incr("n");
+      stage.monitors().voters().forEach(LocalVoter::stop);
+      writeFor(redis, BEYOND_THE_LEASE);
+
+      stage.group().replicas().get(0).promote();
+
+      assertThatThrownBy(() -> redis.within(Duration.ofSeconds(2)).incr("n"))
+          .isInstanceOf(OutcomeUnknownException.class)
+          .hasMessageContaining("too few monitors");
     }
   }
 

@@ -151,7 +151,8 @@ public final class Attempt {
       if (connection.isBroken() && !isTimeout(e)) {
         lane.pool().distrustConnectionsAsOldAs(connection);
       }
-      boolean mapped = write == null && LentConnection.hasReplied(connection);
+      boolean mapped =
+          write == null && LentConnection.hasReplied(connection) && !connection.isBroken();
       throw mapped ? new MapperException(e) : e;
     } catch (Error e) {
       lane.released();

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.config.ReadFrom.Order;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import io.github.jedisfailover.internal.pool.LeaseFailedException;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.RouteTable;
@@ -235,7 +236,8 @@ final class CandidateRounds {
    * It goes on at the node that has not answered in time: one other may try, if not too many do.
    */
   private boolean isTooLong(Trouble why, RuntimeException failure) {
-    boolean runsOn = why == Trouble.SLOW && !(failure instanceof JedisDataException);
+    boolean sent = !(failure instanceof LeaseFailedException);
+    boolean runsOn = why == Trouble.SLOW && sent && !(failure instanceof JedisDataException);
     timeouts += runsOn ? 1 : 0;
     return takesLong && runsOn && (timeouts > 1 || !context.watch().reads().mayRunAgain());
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -106,6 +107,12 @@ final class CopyCount {
       long server = Math.min(copyMillis, left - grace);
       return new Patience(server, server + grace);
     }
+
+    /** What is left for a further {@code WAIT}, which takes at most {@code most} of it. */
+    Patience after(long spentMillis, long most) {
+      long server = Math.max(1, Math.min(most, serverMillis - spentMillis));
+      return new Patience(server, server + millis - serverMillis);
+    }
   }
 
   /** One that is under way. Not thread-safe. */
@@ -130,10 +137,11 @@ final class CopyCount {
      * Waits for it, and asks again with the next trace if the server rejects one. No other reply
      * may be outstanding on the connection.
      *
+     * @param rest how long a further question may take
      * @return how many replicas, or an exception if the server does not tell
      * @throws redis.clients.jedis.exceptions.JedisConnectionException if there is none
      */
-    Object answer() {
+    Object answer(Supplier<Patience> rest) {
       Object traced = trace == NO_TRACE ? null : LentConnection.answerWithin(lent, 0);
       place = offsets.answer(lent, offset);
       Object count = LentConnection.answerIn(lent, (int) patience.millis());
@@ -141,18 +149,18 @@ final class CopyCount {
         place = offsets.askDemoted(lent);
       }
       if (traced instanceof JedisDataException error) {
-        return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error);
+        return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error, rest);
       }
       answered |= count instanceof Long;
       return count;
     }
 
-    private Object withNextTrace(JedisDataException error) {
+    private Object withNextTrace(JedisDataException error, Supplier<Patience> rest) {
       if (!FailureClassifier.isOutOfSpace(error)) {
         denied.accumulateAndGet(1 << trace, (known, bit) -> known | bit);
       }
       int next = permitted(trace + 1);
-      return next == NO_TRACE ? error : askBehind(lent, next, copies, patience).answer();
+      return next == NO_TRACE ? error : askBehind(lent, next, copies, rest.get()).answer(rest);
     }
 
     /** Where the master was before it waited, also if no more came; {@code null} if not known. */

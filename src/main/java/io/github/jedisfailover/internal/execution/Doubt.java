@@ -16,6 +16,11 @@ record Doubt(String why, int copies, RuntimeException cause) {
     this(why, -1, cause);
   }
 
+  /** The master has answered, but has not said how many replicas have the write. */
+  static Doubt unacknowledged(RuntimeException cause) {
+    return new Doubt("answered, and no word came of its copies", cause);
+  }
+
   /**
    * @param what command and node
    * @param reply what its caller would have got; an error of the server is one too

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.lag.Fate;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.pool.LeaseFailedException;
@@ -13,7 +14,6 @@ import io.github.jedisfailover.internal.pool.WriteCheck;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.SideEffects;
-import io.github.jedisfailover.topology.WritePromise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -33,7 +33,6 @@ final class GuardedWrite implements WriteCheck {
   private final CallContext context;
   private final Durability promised;
   private final LongSupplier leftNanos;
-  private int wanted;
   // Of the present attempt:
   private NodePool master;
   private WriteSet writes = new WriteSet();
@@ -41,10 +40,8 @@ final class GuardedWrite implements WriteCheck {
   private OptionalLong leaseEnd = OptionalLong.empty();
   private Position before; // of the master; null if not known
   private final List<CommandArguments> sent = new ArrayList<>(1); // only kept with that position
-  private Position after; // null if not known
-  private CopyCount.Patience patience;
-  private CopyCount.Question question;
-  private Object had; // copies, or what went wrong
+  private Acknowledgement acknowledgement; // null until it is asked for
+  private RuntimeException cut; // null unless a shared connection broke before its last reply
 
   GuardedWrite(WriteGuard guard, CallContext context, Durability promised, LongSupplier leftNanos) {
     this.guard = guard;
@@ -55,7 +52,7 @@ final class GuardedWrite implements WriteCheck {
 
   /** Why it should not begin now; {@code null} if it may. */
   String obstacle() {
-    return guard.obstacle(promised);
+    return guard.obstacle(context, promised);
   }
 
   /**
@@ -107,7 +104,7 @@ final class GuardedWrite implements WriteCheck {
 
   private <T> T confirmed(T reply) {
     if (isCut() && !writes.wereRejected(reply)) {
-      throw new CutReplyException(reply, (RuntimeException) had);
+      throw new CutReplyException(reply, failure());
     }
     confirm(reply);
     return reply;
@@ -124,16 +121,18 @@ final class GuardedWrite implements WriteCheck {
    * @param cut {@code null} unless the connection broke before the last of their replies
    */
   void wentWith(GuardedWrite all, RuntimeException cut) {
-    wanted = all.wanted;
     before = all.before;
-    after = all.after;
-    patience = all.patience;
-    had = cut == null ? all.had : cut;
+    acknowledgement = all.acknowledgement;
+    this.cut = cut;
+  }
+
+  private RuntimeException failure() {
+    return cut != null || acknowledgement == null ? cut : acknowledgement.failure();
   }
 
   /** Whether all was answered, but the question for its copies. */
   boolean isCut() {
-    return isReplicated() && had instanceof RuntimeException && writes.mayHaveRun();
+    return isReplicated() && failure() != null && writes.mayHaveRun();
   }
 
   /**
@@ -142,6 +141,7 @@ final class GuardedWrite implements WriteCheck {
    * @param rounds of the call
    */
   Fate fate(CandidateRounds rounds) {
+    Position after = acknowledgement == null ? null : acknowledgement.position();
     Settlement open = new Settlement(master.address(), before, sent, after);
     return open.isPossible() ? open.find(context, rounds, this::recount) : Fate.UNKNOWN;
   }
@@ -173,13 +173,21 @@ final class GuardedWrite implements WriteCheck {
     guard.lastingObstacle(context, promised, leftNanos, "WAIT"); // its replicas may be on their way
     renewLease();
     LentConnection.check(connection, null);
-    wanted = guard.promise().copies();
-    patience = patience(leftNanos.getAsLong());
-    try {
-      had = guard.copies().ask(connection, false, wanted, patience).answer();
-    } catch (JedisConnectionException e) {
-      had = e;
-    }
+    cut = null;
+    acknowledgement = acknowledgement(connection, false, leftNanos.getAsLong());
+    acknowledgement.await(false, this::isLeased);
+  }
+
+  private Acknowledgement acknowledgement(Connection connection, boolean traced, long left) {
+    return new Acknowledgement(context, connection, traced, guard.promise().copies(), left);
+  }
+
+  private boolean isLeased() {
+    return isInTime() || guard.isLeased(master);
+  }
+
+  private boolean isInTime() {
+    return leaseEnd.isPresent() && context.clock().nanos() - leaseEnd.getAsLong() < 0;
   }
 
   /**
@@ -190,8 +198,7 @@ final class GuardedWrite implements WriteCheck {
   void begin(NodePool node, Connection connection) {
     at(node);
     if (promised == Durability.REPLICATED && !guard.copies().isAnswered()) {
-      Object answer = tried(connection);
-      if (answer instanceof JedisDataException e
+      if (tried(connection) instanceof JedisDataException e
           && !FailureClassifier.isRefusal(e.getMessage())) { // else the write will be refused too
         String text = "Copies of writes cannot be counted at " + node.address() + ": ";
         throw new NotAppliedException(text + e.getMessage(), e);
@@ -209,13 +216,15 @@ final class GuardedWrite implements WriteCheck {
     before = isReplicated() ? guard.copies().offsets().latest(connection) : null;
   }
 
-  private Object tried(Connection connection) {
+  /** Asks for no replicas, to see whether the user may ask. */
+  private RuntimeException tried(Connection connection) {
     LentConnection.check(connection, null);
-    try {
-      return guard.copies().ask(connection, false, 0, patience(leftAtStart)).answer();
-    } catch (JedisConnectionException e) {
+    Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
+    none.await(false, () -> true);
+    if (none.failure() instanceof JedisConnectionException e) {
       throw new LeaseFailedException(Reason.CONNECT, "Lost before it was used", e);
     }
+    return none.failure();
   }
 
   /** The commands that follow go there. */
@@ -227,13 +236,13 @@ final class GuardedWrite implements WriteCheck {
     renewLease();
     before = null;
     sent.clear();
-    after = null;
-    had = null;
+    acknowledgement = null;
+    cut = null;
   }
 
   /** Notes until when this master cannot be replaced. A switchover does not affect that. */
   void renewLease() {
-    OptionalLong end = guard.leaseEnd(context, promised, master);
+    OptionalLong end = guard.leaseEnd(context, master);
     leaseEnd = end.isPresent() ? end : leaseEnd;
   }
 
@@ -248,16 +257,10 @@ final class GuardedWrite implements WriteCheck {
   /** The time that Jedis needs to send a long pipeline is not taken from that for replication. */
   @Override
   public void ask(Connection connection) {
-    had = null;
     if (isReplicated()) {
-      wanted = guard.promise().copies();
-      patience = patience(context.isLimited() ? leftNanos.getAsLong() : leftAtStart);
-      question = guard.copies().ask(connection, writes.isTraced(), wanted, patience);
+      long left = context.isLimited() ? leftNanos.getAsLong() : leftAtStart;
+      acknowledgement = acknowledgement(connection, writes.isTraced(), left);
     }
-  }
-
-  private CopyCount.Patience patience(long left) {
-    return CopyCount.Patience.of(context.config().copyTimeout().toMillis(), left / 1_000_000);
   }
 
   @Override
@@ -267,19 +270,12 @@ final class GuardedWrite implements WriteCheck {
 
   @Override
   public void answered(Connection connection) {
-    if (!isReplicated()) {
-      return;
-    }
-    try {
-      had = question.answer();
-      if (had instanceof Long copies && copies >= wanted && writes.needsLateTrace()) {
-        had = guard.copies().ask(connection, false, wanted, patience).answer();
+    if (isReplicated()) {
+      acknowledgement.await(writes.needsLateTrace(), this::isLeased);
+      if (acknowledgement.failure() instanceof JedisConnectionException) {
+        context.trouble().accept(master.address());
       }
-    } catch (JedisConnectionException e) {
-      had = e;
-      context.trouble().accept(master.address());
     }
-    after = question.place();
   }
 
   @Override
@@ -296,6 +292,17 @@ final class GuardedWrite implements WriteCheck {
       fate(CommandNames.name(writes.last()));
     }
     confirm(reply);
+  }
+
+  /** Throws if a pipeline's replies hide that a demoted master has refused its writes. */
+  void reportRefusals(List<?> replies) {
+    for (Object reply : replies) {
+      if (reply instanceof JedisDataException error && writes.isDemotion(error)) {
+        String text =
+            "Pipeline on " + master.address() + ": the master was demoted and refused writes";
+        throw context.watch().unknown(CallWatch.PIPELINE, new OutcomeUnknownException(text, error));
+      }
+    }
   }
 
   /**
@@ -316,24 +323,25 @@ final class GuardedWrite implements WriteCheck {
     if (!writes.mayHaveRun()) {
       return null;
     }
-    Doubt ofCopies = isReplicated() ? doubtOfCopies() : null;
-    return ofCopies == null
-        ? guard.doubtOf(context, promised, master, leaseEnd, leftNanos)
-        : ofCopies;
+    if (!isReplicated()) {
+      return doubtOfMaster();
+    }
+    Doubt ofCopies =
+        cut != null || acknowledgement == null
+            ? Doubt.unacknowledged(cut)
+            : acknowledgement.doubt();
+    return ofCopies != null || acknowledgement.provesOnlyMaster() ? ofCopies : doubtOfMaster();
   }
 
-  private Doubt doubtOfCopies() {
-    if (!(had instanceof Long copies)) {
-      return new Doubt("answered, and no word came of its copies", (RuntimeException) had);
+  /**
+   * The time for which a command was blocked at the server is not taken from that for the lease.
+   */
+  private Doubt doubtOfMaster() {
+    if (!writes.mayBlock()) {
+      return guard.doubtOf(context, master, isInTime(), leftNanos);
     }
-    if (copies < wanted) {
-      String text = "applied, but only %d of %d replicas had it after %d ms";
-      String why = text.formatted(copies, wanted, patience.serverMillis());
-      return new Doubt(why, copies.intValue(), null);
-    }
-    WritePromise now = guard.promise();
-    return now.holds() && now.copies() <= copies
-        ? null
-        : new Doubt("answered, but its copies may not count: " + now.obstacle(), null);
+    long end =
+        context.clock().nanos() + Math.min(leftAtStart, context.config().copyTimeout().toNanos());
+    return guard.doubtOf(context, master, isInTime(), () -> end - context.clock().nanos());
   }
 }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.pool.WriteCheck;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.DataWrites;
+import java.util.List;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -72,6 +73,9 @@ final class HeldWrites implements WriteCheck {
       asked = false;
       admitted = false;
       begun = false;
+      if (reply instanceof List<?> replies) {
+        write.reportRefusals(replies);
+      }
       write.settle(reply);
     }
   }

@@ -5,9 +5,12 @@ import io.github.jedisfailover.internal.lag.Need;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.lag.Proofs;
+import io.github.jedisfailover.internal.pool.LeaseFailedException;
+import io.github.jedisfailover.internal.pool.LeaseFailedException.Reason;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.probe.Probes;
 import io.github.jedisfailover.internal.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.routing.ExpensiveReads;
 import io.github.jedisfailover.internal.routing.QuickReads;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -39,7 +42,7 @@ final class ReadGuard {
   private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
 
   /** A master that has answered within this time is not probed before a slow read. */
-  private static final long RECENT_NANOS = 5_000_000;
+  private static final long RECENT_NANOS = 500_000;
 
   private static final CommandArguments PING = new CommandArguments(Protocol.Command.PING);
 
@@ -145,24 +148,27 @@ final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(need, start, !QuickReads.contain(read));
+    return new Call(need, start, !QuickReads.contain(read), ExpensiveReads.contain(read));
   }
 
   /** For reads that one node is to serve together. */
   Call call(List<QueuedCommand<?>> reads, long start) {
     long since = Moments.NEVER;
     boolean slow = false;
+    boolean expensive = false;
     for (QueuedCommand<?> read : reads) {
       slow |= !QuickReads.contain(read.command().getArguments());
+      expensive |= ExpensiveReads.contain(read.command().getArguments());
       since = Moments.later(since, since(read.command().getArguments()));
     }
-    return new Call(since == Moments.NEVER ? bounds : bounds.since(since), start, slow);
+    return new Call(since == Moments.NEVER ? bounds : bounds.since(since), start, slow, expensive);
   }
 
   /** One read, with all its attempts. Not thread-safe. */
   final class Call {
     private final long start;
     private final boolean slow;
+    private final boolean expensive;
     private Need need;
     private boolean takesAny;
     private final LostMaster lost = new LostMaster(probes);
@@ -177,8 +183,10 @@ final class ReadGuard {
     /**
      * @param need what it must see
      * @param slow whether the read itself may keep a node busy
+     * @param expensive whether that is likely
      */
-    private Call(Need need, long start, boolean slow) {
+    private Call(Need need, long start, boolean slow, boolean expensive) {
+      this.expensive = expensive;
       this.slow = slow;
       this.need = need;
       this.start = start;
@@ -354,34 +362,51 @@ final class ReadGuard {
     }
 
     /**
-     * Whether a {@code PING} must go ahead of this read. Redis replies only after it has run all
-     * commands of a packet, so a question in the packet of a slow read cannot show that it is
-     * alive.
+     * Whether a question must go ahead of this read, in a packet of its own. Redis replies only
+     * after it has run all commands of a packet. A question beside a slow read therefore cannot
+     * show that the master is alive, nor spare a replica that is behind an expensive read.
      */
     boolean needsProbe(Lane lane) {
+      if (!isMaster(lane)) {
+        return expensive && !need.isNothing();
+      }
       return slow
           && patienceMillis(lane) > 0
           && past instanceof Following following
           && following.silence() > RECENT_NANOS;
     }
 
-    /** Sends that {@code PING} if it is needed, and waits for the reply. */
+    /**
+     * Sends that question if it is needed, and waits for the answer.
+     *
+     * @throws TooStaleException if the replica is behind
+     * @throws LeaseFailedException if there is no answer; the read was not sent
+     */
     void probe(Lane lane, Connection connection) {
-      if (needsProbe(lane)) {
-        askedNanos = clock.nanos();
-        try {
-          LentConnection.ask(connection, PING);
-          LentConnection.answerWithin(connection, patienceMillis(lane));
-        } catch (JedisConnectionException e) {
-          failed(lane, e, null);
-          throw e;
-        }
+      if (!needsProbe(lane)) {
+        return;
+      }
+      askedNanos = clock.nanos();
+      CommandArguments question = isMaster(lane) ? PING : question(lane, connection);
+      if (question == null) {
+        return;
+      }
+      Object answer;
+      try {
+        LentConnection.ask(connection, question);
+        answer = LentConnection.answerWithin(connection, patienceMillis(lane));
+      } catch (JedisConnectionException e) {
+        failed(lane, e, null);
+        throw new LeaseFailedException(Reason.CONNECT, "No answer ahead of a read", e.getCause());
+      }
+      if (!isMaster(lane)) {
+        confirm(lane, answer);
       }
     }
 
-    /** Waits for the read. While a slow one runs at the master, its silence means nothing. */
+    /** Waits for the read. While an expensive one runs at the master, its silence means nothing. */
     <T> T running(Lane lane, Supplier<T> read) {
-      return slow && isMaster(lane) ? master.whileBusy(read) : read.get();
+      return expensive && isMaster(lane) ? master.whileBusy(read) : read.get();
     }
 
     /**

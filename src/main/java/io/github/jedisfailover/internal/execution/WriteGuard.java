@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.topology.MasterLease;
+import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
@@ -107,7 +108,7 @@ public final class WriteGuard {
    *
    * @throws IllegalStateException if that will never be known
    */
-  String obstacle(Durability promised) {
+  String obstacle(CallContext context, Durability promised) {
     long left = lease.leftNanos();
     if (left == NO_LEASE && promised == Durability.FENCED) {
       throw new IllegalStateException(NOT_FENCED);
@@ -116,25 +117,34 @@ public final class WriteGuard {
     if (now != null && !now.holds()) {
       return "its writes would not be kept through a failover: " + now.obstacle();
     }
-    return left > 0 || !needsLease(promised, left) ? null : CUT_OFF;
+    boolean leased = left > 0 || left == NO_LEASE;
+    return leased || now != null && mayDoWithoutLease(context) ? null : CUT_OFF;
+  }
+
+  private boolean mayDoWithoutLease(CallContext context) {
+    return !lease.isNeededForReplicatedWrites()
+        && context.topology().current().replicas().stream().allMatch(NodeView::reachable);
   }
 
   /**
-   * A replaced master gets no acknowledgements, because a failover first detaches its replicas. So
-   * replicated writes need the lease only where the monitors may promote without doing that.
+   * How many acknowledgements replace the lease (see {@link Acknowledgement}); {@link
+   * Integer#MAX_VALUE} if no number does.
    */
-  private boolean needsLease(Durability promised, long left) {
-    return left != NO_LEASE
-        && (promised != Durability.REPLICATED || lease.isNeededForReplicatedWrites());
+  int replicasInsteadOfLease(CallContext context) {
+    int replicas = context.topology().current().replicas().size();
+    return replicas == 0 || lease.isNeededForReplicatedWrites() ? Integer.MAX_VALUE : replicas;
+  }
+
+  /** Whether the lease holds for this master, or the source has no leases. */
+  boolean isLeased(NodePool master) {
+    long left = lease.leftNanos(); // first: once it is the next master's, this one is retired
+    return left == NO_LEASE || left > 0 && !master.isRetired();
   }
 
   /** Until when this master cannot be replaced after a failure; empty if that is not known. */
-  OptionalLong leaseEnd(CallContext context, Durability promised, NodePool master) {
-    if (promised == Durability.REPLICATED && !lease.isNeededForReplicatedWrites()) {
-      return OptionalLong.empty();
-    }
+  OptionalLong leaseEnd(CallContext context, NodePool master) {
     long now = context.clock().nanos();
-    long left = lease.leftNanos(); // first: once it is the next master's, this one is retired
+    long left = lease.leftNanos();
     return left > 0 && !master.isRetired() ? OptionalLong.of(now + left) : OptionalLong.empty();
   }
 
@@ -146,7 +156,7 @@ public final class WriteGuard {
    */
   String lastingObstacle(
       CallContext context, Durability promised, LongSupplier leftNanos, String what) {
-    return awaitNone(context, () -> obstacle(promised), leftNanos, what);
+    return awaitNone(context, () -> obstacle(context, promised), leftNanos, what);
   }
 
   private static String awaitNone(
@@ -174,18 +184,12 @@ public final class WriteGuard {
    * pause of this JVM ends the lease too, so a reply waits for the lease or for the next master.
    * With another master it counts only if it came within the old lease.
    *
-   * @param leaseEnd as known when the write was sent
+   * @param inTime whether it did
    */
-  Doubt doubtOf(
-      CallContext context,
-      Durability promised,
-      NodePool master,
-      OptionalLong leaseEnd,
-      LongSupplier leftNanos) {
-    if (!needsLease(promised, lease.leftNanos())) {
+  Doubt doubtOf(CallContext context, NodePool master, boolean inTime, LongSupplier leftNanos) {
+    if (isLeased(master)) {
       return null;
     }
-    boolean inTime = leaseEnd.isPresent() && context.clock().nanos() - leaseEnd.getAsLong() < 0;
     try {
       Supplier<String> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : CUT_OFF;

@@ -46,12 +46,22 @@ final class WriteSet {
   /** Takes each reply, including errors. */
   void replied(Object reply) {
     if (reply instanceof JedisDataException error) {
-      refused += FailureClassifier.isDemotion(error, last) ? 1 : 0;
+      refused += isDemotion(error) ? 1 : 0;
       traceMissing |= writes > 1 || !FailureClassifier.wasRejected(error, last);
     } else {
       // Redis replicates the pop of a blocked client without moving the offset that WAIT uses.
       traceMissing |= mayBlock && !Pops.tookNothing(reply);
     }
+  }
+
+  /** Whether the reply is the refusal of a replica. */
+  boolean isDemotion(JedisDataException error) {
+    return FailureClassifier.isDemotion(error, last);
+  }
+
+  /** Whether a command may have waited at the server. */
+  boolean mayBlock() {
+    return mayBlock;
   }
 
   /** Whether {@code WAIT} is expected to cover these writes without a trace. */

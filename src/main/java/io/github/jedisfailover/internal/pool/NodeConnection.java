@@ -320,9 +320,13 @@ final class NodeConnection extends Connection {
     return asks ? server.askBehind(count, super::getMany) : super.getMany(count);
   }
 
-  private List<Object> getEarly(int count) {
+  private void fetchEarly() {
     try {
-      return checked == null ? getAll(count) : checked.whole(() -> getAll(count));
+      if (checked == null) {
+        unanswered.fetchEarly(this::getAll);
+      } else {
+        checked.whole(() -> unanswered.fetchEarly(this::getAll));
+      }
     } catch (RuntimeException e) {
       setBroken(); // These replies are lost, and later ones would take their places.
       throw e;
@@ -348,8 +352,8 @@ final class NodeConnection extends Connection {
     if (spent && Leftovers.unsubscribes(command)) {
       return; // there is nothing left to end
     }
-    if (unanswered != null) {
-      unanswered.makeRoom(this::getEarly); // First, because it may flush.
+    if (unanswered != null && unanswered.isFull()) {
+      fetchEarly(); // First, because it may flush.
     }
     leftovers.sent(command);
     if (checked != null) {

@@ -52,11 +52,16 @@ final class Unanswered {
     List<Object> read(int count);
   }
 
-  /** Fetches the replies early if too much is kept. Called before each command. */
-  void makeRoom(Replies connection) {
-    if (!tied && (bytes >= MOST_BYTES || sent.size() >= MOST)) {
-      early.addAll(answers(sent.size(), connection));
-    }
+  /** Whether so much is kept that the replies must be fetched before the next command. */
+  boolean isFull() {
+    return !tied && (bytes >= MOST_BYTES || sent.size() >= MOST);
+  }
+
+  /** Fetches the outstanding replies, and returns them. */
+  List<Object> fetchEarly(Replies connection) {
+    List<Object> replies = answers(sent.size(), connection);
+    early.addAll(replies);
+    return replies;
   }
 
   /** Before it is sent. */

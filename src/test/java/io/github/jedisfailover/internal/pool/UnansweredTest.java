@@ -24,9 +24,15 @@ class UnansweredTest {
           });
 
   private void send(Command command, Object reply) {
-    unanswered.makeRoom(this::read);
+    fetchIfFull();
     unanswered.sends(new CommandArguments(command).add("key"));
     waiting.add(reply);
+  }
+
+  private void fetchIfFull() {
+    if (unanswered.isFull()) {
+      unanswered.fetchEarly(this::read);
+    }
   }
 
   private List<Object> read(int count) {
@@ -76,7 +82,7 @@ class UnansweredTest {
   void repliesOfABulkLoadAreFetchedBeforeTheyAreAskedFor() {
     byte[] picture = new byte[1_000_000];
     for (int i = 0; i < 20; i++) {
-      unanswered.makeRoom(this::read);
+      fetchIfFull();
       unanswered.sends(new CommandArguments(Command.SET).add("k").add(picture));
       waiting.add(i < 15 ? (Object) i : REFUSAL);
     }
