@@ -21,7 +21,6 @@ final class HeldWrites implements WriteCheck {
   private long start;
   private boolean admitted;
   private boolean begun;
-  private boolean asked;
 
   HeldWrites(WriteGuard guard, CallContext context, NodePool node) {
     this.context = context;
@@ -51,7 +50,6 @@ final class HeldWrites implements WriteCheck {
   /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
   @Override
   public void ask(Connection connection) {
-    asked = true;
     start = context.clock().nanos();
     write.renewLease();
     write.ask(connection);
@@ -69,14 +67,11 @@ final class HeldWrites implements WriteCheck {
 
   @Override
   public void confirm(Object reply) {
-    if (asked) { // what is queued only has no outcome
-      asked = false;
-      admitted = false;
-      begun = false;
-      if (reply instanceof List<?> replies) {
-        write.reportRefusals(replies);
-      }
-      write.settle(reply);
+    admitted = false;
+    begun = false;
+    if (reply instanceof List<?> replies) {
+      write.reportRefusals(replies);
     }
+    write.settle(reply);
   }
 }

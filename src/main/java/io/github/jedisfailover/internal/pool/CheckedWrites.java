@@ -32,6 +32,7 @@ final class CheckedWrites {
   private boolean due;
   private boolean queued; // A write waits for its EXEC.
   private boolean asked;
+  private boolean answered;
   private boolean inWhole;
 
   /**
@@ -98,6 +99,7 @@ final class CheckedWrites {
       check.replied(reply);
       if (left == 0) {
         asked = false;
+        answered = true;
         check.answered(connection);
       }
     }
@@ -121,7 +123,8 @@ final class CheckedWrites {
   }
 
   private void confirm(Object reply) {
-    if (speaksUp && !asked && !due && early.isEmpty()) {
+    if (speaksUp && answered && !asked && !due && early.isEmpty()) {
+      answered = false;
       check.confirm(reply);
     }
   }
