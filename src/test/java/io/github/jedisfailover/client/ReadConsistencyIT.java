@@ -94,7 +94,7 @@ class ReadConsistencyIT {
     "MONOTONIC, view",
     "MONOTONIC, transaction",
     "MONOTONIC, pipeline",
-    "FOLLOWING, view"
+    "FOLLOWING, transaction"
   })
   void aReadAtTheMasterIsNotFollowedByAnOlderOne(Consistency consistency, String way) {
     stage.master.command("SET", "order", "open");

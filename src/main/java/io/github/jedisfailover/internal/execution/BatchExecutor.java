@@ -114,7 +114,7 @@ public final class BatchExecutor {
       if (intent == CommandIntent.MASTER_ONLY) {
         context.following().visited();
       } else if (guard == null) {
-        context.following().readElsewhere(policy);
+        context.following().readElsewhere();
       }
     }
   }

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.lag.Need;
 import io.github.jedisfailover.internal.pool.CommandWitness;
 import io.github.jedisfailover.internal.routing.CommandClassifier;
@@ -144,8 +143,8 @@ public final class Following implements Past, CommandWitness {
   }
 
   /** A read has ended that went by another policy, such as that of a view or a session. */
-  void readElsewhere(ReadFrom policy) {
-    if (!policy.allowsReplica() || isMonotonic()) {
+  void readElsewhere() {
+    if (isMonotonic()) {
       visited();
     }
   }

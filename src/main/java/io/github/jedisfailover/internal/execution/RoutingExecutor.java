@@ -129,7 +129,7 @@ public final class RoutingExecutor implements CommandExecutor {
       if (session != null && intent == CommandIntent.MASTER_ONLY) {
         session.wrote();
       } else if (intent == CommandIntent.ANY_NODE && (guard == null || !guard.follows())) {
-        context.following().readElsewhere(context.routes().policy());
+        context.following().readElsewhere();
       }
     }
   }

@@ -37,6 +37,8 @@ final class SettleRule {
       return Optional.of("INPROG " + known + " has not answered this monitor yet");
     } else if (node.loads() || node.info().syncing()) {
       return Optional.of("NOGOODSLAVE " + known + " has not all its data yet");
+    } else if (s.tilt && node == g.master() && !node.reportsMaster()) {
+      return Optional.of("INPROG this monitor is in TILT mode after a pause, and promotes no node");
     }
     s.logWarning("An operator has decided that " + known + " is the master of " + g.name());
     flow.giveUp(g);
