@@ -34,6 +34,8 @@ class UnreadWritesIT {
       }
       stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.master.kill();
+      // The switch closes the sockets, so the callers must have seen their reset before it.
+      stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.switchToOne();
       for (Future<Long> write : writes) {
         assertThat(write.get(1, TimeUnit.MINUTES)).isBetween(1L, (long) CALLERS);

@@ -136,10 +136,13 @@ final class FailureClassifier {
         && !quotes(script, UNKNOWN_SCRIPT);
   }
 
-  /** Whether the node refused the write because it is a replica. */
+  /**
+   * Whether the node refused a write because it is a replica. Only the server's whole sentence
+   * counts, because the error may be that of any script in a pipeline.
+   */
   static boolean isDemotion(JedisDataException error, CommandArguments command) {
     return String.valueOf(error.getMessage()).contains("READONLY ")
-        && classify(error, command) == Failure.REFUSED;
+        && isScriptRefusal(error.getMessage(), command);
   }
 
   /** Whether the user lacks a permission at this node. */
