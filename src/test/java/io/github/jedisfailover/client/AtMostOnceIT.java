@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
@@ -216,6 +217,27 @@ class AtMostOnceIT {
 
       await().until(() -> !caller.isAlive());
       assertThat(thrown.get()).isInstanceOf(OutcomeUnknownException.class);
+    }
+  }
+
+  /** Redis closes the connection of a blocked client when it demotes the master. */
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void aPopThatADemotionUnblocksIsRetriedOnAnotherConnection(Durability durability)
+      throws Exception {
+    try (RedisFailoverClient redis = replicated()) {
+      Future<List<String>> pop =
+          stage.callers.submit(() -> redis.durable(durability).blpop(30, "jobs"));
+      await()
+          .until(() -> stage.master.command("CLIENT", "LIST").toString().contains(" cmd=blpop "));
+      stage.one.promote();
+      stage.two.replicaOf(stage.one);
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+      stage.source.say(stage.one, stage.two, stage.master);
+      stage.one.command("RPUSH", "jobs", "first");
+
+      assertThat(pop.get(30, TimeUnit.SECONDS)).containsExactly("jobs", "first");
     }
   }
 }

@@ -241,6 +241,10 @@ final class NodeConnection extends Connection {
       return reply;
     } catch (JedisDataException e) {
       request.answered();
+      if (String.valueOf(e.getMessage()).startsWith("UNBLOCKED force")) {
+        // Redis closes the connection after this reply. A later write would be sent into nothing.
+        setBroken();
+      }
       throw e;
     } catch (JedisConnectionException e) {
       throw request.unanswered(e);
