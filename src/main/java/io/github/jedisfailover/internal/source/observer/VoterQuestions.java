@@ -69,13 +69,26 @@ final class VoterQuestions {
         // during a failover the flags still speak of the old master
         sameNode && master.hasFlag("s_down"),
         process(master.get("usable-runid", null)),
-        replicas(current, serves, replicas),
+        withFormerMaster(replicas(current, serves, replicas), current, master),
         new Opinions.Outlook(
                 Remarks.split(master.get(Remarks.OBSTACLES, "")),
                 Remarks.split(master.get(Remarks.LIMITS, "")))
             .withSecondMasters(
                 sameNode && serves ? secondMasters(master, replicas) : List.of(), current),
         master.get(Remarks.VOTES_WITHHELD, ""));
+  }
+
+  /**
+   * A leader lists the old master as a replica only once its failover has ended. If that node still
+   * answers, as in a switchover, the calls that are in flight there must get their replies.
+   */
+  private static List<VoterAnswer.Replica> withFormerMaster(
+      List<VoterAnswer.Replica> replicas, NodeAddress current, InstanceFields master) {
+    master
+        .address()
+        .filter(old -> !old.equals(current) && OUT_OF_SERVICE.stream().noneMatch(master::hasFlag))
+        .ifPresent(old -> replicas.add(new VoterAnswer.Replica(old, true, false, null)));
+    return replicas;
   }
 
   /** Sentinel lists a second master among the replicas, and makes no remark about it. */

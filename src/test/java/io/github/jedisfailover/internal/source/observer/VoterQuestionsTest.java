@@ -75,4 +75,19 @@ class VoterQuestionsTest {
     assertThat(limits("slave", "slave")).isEmpty();
     assertThat(limits("s_down,slave", "master")).as("the failed master").isEmpty();
   }
+
+  private static List<VoterAnswer.Replica> replicasDuringFailover(String oldMasterFlags) {
+    List<String> old = List.of("ip", "10.0.0.2", "port", "6379", "flags", oldMasterFlags);
+    return VoterQuestions.answer(List.of(ADDRESS, old, List.of(), ADDRESS))
+        .orElseThrow()
+        .replicas();
+  }
+
+  @Test
+  void listsTheOldMasterWhileItAnswersDuringAFailover() {
+    assertThat(replicasDuringFailover("master,failover_in_progress"))
+        .containsExactly(
+            new VoterAnswer.Replica(new NodeAddress("10.0.0.2", 6379), true, false, null));
+    assertThat(replicasDuringFailover("s_down,master,failover_in_progress")).isEmpty();
+  }
 }
