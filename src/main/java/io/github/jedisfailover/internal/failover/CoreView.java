@@ -70,6 +70,8 @@ public record CoreView(
    * @param copies what this monitor knows of the copies of writes
    * @param copiesObstacle why confirmed writes are not safe now; empty if they are, or if copies
    *     are not counted
+   * @param stateMissing whether this monitor started without state and may not know of an earlier
+   *     failover yet
    */
   public record Master(
       Instance instance,
@@ -86,7 +88,8 @@ public record CoreView(
       Readiness readiness,
       List<NodeAddress> strangers,
       CopyNews copies,
-      String copiesObstacle) {
+      String copiesObstacle,
+      boolean stateMissing) {
     public Master {
       strangers = List.copyOf(strangers);
       replicas = List.copyOf(replicas);

@@ -54,7 +54,8 @@ final class ViewMaker {
         readiness.of(g),
         List.copyOf(g.strangers.keySet()),
         copies(g),
-        g.settings.copies() == 0 ? "" : AttachRule.obstacle(g));
+        g.settings.copies() == 0 ? "" : AttachRule.obstacle(g),
+        !s.remembers);
   }
 
   private static CopyNews copies(Group g) {

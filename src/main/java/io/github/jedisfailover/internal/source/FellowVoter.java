@@ -51,7 +51,7 @@ final class FellowVoter implements LeaseVoter {
         watched.lastPingSentMillis(),
         watched.downAfterMillis(),
         group.configEpoch(),
-        stand.votedEpoch(),
+        group.stateMissing() ? VoterWord.VOTE_UNKNOWN : stand.votedEpoch(),
         group.quorum(),
         group.peers().size() + 1,
         group.promise(),

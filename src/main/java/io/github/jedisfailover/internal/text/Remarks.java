@@ -21,6 +21,9 @@ public final class Remarks {
   /** Why the monitor itself cannot store its votes, and so gives none; one text, no remarks. */
   public static final String VOTES_WITHHELD = "votes-withheld";
 
+  /** Present while a monitor that started without state may not know of an earlier failover. */
+  public static final String STATE_MISSING = "state-missing";
+
   /** Part of the remark that too few voters can vote. */
   public static final String TOO_FEW_VOTERS = ": no failover possible";
 

@@ -47,7 +47,8 @@ class RecordCodecTest {
         null,
         List.of(),
         null,
-        "");
+        "",
+        false);
   }
 
   private static CoreView.Replica replica(String runId, boolean foreign, boolean ahead) {

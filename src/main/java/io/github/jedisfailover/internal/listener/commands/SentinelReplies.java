@@ -53,6 +53,9 @@ public final class SentinelReplies {
     remarks(fields, Remarks.LIMITS, master.readiness().limits());
     remarks(fields, Remarks.BESIDES, master.readiness().besides());
     diskTrouble.ifPresent(why -> fields.add(Remarks.VOTES_WITHHELD, why));
+    if (master.stateMissing()) {
+      fields.add(Remarks.STATE_MISSING, 1);
+    }
     return fields;
   }
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.connection.Connections;
 import io.github.jedisfailover.internal.connection.InstanceFields;
 import io.github.jedisfailover.internal.connection.LastVote;
 import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.text.Remarks;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Arrays;
@@ -54,11 +55,18 @@ final class LeaseQuestions {
         silence(fields),
         number(fields, "down-after-milliseconds"),
         number(fields, "config-epoch"),
-        vote.isForSomebody() ? vote.epoch() : 0,
+        votedEpoch(fields, vote),
         (int) number(fields, "quorum"),
         (int) number(fields, "num-other-sentinels") + 1,
         promise(fields),
         fields.get("copies-when-uncertain", "").equals("wait"));
+  }
+
+  private static long votedEpoch(InstanceFields fields, LastVote vote) {
+    if (number(fields, Remarks.STATE_MISSING) != 0) {
+      return VoterWord.VOTE_UNKNOWN;
+    }
+    return vote.isForSomebody() ? vote.epoch() : 0;
   }
 
   private static WritePromise promise(InstanceFields fields) {

@@ -14,7 +14,8 @@ import java.util.List;
  * @param silenceMillis for how long it has waited for that master's answer
  * @param downAfterMillis after how long it calls the master down
  * @param configEpoch of the election that made the master
- * @param votedEpoch of its last vote; 0 if it knows of none
+ * @param votedEpoch of its last vote; 0 if it knows of none, {@link #VOTE_UNKNOWN} if it may have
+ *     lost one
  * @param quorum how many voters must call the master down
  * @param voters how many it knows, itself included
  * @param promise of writes that replicas have confirmed; a Sentinel makes none
@@ -32,6 +33,9 @@ public record VoterWord(
     int voters,
     WritePromise promise,
     boolean waitsForReplicas) {
+  /** The voter started without state. It may have elected a master that it no longer knows. */
+  public static final long VOTE_UNKNOWN = -1;
+
   /** From here on it tells clients the new master, and the flags are still the old one's. */
   private static final List<String> PROMOTED = List.of("reconf_slaves", "update_config");
 
@@ -65,7 +69,8 @@ public record VoterWord(
     if (hasPromoted()) {
       return downAfterMillis;
     }
-    boolean against = leads() || flags.stream().anyMatch(DOWN::contains);
+    boolean against =
+        leads() || votedEpoch == VOTE_UNKNOWN || flags.stream().anyMatch(DOWN::contains);
     return against ? 0 : Math.max(0, downAfterMillis - silenceMillis);
   }
 

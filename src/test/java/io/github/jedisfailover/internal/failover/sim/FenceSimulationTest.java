@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -26,7 +27,13 @@ class FenceSimulationTest {
 
   @Test
   void noWriteOfAReplacedMasterIsConfirmed() {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(this::run);
+    List<AssertionError> failures =
+        LongStream.range(FIRST, FIRST + SEEDS)
+            .parallel()
+            .mapToObj(this::failureOf)
+            .flatMap(Optional::stream)
+            .toList();
+    assertThat(failures).isEmpty();
     System.out.printf(
         "simulation of the fence: %d seeds from %d, %d writes confirmed, %d of replaced masters refused%n",
         SEEDS, FIRST, confirmed.get(), refused.get());
@@ -34,16 +41,24 @@ class FenceSimulationTest {
     assertThat(refused.get()).isGreaterThanOrEqualTo(SEEDS / 2);
   }
 
-  private void run(long seed) {
+  /** A voter elects a leader, loses its state, and restarts next to the replaced master. */
+  @Test
+  void aVoterThatLostItsStateGrantsNoLease() {
+    assertThat(failureOf(16_185)).isEmpty();
+  }
+
+  private Optional<AssertionError> failureOf(long seed) {
     Story story = new Story();
     SimWorld w = new SimWorld(seed, false, story);
     try {
       play(w);
     } catch (AssertionError e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+      return Optional.of(
+          new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e));
     }
     confirmed.addAndGet(w.fence.confirmed);
     refused.addAndGet(w.fence.refused);
+    return Optional.empty();
   }
 
   private static void play(SimWorld w) {

@@ -80,7 +80,8 @@ final class KnownServer implements ServerContext {
             readiness,
             List.of(),
             CopyNews.NONE,
-            "");
+            "",
+            false);
     return new CoreView(
         ID, 7, false, 0, true, List.of(master), GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
   }

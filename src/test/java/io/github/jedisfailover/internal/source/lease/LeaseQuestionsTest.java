@@ -84,4 +84,13 @@ class LeaseQuestionsTest {
     assertThat(word(no, NO_VOTE)).isEmpty();
     assertThat(word(master("master", "0", "1"), no)).isEmpty();
   }
+
+  @Test
+  void aVoterWithoutStateGrantsNoLease() {
+    var fields = master("master", "0", "431");
+    assertThat(word(fields, NO_VOTE).orElseThrow().patienceMillis()).isPositive();
+
+    fields.addAll(List.of("state-missing", "1"));
+    assertThat(word(fields, NO_VOTE).orElseThrow().patienceMillis()).isZero();
+  }
 }
