@@ -1,6 +1,7 @@
-# Alerts for Prometheus: name this file in "rule_files" of prometheus.yml. "runbook" is a page of the manual.
-# "critical": somebody has to get up. "warning": the next fault may not be survived, or data need a look.
-# The label "client" is the clientName of the application's client, by default the name of its group.
+# Prometheus alerting rules. Add this file to "rule_files" in prometheus.yml.
+# The annotation "runbook" names the section of the manual that describes the fix.
+# A "critical" alert needs immediate action. A "warning" reports reduced redundancy or performance, or possible data loss.
+# The label "client" is the client's clientName, which defaults to the master name.
 groups:
   - name: jedis-failover
     rules:
@@ -9,7 +10,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'An application of {{ $labels.client }} reaches no master: its writes wait, then fail.'
+          summary: 'A client of {{ $labels.client }} cannot reach a master. Its writes block and then fail.'
           runbook: runbook.md#no-master-is-elected
 
       - alert: RedisWithoutReplica
@@ -17,7 +18,7 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'No replica of {{ $labels.client }} can take over when the master dies.'
+          summary: 'No replica of {{ $labels.client }} is available for a failover.'
           runbook: runbook.md#a-replica-does-not-follow
 
       - alert: RedisReplicaDown
@@ -25,10 +26,10 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: '{{ $value }} replicas of {{ $labels.client }} are away, or do not follow the master.'
+          summary: '{{ $value }} replicas of {{ $labels.client }} are unreachable or not replicating from the master.'
           runbook: runbook.md#a-replica-does-not-follow
 
-      # How many monitors there are is no meter: the most that answered in a day stand for it.
+      # No metric reports the configured number of monitors, so the maximum of the last 24 hours is used.
       - alert: RedisFailoverImpossible
         expr: >-
           max by (client) (jedis_failover_voters_up)
@@ -36,7 +37,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'Only {{ $value }} monitors of {{ $labels.client }} answer: a master that dies is not replaced.'
+          summary: 'Only {{ $value }} monitors of {{ $labels.client }} are reachable. No failover is possible.'
           runbook: runbook.md#too-few-monitors-are-left
 
       - alert: RedisMonitorDown
@@ -46,17 +47,17 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'Fewer monitors of {{ $labels.client }} answer than yesterday: {{ $value }}.'
+          summary: 'Only {{ $value }} monitors of {{ $labels.client }} are reachable, fewer than earlier in the last 24 hours.'
           runbook: runbook.md#too-few-monitors-are-left
 
       - alert: RedisFailover
         expr: max by (client) (increase(jedis_failover_switches_total[10m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: '{{ $labels.client }} has another master. Planned? If not, find out what became of the old one.'
+          summary: 'The master of {{ $labels.client }} has changed. If this was not a planned switchover, check the former master.'
           runbook: runbook.md#the-master-is-frozen
 
-      # The counter begins with the first loss, so that increase() alone would miss it.
+      # The counter appears only with the first loss, which increase() would miss.
       - alert: RedisWritesDiscarded
         expr: >-
           max by (group) (
@@ -66,22 +67,22 @@ groups:
           ) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Up to {{ $value | humanize1024 }}B of writes that only an old master of {{ $labels.group }} had are gone.'
+          summary: 'Up to {{ $value | humanize1024 }}B of unreplicated writes were discarded when a former master of {{ $labels.group }} was demoted.'
           runbook: runbook.md#two-masters
 
       - alert: RedisWritesUnknown
         expr: sum by (client) (increase(jedis_failover_calls_unknown_total[5m])) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Calls of {{ $labels.client }} ended with an unknown outcome: the application has to look at them.'
-          runbook: faq.md#what-do-i-do-with-an-outcomeunknownexception
+          summary: 'Calls of {{ $labels.client }} threw OutcomeUnknownException. Check whether those writes were applied.'
+          runbook: runbook.md#a-write-has-an-unknown-outcome
 
       - alert: RedisDisagreement
         expr: max by (client) (jedis_failover_disagreements) > 0
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'Nodes or monitors of {{ $labels.client }} name another master than its clients use.'
+          summary: 'Nodes or monitors of {{ $labels.client }} disagree with the clients about the master (possible split brain).'
           runbook: runbook.md#two-masters
 
       - alert: RedisPoolFull
@@ -89,7 +90,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Callers of {{ $labels.client }} get no connection of {{ $labels.db_client_connection_pool_name }} in time.'
+          summary: 'Callers of {{ $labels.client }} time out waiting for a connection from the pool {{ $labels.db_client_connection_pool_name }}.'
           runbook: runbook.md#the-pool-is-full
 
       - alert: RedisReplicaLag
@@ -97,21 +98,21 @@ groups:
         for: 2m
         labels: {severity: warning}
         annotations:
-          summary: 'Replica {{ $labels.node }} of {{ $labels.client }} is {{ $value | humanizeDuration }} behind.'
+          summary: 'Replica {{ $labels.node }} of {{ $labels.client }} is {{ $value | humanizeDuration }} behind the master.'
           runbook: runbook.md#the-master-serves-the-reads
 
-      # Set the number to what your master can bear beside its writes.
+      # Set the threshold to the read rate that your master can serve in addition to its writes.
       - alert: RedisReadsAtMaster
         expr: sum by (client) (rate(jedis_failover_reads_master_total[10m])) > 1000
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: 'The master serves {{ $value | humanize }} reads of {{ $labels.client }} a second in place of replicas.'
+          summary: 'The master of {{ $labels.client }} serves {{ $value | humanize }} reads per second that were meant for replicas.'
           runbook: runbook.md#the-master-serves-the-reads
 
       - alert: RedisMonitorStalls
         expr: max by (client) (jedis_failover_monitor_delay_seconds_max) > 2
         labels: {severity: warning}
         annotations:
-          summary: 'A monitor of {{ $labels.client }} stood still for {{ $value | humanizeDuration }}, and judges nobody for a while.'
+          summary: 'A monitor of {{ $labels.client }} was paused for {{ $value | humanizeDuration }} and temporarily suspends its failover decisions (TILT).'
           runbook: failure-modes.md#the-monitors
