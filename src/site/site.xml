@@ -23,41 +23,46 @@
       <item name="Menu" href="#leftColumn"/>
     </links>
     <menu name="Start">
-      <item name="What it is" href="index.html"/>
-      <item name="Getting started" href="getting-started.html"/>
-      <item name="Which door for whom" href="doors.html"/>
-      <item name="Migration" href="migration.html"/>
-      <item name="Other clients compared" href="comparison.html"/>
-      <item name="Questions" href="faq.html"/>
+      <item name="Overview" href="index.html"/>
+      <item name="Installation" href="installation.html"/>
+      <item name="Quick start" href="getting-started.html"/>
+      <item name="Concepts and glossary" href="concepts.html"/>
+      <item name="Guarantees and limitations" href="guarantees.html"/>
+      <item name="Client types and migration" href="migration.html"/>
     </menu>
     <menu name="Use">
-      <item name="Configuration" href="configuration.html"/>
-      <item name="Reading" href="reading.html"/>
-      <item name="Pipelines, transactions, scripts" href="pipelines-and-transactions.html"/>
-      <item name="Waiting and listening" href="waiting-and-listening.html"/>
-      <item name="Repeats" href="repeats.html"/>
-      <item name="Durable writes" href="durability.html"/>
-      <item name="Pools and shared connections" href="pools.html"/>
-      <item name="Method families" href="method-families.html"/>
       <item name="Spring Boot" href="spring-boot.html"/>
-      <item name="Kubernetes" href="kubernetes.html"/>
-      <item name="Testing failovers" href="testing.html"/>
-      <item name="Groups in containers" href="testcontainers.html"/>
+      <item name="Retries and exceptions" href="retries.html"/>
+      <item name="Read routing and consistency" href="reading.html"/>
+      <item name="Durable writes" href="durability.html"/>
+      <item name="Pipelines, transactions, Pub/Sub" href="commands.html"/>
+      <item name="Pooling and multiplexing" href="pools.html"/>
+      <item name="Testing" href="testing.html"/>
     </menu>
     <menu name="Operate">
-      <item name="Runbook" href="runbook.html"/>
-      <item name="Operations" href="operations.html"/>
-      <item name="Observability" href="observability.html"/>
-      <item name="Command line" href="command-line.html"/>
-      <item name="Failure modes" href="failure-modes.html"/>
-      <item name="Failover decisions" href="failover-decisions.html"/>
+      <item name="Deployment" href="deployment.html"/>
+      <item name="Kubernetes" href="kubernetes.html"/>
+      <item name="Security" href="security.html"/>
+      <item name="Monitoring" href="monitoring.html"/>
+      <item name="Maintenance" href="maintenance.html"/>
+      <item name="Failure scenarios" href="failure-modes.html"/>
+      <item name="Troubleshooting" href="runbook.html"/>
     </menu>
-    <menu name="Inside">
-      <item name="Architecture" href="architecture.html"/>
-      <item name="Build and test" href="building.html"/>
-      <item name="Compatibility" href="compatibility.html"/>
-      <item name="Sentinel, line by line" href="sentinel-compatibility.html"/>
+    <menu name="Reference">
+      <item name="Configuration" href="configuration.html"/>
+      <item name="Command line" href="command-line.html"/>
+      <item name="Metrics and events" href="metrics.html"/>
+      <item name="Log messages" href="log-messages.html"/>
+      <item name="Retry class of each command" href="retry-classes.html"/>
+      <item name="Failover decisions" href="failover-decisions.html"/>
+      <item name="Differences from Redis Sentinel" href="sentinel-compatibility.html"/>
+      <item name="Supported versions" href="compatibility.html"/>
+      <item name="Benchmarks" href="benchmarks.html"/>
       <item name="Javadoc" href="apidocs/index.html"/>
+    </menu>
+    <menu name="Contribute">
+      <item name="Architecture" href="architecture.html"/>
+      <item name="Building and testing" href="building.html"/>
     </menu>
   </body>
 </site>
