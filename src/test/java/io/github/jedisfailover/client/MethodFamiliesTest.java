@@ -29,9 +29,9 @@ import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Every public method stands in exactly one row of the page about method families. */
+/** Every public method stands in exactly one row of the table of method families. */
 class MethodFamiliesTest {
-  private static final Path PAGE = Path.of("src/site/markdown/method-families.md");
+  private static final Path PAGE = Path.of("src/test/resources/routing/method-families.txt");
   private static final Pattern WORD = Pattern.compile("`([^`]+)`");
   private static final List<Class<?>> CLASSES =
       List.of(
@@ -55,8 +55,8 @@ class MethodFamiliesTest {
   private static List<Row> rows() {
     return lines().stream()
         .map(line -> line.split("\\|"))
-        .filter(cells -> cells.length == 6)
-        .map(cells -> new Row(cells[1].strip(), words(cells[2]), words(cells[5])))
+        .filter(cells -> cells.length == 4)
+        .map(cells -> new Row(cells[1].strip(), words(cells[2]), words(cells[3])))
         .filter(row -> !row.methods().isEmpty())
         .toList();
   }
@@ -79,7 +79,7 @@ class MethodFamiliesTest {
         .filter(m -> !Modifier.isStatic(m.getModifiers()));
   }
 
-  /** Its name if a row has it, else its interfaces as the page names them. */
+  /** Its name if a row has it, else its interfaces as the table names them. */
   private static Set<String> keys(Class<?> type, Method method, Set<String> listed) {
     if (listed.contains(method.getName())) {
       return Set.of(method.getName());
@@ -130,7 +130,7 @@ class MethodFamiliesTest {
     assertThat(strays).as("in no row, or in several").isEmpty();
     Set<String> stale = new TreeSet<>(listed);
     stale.removeAll(used);
-    assertThat(stale).as("in the page and in no class").isEmpty();
+    assertThat(stale).as("in the table and in no class").isEmpty();
   }
 
   @Test

@@ -11,14 +11,14 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** The table "What happens when" of the site says what the code does. */
+/** The table "Failure types" of the manual says what the code does. */
 class FailureTableTest {
   private static final Pattern SERVERS_WORD = Pattern.compile("`([A-Z]{3,})`");
 
   private final List<String> lines;
 
   FailureTableTest() throws IOException {
-    lines = Files.readAllLines(Path.of("src/site/markdown/repeats.md"));
+    lines = Files.readAllLines(Path.of("src/site/markdown/retries.md"));
   }
 
   private List<String> row(String first) {
@@ -29,21 +29,30 @@ class FailureTableTest {
 
   @Test
   void eachKindOfFailureHasItsColumn() {
-    List<String> kinds = Arrays.stream(Trouble.values()).map(t -> "`" + t + "`").toList();
-    assertThat(row("| `GONE`")).isEqualTo(kinds);
+    List<String> kinds = Arrays.stream(Trouble.values()).map(FailureTableTest::heading).toList();
+    assertThat(row("| Node down")).isEqualTo(kinds);
+  }
+
+  private static String heading(Trouble kind) {
+    return switch (kind) {
+      case GONE -> "Node down or demoted";
+      case SLOW -> "Node slow";
+      case FULL -> "Pool full";
+      case OWN -> "Command error";
+    };
   }
 
   @Test
   void whatFollowsForTheNodeIsTold() {
     assertThat(row("Reads avoid"))
         .isEqualTo(Arrays.stream(Trouble.values()).map(t -> t.trips ? "yes" : "no").toList());
-    assertThat(row("The monitors look"))
+    assertThat(row("Monitors check"))
         .isEqualTo(Arrays.stream(Trouble.values()).map(t -> t.hints ? "yes" : "no").toList());
   }
 
   @Test
   void theServersWordsStandInTheirColumn() {
-    List<String> seenBy = row("It is seen by");
+    List<String> seenBy = row("Symptom");
     for (Trouble kind : Trouble.values()) {
       assertThat(SERVERS_WORD.matcher(seenBy.get(kind.ordinal())).results())
           .extracting(word -> new JedisDataException(word.group(1) + " and more"))

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The tables of the page about repeats, and the examples that go with it. */
+/** The tables of the page about retry classes, and the examples that go with it. */
 final class RepeatsPage {
-  private static final Path PAGE = Path.of("src/site/markdown/repeats.md");
+  private static final Path PAGE = Path.of("src/site/markdown/retry-classes.md");
   private static final Path EXAMPLES = Path.of("src/test/resources/routing/side-effects.txt");
 
   /**
@@ -44,13 +44,13 @@ final class RepeatsPage {
 
   /** What the page tells of names. */
   static List<String> rowsOfNames() {
-    return rows("By name alone");
+    return rows("Commands classified by name");
   }
 
   /** What the page tells of arguments. */
   static List<Example> byArguments() {
     List<Example> examples = new ArrayList<>();
-    for (String row : rows("By arguments")) {
+    for (String row : rows("Commands classified by arguments")) {
       String[] cells = row.split("\\|");
       SideEffect effect = SideEffect.valueOf(words(cells[2]).get(0));
       words(cells[1]).forEach(c -> examples.add(new Example(c, effect, true)));

@@ -169,7 +169,7 @@ class SharedCommandsIT {
 
   @Test
   void thePageHasTheTable() throws IOException {
-    assertThat(Files.readString(Path.of("src/site/markdown/method-families.md")))
+    assertThat(Files.readString(Path.of("src/site/markdown/pools.md")))
         .contains(
             "| " + String.join(" ", SharedCommands.ALWAYS) + " |",
             "| " + String.join(" ", SharedCommands.WITHOUT_COUNT) + " |");
