@@ -2,50 +2,50 @@ package io.github.jedisfailover.metrics;
 
 import java.util.List;
 
-/** One meter of the library, as a binding registers it. */
+/** Describes one metric of the library, so that a metrics integration can register it. */
 public interface MeterDefinition {
-  /** What a meter does. */
+  /** The type of a metric. */
   enum Kind {
-    /** Has a value that is read now and then. */
+    /** A current value that is sampled. */
     GAUGE,
-    /** Counts events. */
+    /** A count that only increases. */
     COUNTER,
-    /** Counts events and how long they take. */
+    /** A count of events and their durations. */
     TIMER
   }
 
   /**
-   * The name.
+   * Returns the name of the metric.
    *
-   * @return with dots, {@code jedis.failover.calls.retried} say
+   * @return a dot-separated name, for example {@code jedis.failover.calls.retried}
    */
   String meter();
 
   /**
-   * What it does.
+   * Returns the type of the metric.
    *
-   * @return the kind
+   * @return gauge, counter or timer
    */
   Kind kind();
 
   /**
-   * What it counts.
+   * Returns the unit of the metric.
    *
-   * @return {@code seconds}, {@code calls} say; may be empty
+   * @return for example {@code seconds} or {@code calls}; empty if the metric has no unit
    */
   String unit();
 
   /**
-   * What it tells.
+   * Returns the help text of the metric.
    *
-   * @return one sentence
+   * @return a short description of what is measured
    */
   String description();
 
   /**
-   * Names of its tags, beside those of all meters.
+   * Returns the names of the metric's tags, without the {@code client} tag that all metrics have.
    *
-   * @return in the order in which their values are told
+   * @return the names, in the order in which their values are passed to {@link FailoverMetrics}
    */
   List<String> tags();
 }

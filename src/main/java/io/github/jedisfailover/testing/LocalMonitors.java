@@ -153,7 +153,7 @@ public final class LocalMonitors implements AutoCloseable {
    */
   public LocalMonitors awaitVotes() {
     Await.until(
-        "votes of all voters",
+        "all monitors to be able to vote",
         RedisGroup.PATIENCE,
         () -> voters.stream().allMatch(LocalVoter::remembers),
         () -> describe(NAME));
@@ -183,7 +183,7 @@ public final class LocalMonitors implements AutoCloseable {
    */
   public LocalMonitors awaitAgreement(String name, RedisGroup group, RedisNode master) {
     Await.until(
-        "agreement of the voters on " + master,
+        "the monitors to agree on master " + master,
         RedisGroup.PATIENCE,
         () -> agree(name, group, master),
         () -> describe(name) + "\n" + group.describe());
@@ -246,12 +246,12 @@ public final class LocalMonitors implements AutoCloseable {
     }
     TopologySnapshot seen = voter.view(name).current();
     List<String> events = voter.events();
-    return (voter.remembers() ? "votes, " : "gives no vote yet, ")
+    return (voter.remembers() ? "can vote, " : "cannot vote yet, ")
         + "epoch "
         + seen.version().configEpoch()
-        + ", sees "
+        + ", nodes "
         + seen.nodes()
-        + ", last reported "
+        + ", recent events "
         + events.subList(Math.max(0, events.size() - 5), events.size());
   }
 

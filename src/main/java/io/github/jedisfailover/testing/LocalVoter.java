@@ -116,7 +116,7 @@ public final class LocalVoter implements AutoCloseable {
    */
   public EmbeddedMonitor monitor() {
     return Optional.ofNullable(monitor)
-        .orElseThrow(() -> new IllegalStateException("voter " + this + " is stopped"));
+        .orElseThrow(() -> new IllegalStateException("Monitor " + this + " is stopped"));
   }
 
   /**

@@ -55,7 +55,7 @@ public record RedisBinary(Path path, String version, String origin) {
 
   /** The one carried in embedded-redis, whatever else there is. */
   static RedisBinary carried(Path scratch) {
-    return verified(CarriedServer.unpack(scratch), "carried in embedded-redis");
+    return verified(CarriedServer.unpack(scratch), "bundled with embedded-redis");
   }
 
   /**
@@ -106,7 +106,7 @@ public record RedisBinary(Path path, String version, String origin) {
               + origin
               + ") does not start: exit status "
               + said.exit()
-              + ", it said:\n"
+              + ", output:\n"
               + said.text());
     }
     return new RedisBinary(path, version.group(1), origin);

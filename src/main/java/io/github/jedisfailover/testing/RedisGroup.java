@@ -78,7 +78,8 @@ public record RedisGroup(List<RedisNode> nodes) {
   public RedisNode master() {
     List<RedisNode> masters = masters();
     if (masters.size() != 1) {
-      throw new IllegalStateException("one master expected, found " + masters + ". " + describe());
+      throw new IllegalStateException(
+          "Expected exactly one master, found " + masters + ". " + describe());
     }
     return masters.get(0);
   }
@@ -121,7 +122,7 @@ public record RedisGroup(List<RedisNode> nodes) {
    */
   public void awaitInSync(RedisNode master) {
     await(
-        "replication from " + master + " to all living nodes",
+        "replication from " + master + " to all running nodes",
         () ->
             nodes.stream()
                 .filter(n -> n != master && answers(n))
@@ -140,7 +141,7 @@ public record RedisGroup(List<RedisNode> nodes) {
     // away.
     AtomicReference<List<RedisNode>> masters = new AtomicReference<>(List.of());
     await(
-        "master other than " + old,
+        "a master other than " + old,
         () -> {
           masters.set(masters());
           return masters.get().size() == 1 && masters.get().get(0) != old;
@@ -156,7 +157,7 @@ public record RedisGroup(List<RedisNode> nodes) {
   public void awaitReplicated() {
     RedisNode master = master();
     await(
-        "copy of the newest write on all living replicas of " + master,
+        "the latest write to reach all running replicas of " + master,
         () -> {
           OptionalLong offset = master.offset();
           return replicas().stream().allMatch(r -> offset.equals(r.offset()));

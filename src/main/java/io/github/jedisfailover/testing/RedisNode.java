@@ -116,7 +116,8 @@ public final class RedisNode implements AutoCloseable {
   }
 
   void awaitReady() {
-    Await.until("answer of redis-server on " + address, READY, this::readyOrThrow, process::output);
+    Await.until(
+        "a response from redis-server on " + address, READY, this::readyOrThrow, process::output);
   }
 
   private boolean readyOrThrow() {
@@ -170,7 +171,7 @@ public final class RedisNode implements AutoCloseable {
     }
     if (delay.toMillis() > 0) {
       slowness = Slowness.of(this, delay);
-      Await.until("slowness of " + address, READY, () -> isSlow(delay), process::output);
+      Await.until("delayed responses from " + address, READY, () -> isSlow(delay), process::output);
     }
   }
 
@@ -377,13 +378,13 @@ public final class RedisNode implements AutoCloseable {
           + (info.master()
               ? " master, replicas: " + info.field("connected_slaves")
               : " replica of "
-                  + info.masterAddress().map(NodeAddress::toString).orElse("nobody")
+                  + info.masterAddress().map(NodeAddress::toString).orElse("no master")
                   + ", link "
                   + info.field("master_link_status"))
           + ", offset "
           + info.offset().orElse(-1);
     } catch (JedisException e) {
-      return address + " does not answer: " + e.getMessage();
+      return address + " does not respond: " + e.getMessage();
     }
   }
 

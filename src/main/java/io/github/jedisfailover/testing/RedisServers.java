@@ -147,7 +147,7 @@ public final class RedisServers implements AutoCloseable {
         new RedisNode(address, new ServerProcess(binary, address, directory, fixed), access);
     nodes.add(node);
     if (closed) {
-      throw new IllegalStateException("the servers are closed");
+      throw new IllegalStateException("This RedisServers instance is closed");
     }
     node.launch();
     return node;

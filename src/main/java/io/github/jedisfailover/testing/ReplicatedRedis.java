@@ -258,7 +258,7 @@ public final class ReplicatedRedis implements AutoCloseable {
     RedisNode replica =
         replicas().stream()
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("no replica. " + dump()));
+            .orElseThrow(() -> new IllegalStateException("No replica is available. " + dump()));
     master.replicaOf(replica);
     return master;
   }
@@ -293,7 +293,7 @@ public final class ReplicatedRedis implements AutoCloseable {
     return monitors().stream()
         .filter(LocalVoter::isRunning)
         .findFirst()
-        .orElseThrow(() -> new IllegalStateException("all monitors are stopped. " + dump()));
+        .orElseThrow(() -> new IllegalStateException("All monitors are stopped. " + dump()));
   }
 
   /**
@@ -323,8 +323,7 @@ public final class ReplicatedRedis implements AutoCloseable {
     return partition.orElseThrow(
         () ->
             new IllegalStateException(
-                "partitions need ReplicatedRedis.builder().partitions(): each node then has an"
-                    + " address of its own"));
+                "Network partitions are not enabled. Start the servers with ReplicatedRedis.builder().partitions(), which gives each node its own address"));
   }
 
   /**

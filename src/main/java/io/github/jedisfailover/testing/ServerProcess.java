@@ -41,7 +41,7 @@ final class ServerProcess {
 
   void launch(String... moreArguments) {
     if (closed || isAlive()) {
-      throw new IllegalStateException(address + (closed ? " is closed" : " is running"));
+      throw new IllegalStateException(address + (closed ? " is closed" : " is already running"));
     }
     List<String> command = new ArrayList<>(arguments());
     command.addAll(fixed);
@@ -122,7 +122,9 @@ final class ServerProcess {
       throw new IllegalStateException(
           "redis-server on "
               + address
-              + (process == null ? " was not started" : " ended with " + process.exitValue())
+              + (process == null
+                  ? " was not started"
+                  : " exited with status " + process.exitValue())
               + ":\n"
               + output());
     }

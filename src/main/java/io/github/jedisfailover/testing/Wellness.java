@@ -25,7 +25,7 @@ final class Wellness {
 
   RedisNode awaitMasterOtherThan(RedisNode old) {
     await(
-        "master other than " + old,
+        "a master other than " + old,
         () -> onlyMaster().filter(m -> m != old).filter(this::isKnown).isPresent());
     return redis.master();
   }
@@ -47,20 +47,20 @@ final class Wellness {
 
   void awaitReplicasInSync() {
     await(
-        "copy of the newest write on all living replicas",
+        "the latest write to reach all running replicas",
         () -> onlyMaster().filter(this::hasAllInStep).isPresent());
   }
 
   void awaitAllWell() {
     await(
-        "state in which all is well",
+        "all nodes and monitors to be healthy",
         () -> allLive() && onlyMaster().filter(this::isWell).isPresent());
   }
 
   /** A planned switch returns before the other replicas follow; the next one would be refused. */
   void awaitFailoverEnded() {
     await(
-        "end of the failover under way",
+        "the current failover to finish",
         () ->
             monitors.voters().stream()
                 .filter(LocalVoter::isRunning)
@@ -124,7 +124,10 @@ final class Wellness {
     monitors.voters().stream().filter(v -> !v.isRunning()).forEach(LocalVoter::start);
     reviveDead();
     Await.until(
-        "state in which all is well", RedisGroup.PATIENCE, this::wellOrRepaired, redis::dump);
+        "all nodes and monitors to be healthy",
+        RedisGroup.PATIENCE,
+        this::wellOrRepaired,
+        redis::dump);
   }
 
   /** A dead master comes back only after its replacement: it would be a master without data. */
@@ -137,7 +140,9 @@ final class Wellness {
       dead.forEach(RedisNode::start);
       return;
     }
-    await("master to copy from", () -> believedMaster().filter(RedisNode::isAlive).isPresent());
+    await(
+        "a running master to replicate from",
+        () -> believedMaster().filter(RedisNode::isAlive).isPresent());
     RedisNode master = believedMaster().orElseThrow();
     dead.forEach(n -> n.startAsReplicaOf(master));
   }

@@ -1,43 +1,51 @@
 package io.github.jedisfailover.topology;
 
 /**
- * For how long it is certain that nobody has appointed another master. A failover begins with a
- * quorum of voters that call the master down; as long as enough others have said lately that they
- * cannot yet, there is none. Whoever is cut off together with the old master hears no more of them,
- * and the lease ends before that master is replaced. Thread-safe.
+ * The time for which it is certain that no other master has been promoted. Clients use the lease to
+ * fence writes against split brain. Implementations are thread-safe.
  *
- * <p>It belongs to the master of the newest snapshot: there is none while a client changes over, so
- * a write is known to have gone to the only master if the lease stands <em>after</em> its reply,
- * and the snapshot's master is still the one that it was sent to.
+ * <p>A failover starts only when a quorum of monitors marks the master as down. The lease is valid
+ * while enough monitors have recently reported that they cannot do so yet. A client that is
+ * partitioned together with the old master no longer receives these reports, so its lease expires
+ * before that master is replaced.
  *
- * <p>What is assumed: clocks run at the same speed on all machines. Nobody refuses connections to a
- * server that lives but the server itself: voters may call a master down at once when its process
- * is gone, and a firewall that rejects packets instead of dropping them, on the way from the voters
- * and from all replicas, would look like that. And people do not replace the master by force:
- * {@code SENTINEL FAILOVER} at a Redis Sentinel asks nobody. A Redis Sentinel also goes on with a
- * failover whose quorum sees the master again: a lease may outlast its promotion by {@code
- * downAfter}.
+ * <p>The lease applies to the master of the latest snapshot, and there is no lease while the client
+ * switches masters. A write is known to have reached the only master if the lease is valid
+ * <em>after</em> the reply and the snapshot still names the master that received the write.
+ *
+ * <p>The lease relies on these assumptions:
+ *
+ * <ul>
+ *   <li>Clocks run at the same rate on all machines.
+ *   <li>Nothing refuses connections on behalf of a running server. Monitors may mark a master as
+ *       down at once when its process has exited. A firewall that rejects packets from the monitors
+ *       and from all replicas, instead of dropping them, has the same effect.
+ *   <li>No operator forces a failover. {@code SENTINEL FAILOVER} on a Redis Sentinel needs no
+ *       agreement of the other Sentinels.
+ * </ul>
+ *
+ * <p>A Redis Sentinel also continues a failover after its quorum can reach the master again. With
+ * Redis Sentinels, a lease can therefore outlast a promotion by {@code downAfter}.
  */
 public interface MasterLease {
-  /** Nobody can tell. */
+  /** The lease of a topology source that cannot provide one. */
   MasterLease NONE = () -> Long.MIN_VALUE;
 
   /**
-   * What is left of it. Quick and without I/O: it is asked for each write. The first question has
-   * the voters asked from then on, so there is a lease a moment later; a minute after the last one
-   * they are left in peace again.
+   * Returns the remaining time of the lease. It is called for each write, so it must be fast and
+   * must not do I/O. The first call starts polling the monitors, and a lease is available shortly
+   * afterwards. Polling stops one minute after the last call.
    *
-   * @return nanoseconds, 0 or less if it has ended; {@link Long#MIN_VALUE} if this source can give
-   *     none at all
+   * @return nanoseconds; 0 or less if the lease has expired, and {@link Long#MIN_VALUE} if this
+   *     source cannot provide a lease
    */
   long leftNanos();
 
   /**
-   * Whether {@code replicated} writes need the lease too. If every voter waits until it has
-   * detached enough replicas before it promotes one, an acknowledgement of all replicas does
-   * instead.
+   * Returns whether {@code replicated} writes also need the lease. If every monitor detaches enough
+   * replicas before it promotes one, an acknowledgement from all replicas can replace the lease.
    *
-   * @return {@code true} unless that is known
+   * @return {@code false} only if every monitor is known to do so
    */
   default boolean isNeededForReplicatedWrites() {
     return true;

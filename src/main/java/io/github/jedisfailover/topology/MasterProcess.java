@@ -3,44 +3,44 @@ package io.github.jedisfailover.topology;
 import java.util.Set;
 
 /**
- * Which server processes clients may use as the master. One that is started anew at the master's
- * address may have come back empty, or with old data: what is written to it before somebody has
- * judged it can be lost.
+ * The server processes that clients may use as the master. A server that restarts at the master's
+ * address may be empty or have outdated data. Writes to it can be lost until the monitors have
+ * checked it for data loss.
  *
- * @param judged whether anybody judges; if not, clients use whatever answers at the master's
- *     address
- * @param runIds {@code run_id} of each process that may be used, as {@code INFO server} shows it;
- *     if there is none, clients send nothing and wait for a newer snapshot
+ * @param judged whether restarted masters are checked; if not, clients use any process that
+ *     responds at the master's address
+ * @param runIds the {@code run_id} from {@code INFO server} of each accepted process; if processes
+ *     are checked and the set is empty, clients send nothing and wait for a newer snapshot
  */
 public record MasterProcess(boolean judged, Set<String> runIds) {
-  /** Nobody judges: clients use whatever answers at the master's address. */
+  /** Processes are not checked: clients use any process at the master's address. */
   public static final MasterProcess ANY = new MasterProcess(false, Set.of());
 
-  /** The process that is there now is not judged yet. */
+  /** The current process has not been accepted yet, so clients wait. */
   public static final MasterProcess HELD = new MasterProcess(true, Set.of());
 
   /**
-   * Copies the set.
+   * Creates an instance with an immutable copy of the run IDs.
    *
-   * @param judged whether anybody judges
-   * @param runIds of the processes that may be used
+   * @param judged whether restarted masters are checked
+   * @param runIds the run IDs of the accepted processes
    */
   public MasterProcess {
     runIds = Set.copyOf(runIds);
   }
 
   /**
-   * This one alone.
+   * Returns an instance that accepts one process.
    *
-   * @param runId of the process; empty if it is not known, which lets clients use any
-   * @return what clients may use
+   * @param runId the run ID of the process, or an empty string if it is unknown
+   * @return an instance for that process, or {@link #ANY} if the run ID is empty
    */
   public static MasterProcess of(String runId) {
     return runId.isEmpty() ? ANY : new MasterProcess(true, Set.of(runId));
   }
 
   /**
-   * Whether clients have to wait.
+   * Returns whether clients have to wait for a process to be accepted.
    *
    * @return {@code true} if no process may be used
    */
@@ -49,10 +49,10 @@ public record MasterProcess(boolean judged, Set<String> runIds) {
   }
 
   /**
-   * Whether clients may use this process.
+   * Returns whether clients may use a process as the master.
    *
-   * @param runId of the process that answers
-   * @return {@code true} also if nobody judges
+   * @param runId the run ID of the process
+   * @return {@code true} if the process is accepted, or if processes are not checked
    */
   public boolean admits(String runId) {
     return !judged || runIds.contains(runId);

@@ -48,10 +48,9 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
     int scheme = text.indexOf("://");
     if (scheme >= 0) { // with a password in it, perhaps
       throw new IllegalArgumentException(
-          "address must be host:port, not a URL: leave out "
+          "address must be host:port, not a URL. Remove "
               + text.substring(0, scheme).strip()
-              + ":// and all that is not the host and the port; user, password and TLS have"
-              + " settings of their own");
+              + ":// and everything except the host and port. User, password and TLS are separate settings");
     }
     int colon = text.lastIndexOf(':');
     if (colon < 1) {

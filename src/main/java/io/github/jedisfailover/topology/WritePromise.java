@@ -3,31 +3,34 @@ package io.github.jedisfailover.topology;
 import java.util.Objects;
 
 /**
- * What a master group promises of writes that replicas have confirmed.
+ * The durability guarantee that the monitors give for writes that replicas have acknowledged.
  *
- * @param copies how many replicas must have a write, so that no failover loses it; 0 if the group
- *     has no such rule
- * @param obstacle why the group cannot keep that promise now, for people; empty if it can
+ * @param copies the number of replicas that must acknowledge a write for it to survive a failover;
+ *     0 if the monitors give no guarantee
+ * @param obstacle why the guarantee does not hold at the moment, as text for messages; empty if it
+ *     holds
  */
 public record WritePromise(int copies, String obstacle) {
-  /** Nobody looks at copies before a replica is promoted. */
+  /** No guarantee: the monitors promote a replica without regard to acknowledgements. */
   public static final WritePromise NONE =
-      new WritePromise(0, "its monitors do not count copies: set copies in their configuration");
+      new WritePromise(
+          0,
+          "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is 0 (Redis Sentinels and static nodes do not support 'copies')");
 
   /**
-   * Checks that there is a text.
+   * Creates a guarantee.
    *
-   * @param copies how many replicas must have a write
-   * @param obstacle why the promise cannot be kept now
+   * @param copies the number of replicas that must acknowledge a write
+   * @param obstacle why the guarantee does not hold at the moment; must not be {@code null}
    */
   public WritePromise {
     Objects.requireNonNull(obstacle, "obstacle");
   }
 
   /**
-   * Whether a write with so many copies is safe now.
+   * Returns whether a write that {@code copies} replicas acknowledge now survives a failover.
    *
-   * @return {@code false} if there is an obstacle
+   * @return {@code false} if {@code copies} is 0 or there is an obstacle
    */
   public boolean holds() {
     return copies > 0 && obstacle.isEmpty();

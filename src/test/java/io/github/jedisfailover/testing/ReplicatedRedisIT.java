@@ -76,7 +76,7 @@ class ReplicatedRedisIT {
     assertThat(master.role()).isEqualTo("slave");
     assertThatThrownBy(redis::master)
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("one master expected, found []")
+        .hasMessageContaining("Expected exactly one master, found []")
         .hasMessageContaining(master + " replica of ");
     redis.heal();
     assertThat(redis.master()).isEqualTo(master);
@@ -124,7 +124,7 @@ class ReplicatedRedisIT {
     redis.awaitMasterOtherThan(old);
     redis.heal();
     assertThat(redis.monitors()).allMatch(LocalVoter::isRunning);
-    assertThat(redis.dump()).contains("Monitors:", "votes, epoch ", old + " replica of ");
+    assertThat(redis.dump()).contains("Monitors:", "can vote, epoch ", old + " replica of ");
   }
 
   @Test

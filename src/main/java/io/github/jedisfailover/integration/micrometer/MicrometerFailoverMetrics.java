@@ -10,8 +10,8 @@ import java.util.Objects;
 
 /**
  * Figures as Micrometer meters: those of OpenTelemetry's conventions for database clients ({@code
- * db.client.*}) and our own ({@code jedis.failover.*}); the page <em>Observability</em> of the
- * documentation lists them.
+ * db.client.*}) and our own ({@code jedis.failover.*}); the page <em>Metrics and events
+ * reference</em> of the documentation lists them.
  *
  * <pre>{@code
  * RedisFailoverClient.builder()

@@ -82,7 +82,8 @@ public final class OpenTelemetryCalls implements CallObserver {
 
   static CallObserver of(OpenTelemetry openTelemetry, boolean agent) {
     if (agent) {
-      log.info("OpenTelemetry's agent makes spans of Jedis' commands: none are made here");
+      log.info(
+          "OpenTelemetryCalls is disabled because the OpenTelemetry Java agent already traces Jedis. To use it instead, set otel.instrumentation.jedis.enabled=false");
       return NONE;
     }
     return new OpenTelemetryCalls(openTelemetry);

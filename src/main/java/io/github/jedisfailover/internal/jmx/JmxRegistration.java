@@ -33,7 +33,10 @@ public final class JmxRegistration implements AutoCloseable {
       server.registerMBean(bean, wanted);
       name = wanted;
     } catch (JMException e) {
-      log.warn("[{}] no MBean, clients of one JVM need different names: {}", client, e.toString());
+      log.warn(
+          "[{}] Cannot register the MBean: {}. Give each client in this JVM its own clientName",
+          client,
+          e.toString());
     }
   }
 
@@ -47,7 +50,7 @@ public final class JmxRegistration implements AutoCloseable {
     try {
       server.unregisterMBean(registered);
     } catch (JMException e) {
-      log.debug("[{}] the MBean was gone already", client, e);
+      log.debug("[{}] The MBean was already unregistered", client, e);
     }
   }
 }

@@ -35,7 +35,8 @@ public final class Await {
       }
       if (MonotonicClock.SYSTEM.nanos() - end > 0) {
         throw new IllegalStateException(
-            "no " + what + " within " + atMost.toSeconds() + " s. " + state.get(), last);
+            "Timed out after " + atMost.toSeconds() + " s waiting for " + what + ". " + state.get(),
+            last);
       }
       if (!DaemonThreads.pause(POLL_MILLIS)) {
         throw new IllegalStateException("interrupted while waiting for " + what);

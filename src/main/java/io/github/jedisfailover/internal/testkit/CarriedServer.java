@@ -6,7 +6,7 @@ import redis.embedded.core.ExecutableProvider;
 
 /** The server inside of the embedded-redis jar, which need not be there. */
 public final class CarriedServer {
-  private static final String ADVICE = ": install redis-server, or name one with REDIS_SERVER";
+  private static final String ADVICE = ". Install redis-server, or set REDIS_SERVER to its path";
 
   private CarriedServer() {}
 
@@ -21,7 +21,7 @@ public final class CarriedServer {
       return ExecutableProvider.newJarResourceProvider(directory.toFile()).get().toPath();
     } catch (NoClassDefFoundError e) {
       throw new IllegalStateException(
-          "no redis-server is named or on the PATH, and com.github.codemonstur:embedded-redis is not"
+          "No Redis server was found: REDIS_SERVER is not set, redis-server is not on the PATH, and com.github.codemonstur:embedded-redis is not"
               + " on the class path"
               + ADVICE,
           e);

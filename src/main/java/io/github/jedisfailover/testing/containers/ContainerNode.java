@@ -54,7 +54,7 @@ public final class ContainerNode {
   public NodeAddress hostAddress() {
     HostAndPort now = outside();
     if (now.getPort() == CLOSED_PORT) {
-      throw new IllegalStateException(address + " does not run");
+      throw new IllegalStateException("Container " + address + " is not running");
     }
     return new NodeAddress(now.getHost(), now.getPort());
   }
@@ -154,7 +154,8 @@ public final class ContainerNode {
         Optional.ofNullable(bindings).map(List::of).stream()
             .flatMap(List::stream)
             .min(Comparator.comparing(ContainerNode::isIpv6))
-            .orElseThrow(() -> new IllegalStateException(address + " ended while it started"));
+            .orElseThrow(
+                () -> new IllegalStateException("Container " + address + " exited during startup"));
     String host = container.getHost();
     boolean local = host.equals("localhost") && !isIpv6(binding);
     outside =

@@ -72,7 +72,7 @@ record GroupSettings(
   GroupSettings masterName(String name) {
     if (!name.matches("[A-Za-z0-9._-]+")) {
       throw new IllegalArgumentException(
-          "masterName must be of letters, digits, '.', '_' and '-', was '" + name + "'");
+          "masterName must consist of letters, digits, '.', '_' and '-', was '" + name + "'");
     }
     return new GroupSettings(name, replicas, watch, watchers, givenQuorum, downAfter, password);
   }
@@ -100,7 +100,7 @@ record GroupSettings(
   GroupSettings password(String secret) {
     if (secret.isBlank() || secret.chars().anyMatch(c -> c < ' ' || c > '~')) {
       throw new IllegalArgumentException(
-          "password must be of printable ASCII characters and not blank");
+          "password must consist of printable ASCII characters and must not be blank");
     }
     return new GroupSettings(
         masterName, replicas, watch, watchers, givenQuorum, downAfter, Optional.of(secret));

@@ -36,22 +36,22 @@ final class GroupState {
 
   /** Waits until all voters in this JVM can give their vote. */
   void awaitVotes(LocalVoters voters) {
-    await(() -> voters.voteless().map(v -> v + " does not vote"));
+    await(() -> voters.voteless().map(v -> "Monitor " + v + " cannot vote yet"));
   }
 
   private static void await(Supplier<Optional<String>> missing) {
     Await.until(
-        "complete group",
+        "the containers to be ready",
         PATIENCE,
         () -> missing.get().isEmpty(),
-        () -> missing.get().orElse("It is complete just now."));
+        () -> missing.get().orElse("They became ready after the timeout."));
   }
 
   private Optional<String> notCopying(ContainerNode replica) {
     String role = role(replica);
     return role.equals("slave connected")
         ? Optional.empty()
-        : Optional.of("replica " + replica + " is " + role);
+        : Optional.of("Replica " + replica + " reports role " + role);
   }
 
   /** What a monitor or Sentinel does not know yet. */
@@ -63,9 +63,9 @@ final class GroupState {
           known.get("flags").equals("master")
               && known.get("num-slaves").equals(String.valueOf(settings.replicas()))
               && known.get("num-other-sentinels").equals(String.valueOf(others));
-      return all ? Optional.empty() : Optional.of(watcher + " knows " + known);
+      return all ? Optional.empty() : Optional.of("Monitor " + watcher + " reports " + known);
     } catch (JedisException e) {
-      return Optional.of(watcher + " says " + e.getMessage());
+      return Optional.of("Cannot query monitor " + watcher + ": " + e.getMessage());
     }
   }
 
@@ -79,11 +79,11 @@ final class GroupState {
         nodes.stream().filter(n -> n.isAwake() && role(n).equals("master")).toList();
     if (masters.size() != 1) {
       throw new IllegalStateException(
-          "exactly one of "
+          "Expected exactly one master among "
               + nodes
-              + " must say that it is the master, did "
+              + ", found "
               + masters
-              + "; await the end of the failover");
+              + ". Wait until the failover has finished");
     }
     return masters.get(0);
   }

@@ -39,7 +39,7 @@ final class InsideNetwork implements AutoCloseable {
       } catch (DockerException e) {
         // Between the two somebody else was given the same subnet.
         if (i == ATTEMPTS) {
-          throw new IllegalStateException("no network could be made in " + subnet, e);
+          throw new IllegalStateException("Cannot create a Docker network in " + subnet, e);
         }
       }
     }
@@ -63,7 +63,7 @@ final class InsideNetwork implements AutoCloseable {
           .filter(s -> s.indexOf(':') < 0)
           .findFirst()
           .map(Subnet4::parse)
-          .orElseThrow(() -> new IllegalStateException("the engine's networks have no IPv4"));
+          .orElseThrow(() -> new IllegalStateException("The Docker network has no IPv4 subnet"));
     }
   }
 

@@ -169,7 +169,8 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
 
   private RedisReplicationContainers with(GroupSettings changed) {
     if (servers != null) {
-      throw new IllegalStateException("settings must be made before the start; the group runs");
+      throw new IllegalStateException(
+          "The containers are already running. Change settings before start()");
     }
     settings = changed;
     return this;
@@ -253,7 +254,7 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
 
   private GroupServers running() {
     if (servers == null) {
-      throw new IllegalStateException("the group does not run; start it before");
+      throw new IllegalStateException("The containers are not running. Call start() first");
     }
     return servers;
   }
@@ -366,7 +367,9 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
         .filter(n -> n.address().equals(address))
         .findFirst()
         .orElseThrow(
-            () -> new IllegalArgumentException("must be one of " + nodes() + ", was " + address));
+            () ->
+                new IllegalArgumentException(
+                    "address must be one of " + nodes() + ", was " + address));
   }
 
   /**

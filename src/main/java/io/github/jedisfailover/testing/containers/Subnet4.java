@@ -28,7 +28,7 @@ record Subnet4(int base, int bits) {
     int bits = Integer.parseInt(parts[1]);
     if (bits > MOST_BITS) {
       throw new IllegalStateException(
-          "the engine's networks must be /" + MOST_BITS + " or larger, was " + text);
+          "Docker networks must be /" + MOST_BITS + " or larger, was " + text);
     }
     return new Subnet4(base, bits);
   }

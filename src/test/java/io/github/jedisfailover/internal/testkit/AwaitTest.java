@@ -29,14 +29,15 @@ class AwaitTest {
     assertThatThrownBy(
             () ->
                 Await.until(
-                    "master other than 127.0.0.1:7000",
+                    "a master other than 127.0.0.1:7000",
                     Duration.ZERO,
                     () -> {
                       throw last;
                     },
                     () -> "Nodes: all dead"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("no master other than 127.0.0.1:7000 within 0 s. Nodes: all dead")
+        .hasMessage(
+            "Timed out after 0 s waiting for a master other than 127.0.0.1:7000. Nodes: all dead")
         .hasCause(last);
   }
 }

@@ -25,10 +25,10 @@ class GroupSettingsTest {
         "downAfter must be 100 ms..3600000 ms, was 99 ms");
     refused(
         () -> DEFAULT.masterName("a b"),
-        "masterName must be of letters, digits, '.', '_' and '-', was 'a b'");
+        "masterName must consist of letters, digits, '.', '_' and '-', was 'a b'");
     refused(
         () -> DEFAULT.password("a\nb"),
-        "password must be of printable ASCII characters and not blank");
+        "password must consist of printable ASCII characters and must not be blank");
   }
 
   private static void refused(ThrowingCallable call, String message) {
@@ -69,6 +69,6 @@ class GroupSettingsTest {
     assertThat(subnet.address(300)).isEqualTo("192.168.241.44");
     assertThat(subnet.upperHalf()).hasToString("192.168.248.0/21");
     assertThatThrownBy(() -> Subnet4.parse("10.0.0.0/26"))
-        .hasMessage("the engine's networks must be /25 or larger, was 10.0.0.0/26");
+        .hasMessage("Docker networks must be /25 or larger, was 10.0.0.0/26");
   }
 }
