@@ -42,7 +42,7 @@ class WayOfACommandIT {
       redis.executeCommand(new CommandObject<>(set, BuilderFactory.STRING));
     }
     String page = Files.readString(Path.of("src/site/markdown/architecture.md"));
-    String drawn = page.split("The way of a `SET`", 2)[1].split("```(text)?")[1];
+    String drawn = page.split("A `SET` passes through", 2)[1].split("```(text)?")[1];
     assertThat(drawn.lines().filter(l -> !l.isBlank()).map(l -> l.strip().split(" ")[0]))
         .containsExactlyElementsOf(way);
   }

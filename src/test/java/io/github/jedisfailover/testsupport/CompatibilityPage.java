@@ -12,9 +12,13 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** The tables of the page that tells what of Sentinel is there, by the heading above each. */
+/**
+ * The tables of differences from Redis Sentinel, merged by heading with the tables of what is
+ * unchanged, which the manual omits.
+ */
 public final class CompatibilityPage {
   private static final Path FILE = Path.of("src/site/markdown/sentinel-compatibility.md");
+  private static final Path UNCHANGED = Path.of("src/test/resources/sentinel/unchanged.md");
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 
   private final Map<String, List<Row>> tables = new LinkedHashMap<>();
@@ -25,7 +29,7 @@ public final class CompatibilityPage {
    * @param names what stands in the first cell in code style, or all of it
    */
   public record Row(List<String> names, List<String> cells) {
-    /** {@code same}, {@code better} or {@code left out}. */
+    /** The status column, for example {@code same} or {@code extension}. */
     public String state() {
       return cells.get(cells.size() - 2);
     }
@@ -38,10 +42,27 @@ public final class CompatibilityPage {
 
   private CompatibilityPage() {}
 
+  /** The differences and what is unchanged. */
   public static CompatibilityPage read() {
+    CompatibilityPage page = differences();
+    unchanged().tables.forEach((heading, rows) -> page.table(heading).addAll(rows));
+    return page;
+  }
+
+  /** Only the tables of the manual. */
+  public static CompatibilityPage differences() {
+    return parse(FILE);
+  }
+
+  /** Only the tables that the manual omits. */
+  public static CompatibilityPage unchanged() {
+    return parse(UNCHANGED);
+  }
+
+  private static CompatibilityPage parse(Path file) {
     CompatibilityPage page = new CompatibilityPage();
     String heading = "";
-    for (String line : lines()) {
+    for (String line : lines(file)) {
       if (line.startsWith("#")) {
         heading = line.replaceFirst("^#+ ", "");
       } else if (line.startsWith("| ")) {
@@ -52,9 +73,9 @@ public final class CompatibilityPage {
     return page;
   }
 
-  private static List<String> lines() {
+  private static List<String> lines(Path file) {
     try {
-      return Files.readAllLines(FILE);
+      return Files.readAllLines(file);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 
 /** One list of meters: code, page, dashboard and alerts name the same. */
 class MetricsPageTest {
-  private static final Path PAGE = Path.of("src/site/markdown/observability.md");
+  private static final Path PAGE = Path.of("src/site/markdown/metrics.md");
   private static final String HEAD =
-      "| Meter | In Prometheus | Kind, unit | Tags beside `client` | What |";
+      "| Metric | Prometheus names | Type, unit | Tags | Description |";
 
   private static Set<String> scraped(MeterDefinition definition) {
     PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);

@@ -37,8 +37,26 @@ class CompatibilityTableTest {
   private static final Path INTERNAL = Path.of("src/main/java/io/github/jedisfailover/internal");
   private static final Path DEPARTURES = Path.of("src/test/resources/sentinel/departures.txt");
   private static final String COMMANDS = "Commands";
-  private static final String LINES = "Lines of the config file: sentinel";
-  private static final String OPTIONS = "Lines of the config file: options of Redis";
+  private static final String LINES = "Sentinel directives";
+  private static final String OPTIONS = "Redis options";
+  private static final String SAME = "same";
+  private static final String IF_EMBEDDED = "different if embedded";
+  private static final String NOT_SUPPORTED = "not supported";
+
+  /** The constant in the code for each row of the fixed limits. */
+  private static final Map<String, String> LIMITS =
+      Map.ofEntries(
+          Map.entry("Queued scripts", "ScriptQueue.MAX_QUEUE"),
+          Map.entry("Running scripts", "ScriptQueue.MAX_RUNNING"),
+          Map.entry("Runs of one script", "ScriptQueue.MAX_RUNS"),
+          Map.entry("Event payload, characters", "CoreState.MAX_PAYLOAD"),
+          Map.entry("INFO period for replicas in trouble, ms", "Times.INFO_PERIOD_IN_TROUBLE"),
+          Map.entry("ID length", "GlobalConf.ID_LENGTH"),
+          Map.entry("Exit status of a simulated crash", "Order.EXIT_STATUS"),
+          Map.entry("Timer interval, ms", "SentinelCore.TICK_MILLIS"),
+          Map.entry("Delay between candidates, ms", "Times.STAGGER"),
+          Map.entry("Queued commands per connection", "LinkQueue.MAX_KINDS"),
+          Map.entry("Channel names per connection, bytes", "Subscriptions.MAX_BYTES"));
 
   private final CompatibilityPage page = CompatibilityPage.read();
 
@@ -54,12 +72,13 @@ class CompatibilityTableTest {
   @Test
   void everyRowHasAStateAndSaysHowOrWhy() {
     assertThat(page.rows()).hasSizeGreaterThan(80);
-    for (Row row : page.rows()) {
-      assertThat(row.state()).as("%s", row.names()).isIn("same", "better", "left out");
-      if (!row.state().equals("same")) {
-        assertThat(row.how()).as("%s is %s", row.names(), row.state()).hasSizeGreaterThan(20);
-      }
+    for (Row row : CompatibilityPage.differences().rows()) {
+      assertThat(row.state())
+          .as("%s", row.names())
+          .isIn("different", IF_EMBEDDED, "extension", NOT_SUPPORTED);
+      assertThat(row.how()).as("%s is %s", row.names(), row.state()).hasSizeGreaterThan(20);
     }
+    assertThat(CompatibilityPage.unchanged().rows()).extracting(Row::state).containsOnly(SAME);
   }
 
   /** What a Sentinel does not know is served by the table of commands beside the catalogue. */
@@ -93,9 +112,11 @@ class CompatibilityTableTest {
               .map(request -> row(commands, request.strip().toUpperCase(Locale.ROOT)))
               .toList();
       if (line.startsWith("embedded")) {
-        assertThat(asked).as(line).anyMatch(r -> r.how().contains("inside an application"));
+        assertThat(asked)
+            .as(line)
+            .anyMatch(r -> !r.state().equals(SAME) && r.how().contains("An embedded monitor"));
       } else {
-        assertThat(asked).as(line).anyMatch(r -> !r.state().equals("same"));
+        assertThat(asked).as(line).anyMatch(r -> !Set.of(SAME, IF_EMBEDDED).contains(r.state()));
       }
     }
   }
@@ -103,7 +124,7 @@ class CompatibilityTableTest {
   private static Row row(Map<String, Row> commands, String request) {
     String[] words = request.split(" ");
     String two = words.length > 1 ? words[0] + " " + words[1] : words[0];
-    Row none = new Row(List.of(request), List.of(request, "same", ""));
+    Row none = new Row(List.of(request), List.of(request, SAME, ""));
     return commands.getOrDefault(two, commands.getOrDefault(words[0], none));
   }
 
@@ -113,12 +134,12 @@ class CompatibilityTableTest {
     page.byName("Events").forEach((name, row) -> told.put(name, row.cells().get(1)));
     Set<String> missing =
         page.byName("Events").entrySet().stream()
-            .filter(e -> e.getValue().state().equals("left out"))
+            .filter(e -> e.getValue().state().equals(NOT_SUPPORTED))
             .map(Map.Entry::getKey)
             .collect(Collectors.toSet());
     Map<String, String> reported = ReportedEvents.read();
     assertThat(reported)
-        .as("left out, but there")
+        .as("not supported, but reported")
         .doesNotContainKeys(missing.toArray(new String[0]));
     told.keySet().removeAll(missing);
     assertThat(told).isEqualTo(reported);
@@ -178,10 +199,10 @@ class CompatibilityTableTest {
 
   @Test
   void fixedFiguresHaveTheseValues() throws IOException {
-    List<Row> figures = page.table("Fixed figures");
-    assertThat(figures).isNotEmpty();
-    for (Row row : figures) {
-      String[] place = row.cells().get(2).replace("`", "").split("\\.");
+    Map<String, Row> figures = page.byName("Fixed limits");
+    assertThat(figures.keySet()).isEqualTo(LIMITS.keySet());
+    for (Row row : figures.values()) {
+      String[] place = LIMITS.get(row.names().get(0)).split("\\.");
       String source = Files.readString(file(place[0]));
       Matcher value = Pattern.compile(" " + place[1] + " = ([\\d_]+);").matcher(source);
       assertThat(value.find()).as("%s in %s", place[1], place[0]).isTrue();
@@ -197,7 +218,7 @@ class CompatibilityTableTest {
 
   @Test
   void rulesAreTheSwitchesOfDepartures() {
-    assertThat(page.byName("Rules").keySet())
+    assertThat(page.byName("Failover rules").keySet())
         .containsExactlyInAnyOrder(
             Arrays.stream(Departures.class.getRecordComponents())
                 .map(RecordComponent::getName)
