@@ -76,7 +76,7 @@ export class Drawing {
     if (copies) {
       this.#arc(drawn, index, masterIndex);
       drawn.copies.classList.toggle("broken", !node.copies);
-      drawn.lag.textContent = node.copies ? (node.lag < 0 ? "copies" : `lag ${bytes(node.lag)}`) : "not in step yet";
+      drawn.lag.textContent = node.copies ? (node.lag < 0 ? "replicating" : `lag ${bytes(node.lag)}`) : "not in sync yet";
     }
   }
 
@@ -93,7 +93,7 @@ export class Drawing {
 }
 
 function waiting({ waiting }) {
-  return waiting === 1 ? "1 call waits" : `${waiting} calls wait`;
+  return waiting === 1 ? "1 call waiting" : `${waiting} calls waiting`;
 }
 
 function shown(element, yes) {

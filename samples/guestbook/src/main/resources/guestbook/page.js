@@ -20,7 +20,7 @@ let written = "";
 
 const live = new EventSource("live");
 live.onmessage = (event) => show(JSON.parse(event.data));
-live.onerror = () => health("CLOSED", "The guestbook does not answer.");
+live.onerror = () => health("CLOSED", "The guestbook server is unreachable.");
 
 function show(picture) {
   showHealth(picture);
@@ -46,18 +46,18 @@ function showHealth({ status, reasons, waiting, nodes }) {
   if (waiting === 0) {
     health(status, reasons[0] ?? "Reads and writes are served.");
   } else if (master?.process === "frozen") {
-    health("CALLS WAIT", `${master.port}, the master, is frozen: it takes calls and answers none, until the monitors replace it.`);
+    health("CALLS WAITING", `Master ${master.port} is frozen. Calls to it get no reply until the monitors replace it.`);
   } else if (master?.process === "killed") {
-    health("CALLS WAIT", `${master.port}, the master, is killed: writes wait until the monitors have replaced it.`);
+    health("CALLS WAITING", `Master ${master.port} was killed. Writes block until the monitors replace it.`);
   } else {
-    health("CALLS WAIT", reasons[0] ?? "Their answers are on the way.");
+    health("CALLS WAITING", reasons[0] ?? "Calls are waiting for replies.");
   }
 }
 
 /** An entry that is on its way waits as all writes do. */
 function showSigning({ waiting }) {
   if ($("sign").querySelector("button").disabled && waiting > 0) {
-    $("signed").textContent = "waits for a master ...";
+    $("signed").textContent = "Waiting for a master ...";
   }
 }
 
@@ -73,8 +73,8 @@ function showKept({ durable, acknowledged, lost }) {
   $("acknowledged").textContent = acknowledged;
   $("lost").textContent = lost;
   $("promise").textContent = durable
-    ? "Durable writes are on: each waits for a replica."
-    : "The newest can be lost with a master, unless the guestbook is started with --durable.";
+    ? "Durable writes are on, so each write waits for a replica."
+    : "A failover can lose the most recent writes unless you start the guestbook with --durable.";
 }
 
 function showOrders(nodes) {
@@ -154,7 +154,7 @@ $("sign").onsubmit = async (event) => {
   const form = event.target;
   const button = form.querySelector("button");
   button.disabled = true;
-  $("signed").textContent = "writing ...";
+  $("signed").textContent = "Saving ...";
   const { name, text } = form.elements;
   const entries = await send("entries", { name: name.value, text: text.value });
   if (entries) {
@@ -166,14 +166,14 @@ $("sign").onsubmit = async (event) => {
 
 /** What came back; nothing, and the reason below the form, if it was refused. */
 async function send(where, content) {
-  $("signed").textContent = content ? "writing ..." : "";
+  $("signed").textContent = content ? "Saving ..." : "";
   try {
     const answer = await fetch(where, { method: "POST", body: JSON.stringify(content ?? {}) });
     const body = await answer.json();
     $("signed").textContent = answer.ok ? "" : body.error;
     return answer.ok ? body : undefined;
   } catch {
-    $("signed").textContent = "The guestbook does not answer.";
+    $("signed").textContent = "The guestbook server is unreachable.";
     return undefined;
   }
 }

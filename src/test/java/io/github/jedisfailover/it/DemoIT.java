@@ -26,7 +26,7 @@ class DemoIT {
   @Test
   void losesNoDurableWrite() throws Exception {
     assertThat(run("--quick", "--durable"))
-        .contains("PASS  durable writes: acknowledged, lost (0)");
+        .contains("PASS  no acknowledged durable write was lost (0)");
   }
 
   private String run(String... options) throws Exception {
@@ -47,7 +47,7 @@ class DemoIT {
       assertThat(demo.exitValue()).as(Files.readString(output.toPath())).isZero();
       assertThat(output)
           .content()
-          .contains("PASS  nothing was applied twice", "PASS  no read failed")
+          .contains("PASS  nothing was applied twice", "PASS  no read failed (")
           .contains("PASS  no thread is left", "PASS  no server is left")
           .doesNotContain("FAIL");
       return Files.readString(output.toPath());

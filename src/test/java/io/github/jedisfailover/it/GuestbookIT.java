@@ -94,7 +94,7 @@ class GuestbookIT {
     page.await(
         "calls hang in it",
         () -> page.text("#drawing .node.master.frozen text.waits").contains("wait"));
-    assertThat(page.text("#status")).isEqualTo("CALLS WAIT");
+    assertThat(page.text("#status")).isEqualTo("CALLS WAITING");
     page.photograph("frozen");
     page.await("a new master is drawn", () -> !page.text(MASTER).isEmpty());
     page.find("[aria-label='Wake " + master + "']").click();

@@ -21,9 +21,9 @@ class StoryTest {
         .extracting(moment -> moment.since() + " " + moment.text() + " " + moment.monitors())
         .containsExactly(
             "0 You killed 7000 []",
-            "10 the master 7000 is silent [26379, 26380]",
-            "20 enough monitors agree: 7000 is down [26379]",
-            "30 elected to lead the failover [26379]");
+            "10 Master 7000 is unreachable [26379, 26380]",
+            "20 A quorum agrees that 7000 is down [26379]",
+            "30 A failover leader is elected [26379]");
   }
 
   private void hear(String monitor, int millis, String event) {

@@ -74,7 +74,7 @@ final class Episode {
 
   private void awaitReplicasFit() {
     boolean fit = eventually(() -> fitReplicas() == group.nodes().size() - 1);
-    outcome.expect("the client finds all replicas fit for reads", fit, fitReplicas());
+    outcome.expect("all replicas are healthy and can serve reads", fit, fitReplicas());
   }
 
   private long fitReplicas() {
@@ -101,7 +101,7 @@ final class Episode {
         eventually(LONG_PATIENCE, () -> load.figures().firstOnNewMaster() != Long.MAX_VALUE);
     if (!written) {
       throw new IllegalStateException(
-          "no write on a new master within " + LONG_PATIENCE.toMinutes() + " minutes");
+          "no write succeeded on a new master within " + LONG_PATIENCE.toMinutes() + " minutes");
     }
     switchNanos = load.figures().firstOnNewMaster();
     long millis = TimeUnit.NANOSECONDS.toMillis(switchNanos - faultNanos);
@@ -134,34 +134,34 @@ final class Episode {
   private void returnOldMaster() {
     steps = steps();
     if (options.fault() == Options.Fault.KILL) {
-      screen.title("The old master is started again: empty, and believing to be a master");
+      screen.title("The old master restarts, empty and still configured as a master");
       oldMaster.start();
     } else {
       long left = FROZEN.toNanos() - (System.nanoTime() - faultNanos);
       pause(Math.max(0, TimeUnit.NANOSECONDS.toMillis(left)));
-      screen.title("SIGCONT: the old master wakes up and still believes to be a master");
+      screen.title("SIGCONT: the old master resumes and still acts as a master");
       oldMaster.thaw();
     }
     long back = System.nanoTime();
     boolean demoted = eventually(() -> oldMaster.isReplicaOf(group.master().address()));
-    timeline.mark("old-master-replica", "old master     says that it is a replica now");
+    timeline.mark("old-master-replica", "old master     is now a replica");
     boolean synced = eventually(() -> oldMaster.isInSyncWith(group.master().address()));
     long millis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - back);
-    outcome.figure("old master back until it is a replica in sync", millis + " ms");
-    outcome.expect("the old master came back as a replica", demoted && synced, millis + " ms");
+    outcome.figure("return of the old master -> replica in sync", millis + " ms");
+    outcome.expect("the old master rejoined as a replica", demoted && synced, millis + " ms");
     boolean serves = eventually(() -> fitReplicas() == 2);
-    outcome.expect("the client reads from both replicas again", serves, fitReplicas() + " fit");
+    outcome.expect("the client reads from both replicas again", serves, fitReplicas() + " healthy");
   }
 
   private void loseReplica() {
     RedisNode victim =
         group.replicas().stream().filter(n -> n != oldMaster).findFirst().orElseThrow();
-    screen.title("SIGKILL of the replica " + victim + ": its reads move to the other node");
+    screen.title("SIGKILL of the replica " + victim + ": its reads move to the other nodes");
     int failedBefore = load.figures().failedReads().size();
     timeline.fault(Instant.now());
     victim.kill();
     pause(3_500);
-    screen.title("The replica returns; its configuration names its master, as a real one's does");
+    screen.title("The replica restarts, configured to replicate from the current master");
     NodeAddress master = group.master().address();
     long back = System.nanoTime();
     victim.start("--replicaof", master.host(), "" + master.port());
@@ -171,8 +171,8 @@ final class Episode {
     screen.say(
         Screen.Style.GOOD, "the replica serves reads again " + millis + " ms after its start");
     pause(1_500);
-    outcome.expect("replica lost: no failed read", failed == 0, failed);
-    outcome.expect("replica back: it serves reads again", serves, millis + " ms");
+    outcome.expect("no read failed while the replica was down", failed == 0, failed);
+    outcome.expect("the restarted replica serves reads again", serves, millis + " ms");
   }
 
   /** Compares what was promised with what is there. */
@@ -194,16 +194,16 @@ final class Episode {
   private void figureTimes(Load.Figures figures) {
     String signal = options.fault().signal;
     outcome.figure(signal + " -> first write on new master", outcome.firstWriteMillis() + " ms");
-    outcome.figure("  of these SDOWN, ODOWN, elected, promoted, swap", steps);
+    outcome.figure("  SDOWN, ODOWN, elected, promoted, client switched", steps);
     long write = TimeUnit.NANOSECONDS.toMillis(figures.longestWrite());
     long read = TimeUnit.NANOSECONDS.toMillis(figures.longestRead());
     outcome.longestCallMillis(Math.max(write, read));
     outcome.figure("longest call, write / read", write + " / " + read + " ms");
     outcome.figure("acknowledged writes", figures.writes());
-    outcome.figure("answered reads", figures.reads());
+    outcome.figure("successful reads", figures.reads());
     long limit = options.downAfterMillis() + 1_500;
     outcome.expect(
-        "writes go on within " + limit + " ms",
+        "writes resume within " + limit + " ms",
         outcome.firstWriteMillis() <= limit,
         outcome.firstWriteMillis() + " ms");
     outcome.expect(
@@ -216,14 +216,14 @@ final class Episode {
     List<WriterAccount.Failure> failures =
         load.accounts().stream().flatMap(a -> a.failures().stream()).toList();
     List<WriterAccount.Failure> others = failures.stream().filter(f -> !wasInFlight(f)).toList();
-    outcome.figure("writes with unknown outcome, in flight", failures.size() - others.size());
-    outcome.figure("writes that threw otherwise", others.size());
+    outcome.figure("in-flight writes with unknown outcome", failures.size() - others.size());
+    outcome.figure("other failed writes", others.size());
     String found = "" + others.size();
     if (!others.isEmpty()) {
       long after = TimeUnit.NANOSECONDS.toMicros(others.get(0).startNanos() - faultDoneNanos);
-      found += ", the first begun " + after + " us after the fault: " + others.get(0).message();
+      found += ", the first started " + after + " us after the fault: " + others.get(0).message();
     }
-    outcome.expect("no write threw but those in flight at the fault", others.isEmpty(), found);
+    outcome.expect("only writes in flight during the fault failed", others.isEmpty(), found);
   }
 
   /**
@@ -239,7 +239,7 @@ final class Episode {
   private void checkReads(Load.Figures figures) {
     List<String> failed = figures.failedReads();
     outcome.figure("failed reads", failed.size());
-    outcome.figure("reads that found nothing", figures.emptyReads());
+    outcome.figure("reads that returned nil", figures.emptyReads());
     String found = failed.size() + (failed.isEmpty() ? "" : ", first: " + failed.get(0));
     outcome.expect("no read failed", failed.isEmpty(), found);
     outcome.data(
@@ -247,15 +247,15 @@ final class Episode {
   }
 
   private void checkData(WriterAccount.Verdict verdict) {
-    outcome.figure("acknowledged before the switch, lost", verdict.lostBefore());
-    outcome.figure("acknowledged after the switch, lost", verdict.lostAfter());
+    outcome.figure("lost writes, acknowledged before the failover", verdict.lostBefore());
+    outcome.figure("lost writes, acknowledged after the failover", verdict.lostAfter());
     outcome.figure("duplicates", verdict.duplicates());
     if (options.durable()) {
       long lost = verdict.lostBefore() + verdict.lostAfter();
-      outcome.data("durable writes: acknowledged, lost", lost == 0, lost);
+      outcome.data("no acknowledged durable write was lost", lost == 0, lost);
     }
     outcome.data(
-        "nothing acknowledged after the switch is lost: no write reached the old master",
+        "no write that was acknowledged after the failover was lost",
         verdict.lostAfter() == 0,
         verdict.lostAfter());
     outcome.data("nothing was applied twice", verdict.duplicates() == 0, verdict.duplicates());
@@ -266,9 +266,9 @@ final class Episode {
   private void checkSwitches() {
     List<String> switches = timeline.switches();
     long epochs = scene.client().topology().current().version().configEpoch() - epochBefore;
-    outcome.expect("one failover and no second one", switches.size() == 1, switches);
-    outcome.expect("the epoch of the master went up once", epochs >= 1, "by " + epochs);
-    outcome.expect("one master", group.masters().size() == 1, group.masters());
+    outcome.expect("exactly one failover took place", switches.size() == 1, switches);
+    outcome.expect("the configuration epoch increased", epochs >= 1, "by " + epochs);
+    outcome.expect("exactly one node is master", group.masters().size() == 1, group.masters());
   }
 
   private static boolean eventually(Callable<Boolean> condition) {

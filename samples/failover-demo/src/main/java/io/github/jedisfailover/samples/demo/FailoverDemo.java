@@ -58,7 +58,9 @@ public final class FailoverDemo {
         outcomes.add(outcome);
       } catch (IllegalStateException | JedisException e) {
         // Nothing to start, or a machine that is far too busy: the message says what.
-        screen.say(Screen.Style.BAD, "broke off, data were not compared: " + e.getMessage());
+        screen.say(
+            Screen.Style.BAD,
+            "The demo was aborted before it compared the data: " + e.getMessage());
         return false;
       }
     }
@@ -70,11 +72,11 @@ public final class FailoverDemo {
     screen.say(
         holds ? Screen.Style.GOOD : Screen.Style.BAD,
         holds
-            ? "the data are right: nothing doubled, nothing wrong, nothing lost after the switch"
-            : "the data are wrong: see FAIL");
+            ? "The data is correct: no duplicates, and no write lost after the failover."
+            : "The data is wrong. See the checks marked FAIL.");
     if (outcomes.stream().anyMatch(o -> o.notes() > 0)) {
       screen.say(
-          "NOTE: on a busy machine things take longer; a second run shows whether it was that");
+          "Checks marked NOTE can be caused by a busy machine. Run the demo again to confirm.");
     }
     return holds;
   }
@@ -104,7 +106,7 @@ public final class FailoverDemo {
           .until(() -> Leaks.haThreads().isEmpty() && Leaks.openSockets() <= socketsBefore);
     } catch (ConditionTimeoutException e) {
       // The checks below say what is left.
-      outcome.figure("waited for threads and sockets to end", "5 s, in vain");
+      outcome.figure("waited for threads and sockets to end", "timed out after 5 s");
     }
     int sockets = Math.max(0, Leaks.openSockets() - socketsBefore);
     outcome.expect("no thread is left", Leaks.haThreads().isEmpty(), Leaks.haThreads());
@@ -123,7 +125,7 @@ public final class FailoverDemo {
             "longest call",
             "failed reads",
             "unknown",
-            "threw",
+            "other errors",
             "lost",
             "ok"));
     for (int i = 0; i < outcomes.size(); i++) {
@@ -134,11 +136,11 @@ public final class FailoverDemo {
               o.firstWriteMillis() + " ms",
               o.longestCallMillis() + " ms",
               o.figure("failed reads"),
-              o.figure("writes with unknown outcome, in flight"),
-              o.figure("writes that threw otherwise"),
-              o.figure("acknowledged before the switch, lost")
+              o.figure("in-flight writes with unknown outcome"),
+              o.figure("other failed writes"),
+              o.figure("lost writes, acknowledged before the failover")
                   + " + "
-                  + o.figure("acknowledged after the switch, lost"),
+                  + o.figure("lost writes, acknowledged after the failover"),
               o.holds() ? "yes" : "NO"));
     }
     screen.table(rows);

@@ -44,7 +44,7 @@ final class LiveCounter implements AutoCloseable {
       screen.say(
           Screen.Style.DIM,
           String.format(
-              "writes %5.0f/s  reads %5.0f/s  threw W/R %d/%d  master %s  GETs by node:%s",
+              "writes %5.0f/s  reads %5.0f/s  errors W/R %d/%d  master %s  GETs by node:%s",
               (now.writes() - before.writes()) / seconds,
               (now.reads() - before.reads()) / seconds,
               now.failedWrites(),
@@ -66,7 +66,7 @@ final class LiveCounter implements AutoCloseable {
   private String reads(RedisNode node, double seconds) {
     if (!node.isAlive()) {
       gets.remove(node);
-      return "dead";
+      return "killed";
     }
     if (node.isFrozen()) {
       return "frozen";

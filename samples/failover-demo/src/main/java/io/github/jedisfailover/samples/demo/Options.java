@@ -12,11 +12,11 @@ package io.github.jedisfailover.samples.demo;
 record Options(long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable) {
   static final String USAGE =
       """
-      options: --down-after-ms N    silence until a node counts as down (default 1000)
+      options: --down-after-ms N    mark a node as down after N ms without a reply (default 1000)
                --fault kill|stop    SIGKILL, or SIGSTOP for 10 s and then SIGCONT (default kill)
-               --runs N             repeat with fresh servers, print each and the median (default 1)
-               --quick              without the loss of a replica
-               --durable            writes wait for a replica, and none that was acknowledged is lost
+               --runs N             run N times with fresh servers, and print the median (default 1)
+               --quick              skip the replica failure
+               --durable            acknowledge a write only after a replica has it
       """;
 
   enum Fault {

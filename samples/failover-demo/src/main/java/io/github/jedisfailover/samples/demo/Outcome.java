@@ -75,7 +75,7 @@ final class Outcome {
   void print(Screen screen) {
     screen.title("Summary");
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("figure", "value"));
+    rows.add(List.of("measurement", "value"));
     figures.forEach((name, value) -> rows.add(List.of(name, value)));
     screen.table(rows);
     screen.raw("");

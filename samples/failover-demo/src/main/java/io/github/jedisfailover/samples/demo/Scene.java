@@ -80,7 +80,7 @@ final class Scene implements AutoCloseable {
   /** Who is there, as the servers themselves say. */
   void printTopology() {
     List<List<String>> rows = new ArrayList<>();
-    rows.add(List.of("what", "address", "role", "link", "pid"));
+    rows.add(List.of("process", "address", "role", "link", "pid"));
     for (RedisNode node : redis.nodes()) {
       Map<String, String> info = node.info("replication");
       boolean master = "master".equals(info.get("role"));
@@ -95,7 +95,7 @@ final class Scene implements AutoCloseable {
     }
     for (LocalVoter voter : redis.monitors()) {
       String quorum = "quorum " + QUORUM + " of " + redis.monitors().size();
-      rows.add(List.of("monitor", voter.toString(), "voter", quorum, "this JVM"));
+      rows.add(List.of("monitor", voter.toString(), "voting", quorum, "this JVM"));
     }
     screen.table(rows);
   }

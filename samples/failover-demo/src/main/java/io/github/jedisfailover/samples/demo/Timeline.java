@@ -15,11 +15,11 @@ final class Timeline {
   /** Sentinel's event name -> what it means to somebody who sees it for the first time. */
   private static final Map<String, String> MEANING =
       Map.ofEntries(
-          Map.entry("+sdown", "SDOWN: silent for too long"),
-          Map.entry("-sdown", "answers again"),
-          Map.entry("+odown", "ODOWN: enough voters agree"),
+          Map.entry("+sdown", "SDOWN: marks the node as down"),
+          Map.entry("-sdown", "node is reachable again"),
+          Map.entry("+odown", "ODOWN: a quorum agrees"),
           Map.entry("-odown", "no longer ODOWN"),
-          Map.entry("+try-failover", "stands for election"),
+          Map.entry("+try-failover", "starts an election"),
           Map.entry("+vote-for-leader", "votes"),
           Map.entry("+elected-leader", "ELECTED by a majority"),
           Map.entry("-failover-abort-not-elected", "election lost"),
@@ -27,10 +27,10 @@ final class Timeline {
           Map.entry("+selected-slave", "replica chosen"),
           Map.entry("+promoted-slave", "PROMOTED"),
           Map.entry("+switch-master", "SWITCH: new master"),
-          Map.entry("+slave-reconf-done", "replica follows the new master"),
+          Map.entry("+slave-reconf-done", "replica reconfigured"),
           Map.entry("+failover-end", "failover complete"),
-          Map.entry("+convert-to-slave", "DEMOTES a node that came back as master"),
-          Map.entry("+tilt", "TILT: does not trust its own clock now"));
+          Map.entry("+convert-to-slave", "DEMOTES the old master to a replica"),
+          Map.entry("+tilt", "TILT: suspends actions after a pause"));
 
   private final Screen screen;
   private final Map<String, Long> first = new ConcurrentHashMap<>();
@@ -103,14 +103,14 @@ final class Timeline {
           mark(
               event.at(),
               "pool-swap",
-              String.format("%-14s %-38s %s", "client", "POOL SWAP: writes now go to", master));
+              String.format("%-14s %-38s %s", "client", "SWITCH: writes now go to", master));
         }
       }
 
       @Override
       public void onConnectionsCut(FailoverEvent.ConnectionsCut event) {
-        String text = event.connections() + " connections of " + event.node();
-        mark(event.at(), "cut", String.format("%-14s %-38s %s", "client", "CUT loose", text));
+        String text = event.connections() + " connections to " + event.node();
+        mark(event.at(), "cut", String.format("%-14s %-38s %s", "client", "CLOSED", text));
       }
     };
   }

@@ -96,13 +96,12 @@ final class Camera {
         seen.master()
             .map(
                 m ->
-                    m.address().port()
-                        + (m.reachable() ? " is the master" : ", the master, is silent"))
-            .orElse("there is no master");
+                    "Master " + m.address().port() + (m.reachable() ? " is up" : " is unreachable"))
+            .orElse("No master is known");
     String silent =
         seen.replicas().stream()
             .filter(r -> !r.reachable())
-            .map(r -> ", " + r.address().port() + " is silent")
+            .map(r -> "; " + r.address().port() + " is unreachable")
             .collect(Collectors.joining());
     boolean content = seen.master().filter(NodeView::reachable).isPresent();
     return new Picture.Monitor(voter.address().port(), opinion + silent, content);

@@ -53,7 +53,11 @@ final class Counter extends Handler.Abstract {
         return false;
       }
     } catch (JsonParseException e) {
-      answer(response, end, HttpStatus.BAD_REQUEST_400, new Problem("this is no JSON object"));
+      answer(
+          response,
+          end,
+          HttpStatus.BAD_REQUEST_400,
+          new Problem("The request body is not a JSON object."));
     } catch (IllegalArgumentException e) {
       answer(response, end, HttpStatus.BAD_REQUEST_400, new Problem(e.getMessage()));
     } catch (JedisException e) {
@@ -65,7 +69,7 @@ final class Counter extends Handler.Abstract {
   private List<Entry> sign(String json) {
     Draft draft = gson.fromJson(json, Draft.class);
     if (draft == null) {
-      throw new IllegalArgumentException("an entry has a name and a text");
+      throw new IllegalArgumentException("An entry needs a name and a text.");
     }
     return shop.book().sign(draft.name(), draft.text());
   }

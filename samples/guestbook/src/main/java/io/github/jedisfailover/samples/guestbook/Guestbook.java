@@ -48,7 +48,8 @@ final class Guestbook {
   private static String checked(String what, String value, int longest) {
     String text = value == null ? "" : value.strip();
     if (text.isEmpty() || text.length() > longest) {
-      throw new IllegalArgumentException(what + " must have 1.." + longest + " characters");
+      throw new IllegalArgumentException(
+          "The " + what + " must have 1 to " + longest + " characters.");
     }
     return text;
   }

@@ -36,9 +36,9 @@ public final class GuestbookServer {
       Viewers viewers = new Viewers();
       String address = new Page(new Counter(shop, new Orders(shop)), viewers).open(options);
       film(shop, viewers);
-      System.out.println("The guestbook is open: " + address + "   (Ctrl-C closes it)");
+      System.out.println("The guestbook is open: " + address + "   (Ctrl-C stops it)");
     } catch (Exception e) {
-      System.err.println("The guestbook can't be opened: " + e.getMessage());
+      System.err.println("Cannot start the guestbook: " + e.getMessage());
       System.exit(1); // ends the servers too
     }
   }

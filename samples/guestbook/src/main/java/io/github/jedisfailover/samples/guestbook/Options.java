@@ -15,10 +15,10 @@ import java.util.stream.Stream;
 record Options(String host, Optional<Integer> port, int downAfterMillis, boolean durable) {
   static final String USAGE =
       """
-      options: --host HOST         serve the page there (default 127.0.0.1: this machine only)
-               --port N            and on this port (default 8080, or a free one)
-               --down-after-ms N   silence until a node counts as down (default 1000)
-               --durable           writes wait for a replica, and none that was acknowledged is lost
+      options: --host HOST         bind address (default 127.0.0.1, this machine only)
+               --port N            HTTP port (default 8080, or a free port)
+               --down-after-ms N   mark a node as down after N ms without a reply (default 1000)
+               --durable           acknowledge a write only after a replica has it
       """;
 
   static Options parse(String[] args) {

@@ -25,7 +25,7 @@ final class Orders {
     KILL("kill %d (SIGKILL)", (shop, node) -> node.kill()),
     FREEZE("freeze %d (SIGSTOP)", (shop, node) -> node.freeze()),
     WAKE("wake %d (SIGCONT)", (shop, node) -> node.thaw()),
-    START("start %d again", Shop::start),
+    START("restart %d", Shop::start),
     PROMOTE("make %d the master", (shop, node) -> shop.client().switchover(node.address()));
 
     private final String told;
@@ -47,12 +47,12 @@ final class Orders {
         Stream.of(Order.values())
             .filter(o -> o.name().equalsIgnoreCase(name))
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no order is called " + name));
+            .orElseThrow(() -> new IllegalArgumentException("Unknown action: " + name));
     RedisNode node =
         shop.redis().nodes().stream()
             .filter(n -> n.port() == port)
             .findFirst()
-            .orElseThrow(() -> new IllegalArgumentException("no node has port " + port));
+            .orElseThrow(() -> new IllegalArgumentException("No node has port " + port));
     worker.execute(() -> carryOut(order, node));
   }
 
@@ -61,7 +61,7 @@ final class Orders {
     try {
       order.work.accept(shop, node);
     } catch (RuntimeException e) {
-      shop.story().failed("That did not work: " + e.getMessage());
+      shop.story().failed("The action failed: " + e.getMessage());
     }
   }
 }

@@ -128,19 +128,19 @@ final class Story {
    */
   private static String inWords(String event, String[] payload) {
     String port = payload.length > 3 ? payload[3] : "";
-    String node = (payload[0].equals("slave") ? "the replica " : "the master ") + port;
+    String node = (payload[0].equals("slave") ? "Replica " : "Master ") + port;
     return switch (event) {
-      case "+sdown" -> node + " is silent";
-      case "-sdown" -> port + " answers again";
-      case "+odown" -> "enough monitors agree: " + port + " is down";
-      case "+vote-for-leader" -> "a vote for who leads the failover";
-      case "+elected-leader" -> "elected to lead the failover";
+      case "+sdown" -> node + " is unreachable";
+      case "-sdown" -> port + " is reachable again";
+      case "+odown" -> "A quorum agrees that " + port + " is down";
+      case "+vote-for-leader" -> "Votes are cast for a failover leader";
+      case "+elected-leader" -> "A failover leader is elected";
       case "+selected-slave" -> port + " is the best replica";
-      case "-failover-abort-no-good-slave" -> "no replica could take over";
+      case "-failover-abort-no-good-slave" -> "No replica can be promoted";
       case "+promoted-slave" -> port + " is promoted";
-      case "+switch-master" -> payload[4] + " is the master now";
-      case "+slave-reconf-done" -> port + " follows the new master";
-      case "+convert-to-slave" -> port + " came back as a master, and is made a replica";
+      case "+switch-master" -> payload[4] + " is the new master";
+      case "+slave-reconf-done" -> port + " replicates from the new master";
+      case "+convert-to-slave" -> port + " returned as a master and is made a replica";
       default -> "";
     };
   }
@@ -153,7 +153,7 @@ final class Story {
         boolean first = event.before().equals(TopologySnapshot.UNKNOWN);
         if (event.masterChanged() && !first && event.after().master().isPresent()) {
           int port = event.after().master().get().address().port();
-          tell(event.at(), "client: writes go to " + port, "switch");
+          tell(event.at(), "The client sends writes to " + port, "switch");
         }
       }
 
@@ -163,7 +163,7 @@ final class Story {
         String text =
             String.format(
                 Locale.ROOT,
-                "client: first write at %d, %,d ms after the last at %d",
+                "The first write on %d succeeds %,d ms after the last on %d",
                 event.to().port(),
                 gap,
                 event.from().port());
