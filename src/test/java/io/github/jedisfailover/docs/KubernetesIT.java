@@ -97,7 +97,9 @@ class KubernetesIT {
     Path conf = data.resolve("redis.conf");
     if (Files.notExists(conf)) {
       String of = ordinal == 0 ? "" : "replicaof redis-0.redis" + DOMAIN + " 6379\n";
-      Files.writeString(conf, "protected-mode no\nappendonly yes\n" + of);
+      String password = manifest.secrets().get("REDIS_PASSWORD");
+      String login = "requirepass " + password + "\nmasterauth " + password + "\n";
+      Files.writeString(conf, "appendonly yes\n" + login + of);
     }
     TinyProgram server =
         host.start(data, data.toString(), Map.of(), List.of("redis-server", "redis.conf"));
@@ -121,7 +123,8 @@ class KubernetesIT {
     String image = manifest.workingDirectory() + "/" + manifest.command().get(2);
     host.sh("touch " + image);
     host.mount(jar, image);
-    Map<String, String> environment =
+    Map<String, String> environment = new TreeMap<>(manifest.secrets());
+    environment.putAll(
         Map.of(
             "PATH",
             Path.of(System.getProperty("java.home"), "bin") + ":" + System.getenv("PATH"),
@@ -132,7 +135,7 @@ class KubernetesIT {
             "KUBERNETES_SERVICE_HOST",
             "10.96.0.1",
             "KUBERNETES_SERVICE_PORT",
-            "443");
+            "443"));
     return new Pod(
         host, host.start(pod, manifest.workingDirectory(), environment, manifest.command()));
   }

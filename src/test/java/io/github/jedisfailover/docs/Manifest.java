@@ -57,6 +57,14 @@ record Manifest(List<Map<?, ?>> resources) {
     return at(container(), "workingDir");
   }
 
+  /** The container's environment variables. Each comes from a Secret, whose key is its value. */
+  Map<String, String> secrets() {
+    Map<String, String> values = new LinkedHashMap<>();
+    List<Map<?, ?>> variables = at(container(), "env");
+    variables.forEach(v -> values.put(at(v, "name"), at(v, "valueFrom", "secretKeyRef", "key")));
+    return values;
+  }
+
   /** The path that a probe asks. */
   String probe(String name) {
     return at(container(), name, "httpGet", "path");

@@ -29,6 +29,15 @@ class ManifestTest {
   }
 
   @Test
+  void bothPasswordsComeFromSecrets() {
+    String file = at(manifest.resource("ConfigMap"), "data", "application.yml");
+    Map<String, String> settings = at(new Yaml().load(file), "jedis-failover");
+    assertThat(manifest.secrets().keySet())
+        .map(name -> "${" + name + "}")
+        .containsExactly(settings.get("password"), settings.get("listener.require-pass"));
+  }
+
+  @Test
   void theVotersAreItsPods() {
     String file = at(manifest.resource("ConfigMap"), "data", "application.yml");
     List<String> voters = at(new Yaml().load(file), "jedis-failover", "monitors");

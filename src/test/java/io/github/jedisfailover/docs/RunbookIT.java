@@ -98,8 +98,9 @@ class RunbookIT {
   private Check bring(Runbook.Night night) throws Exception {
     Check again = () -> {};
     switch (night.title()) {
+      case "Startup errors" -> start();
       case "No master is elected" -> nobodyMayBePromoted();
-      case "The master is frozen" -> {
+      case "The master is frozen", "A write has an unknown outcome" -> {
         start();
         group.awaitMasterOtherThan(freeze());
       }
@@ -181,6 +182,7 @@ class RunbookIT {
 
   private void nobodyMayBePromoted() {
     start();
+    places.put("/var/backups", servers.scratch("backups").toString());
     group.replicas().forEach(r -> r.command("CONFIG", "SET", "replica-priority", "0"));
     await("the monitors know")
         .atMost(PATIENCE)
