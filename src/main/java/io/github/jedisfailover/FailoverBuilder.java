@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.client.SourceChoices;
 import io.github.jedisfailover.internal.settings.NamedSettings;
 import io.github.jedisfailover.internal.settings.SettingMap;
 import io.github.jedisfailover.internal.settings.SettingUri;
+import io.github.jedisfailover.internal.text.Addresses;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -55,7 +56,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    * redis+failover://user:password@h1:7000,h2:7001/0?masterName=orders&monitors=m1:26379}, with TLS
    * {@code rediss+failover}. Nodes without a port have 6379; the query has the names of {@link
    * #settings(Map)}. What is not a letter, digit or one of {@code -._~} in user and password is
-   * percent-encoded.
+   * percent-encoded. {@code redis://}, {@code rediss://} and {@code
+   * redis-sentinel://s1,s2/0#orders} are accepted too.
    *
    * @param uri as above
    * @return this builder
@@ -73,7 +75,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    * with dots, lists are texts with commas, durations have a unit ({@code 500ms}, {@code 2s}) or
    * are {@link Duration}s. What is set by name about connections, pools and retries goes on top of
    * {@code clientConfig}, {@code poolConfig} and {@code retry}, whatever the order; all else counts
-   * in the order of the calls, a preset first.
+   * in the order of the calls, a preset first. The name {@code uri} takes a URI, whose parts the
+   * other names of the map override.
    *
    * @param values by name
    * @return this builder
@@ -127,7 +130,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * As {@link #nodes(NodeAddress...)}, each {@code host:port}.
+   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379.
    *
    * @param addresses 1 to 100 different addresses
    * @return this builder
@@ -377,14 +380,14 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * As {@link #sentinels(NodeAddress...)}, each {@code host:port}.
+   * As {@link #sentinels(NodeAddress...)}, each {@code host:port}, or {@code host} for port 26379.
    *
    * @param addresses 1 to 15 different addresses
    * @return this builder
    * @throws IllegalArgumentException if an address is invalid or given twice
    */
   public final B sentinels(String... addresses) {
-    return sentinels(Arrays.stream(addresses).map(NodeAddress::parse).toArray(NodeAddress[]::new));
+    return sentinels(Arrays.stream(addresses).map(Addresses::monitor).toArray(NodeAddress[]::new));
   }
 
   /**

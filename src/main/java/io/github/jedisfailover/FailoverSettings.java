@@ -6,6 +6,8 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.client.LiveSettings;
+import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.text.Addresses;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -152,14 +154,14 @@ public final class FailoverSettings {
   }
 
   /**
-   * As {@link #nodes(NodeAddress...)}, each {@code host:port}.
+   * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379.
    *
    * @param addresses 1 to 100 different addresses
    * @return these settings
    * @throws IllegalArgumentException if an address is invalid or given twice
    */
   public FailoverSettings nodes(String... addresses) {
-    return nodes(Arrays.stream(addresses).map(NodeAddress::parse).toArray(NodeAddress[]::new));
+    return nodes(Arrays.stream(addresses).map(Addresses::node).toArray(NodeAddress[]::new));
   }
 
   /**
@@ -222,7 +224,9 @@ public final class FailoverSettings {
    *     client runs, or if the value is wrong
    */
   public FailoverSettings change(String name, String value) {
-    live.change(Objects.requireNonNull(name, "name"), Objects.requireNonNull(value, name));
+    live.change(
+        NamedSettings.canonical(Objects.requireNonNull(name, "name")),
+        Objects.requireNonNull(value, name));
     return this;
   }
 

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.text.HomeDirectory;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 
@@ -35,6 +37,12 @@ final class Checks {
               + "'");
     }
     return value;
+  }
+
+  static Path path(String setting, Path value) {
+    String text = Objects.requireNonNull(value, setting).toString();
+    String expanded = HomeDirectory.expand(setting, text);
+    return expanded.equals(text) ? value : value.getFileSystem().getPath(expanded);
   }
 
   private static String text(Duration d) {

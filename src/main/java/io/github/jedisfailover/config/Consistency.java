@@ -1,20 +1,23 @@
 package io.github.jedisfailover.config;
 
-/** What a read that a replica may serve is sure to see. */
+/**
+ * The consistency of reads under a policy that allows both the master and replicas. Reads with
+ * {@link ReadFrom#REPLICA} are eventually consistent outside a session.
+ */
 public enum Consistency {
   /**
-   * What the program has done, and what it was told through Redis: all that the master had when the
-   * reading thread was there last, when a key that is read was changed last, and when a job, a lock
-   * or a message came from Redis. Another program that tells yours something in another way, by
-   * HTTP say, passes on a session's token with it.
+   * Read-your-writes consistency within one JVM. A read sees at least the master's state at the
+   * latest of three moments: this thread's last command on the master, this JVM's last write to the
+   * key, and the last lock, job or message received from Redis. If another program notifies yours
+   * outside Redis, for example over HTTP, pass a session token with the notification.
    */
   FOLLOWING,
   /**
-   * The same, and the reads of a thread never go back in time: what one of them has seen the next
-   * ones see too. A thread stays with one replica; many short-lived threads at once read mostly
-   * from the master.
+   * Adds monotonic reads to {@link #FOLLOWING}: a thread never reads an older state than it has
+   * already seen. Each thread stays with one replica, so many short-lived threads read mostly from
+   * the master.
    */
   MONOTONIC,
-  /** Some earlier state of the master; nothing bounds how early, unless the read policy does. */
+  /** A read may return any earlier state of the master, unless the read policy limits the lag. */
   EVENTUAL
 }

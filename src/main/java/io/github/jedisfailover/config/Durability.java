@@ -1,17 +1,19 @@
 package io.github.jedisfailover.config;
 
-/** What a write that was confirmed to its caller is sure to survive. */
+/** Which failures an acknowledged write survives. */
 public enum Durability {
-  /** Nothing beyond its master: the newest writes can be lost with it, as with Redis itself. */
+  /** Replication is asynchronous, as in plain Redis. A failover can lose the most recent writes. */
   ASYNC,
   /**
-   * Being cut off together with its master: that one's writes are not confirmed any more before
-   * another master can be appointed. What was confirmed just before the cut can be lost.
+   * Protects against split brain. A client that is partitioned with the old master stops
+   * acknowledging writes before a new master can be promoted. Writes that were acknowledged until
+   * then and not replicated can still be lost.
    */
   FENCED,
   /**
-   * Any single fault: it is confirmed once enough replicas have it, and the monitors promote one
-   * that does. If more is lost at once, the group waits instead of losing it.
+   * A write survives any single failure. It is acknowledged only when enough replicas have it, and
+   * the monitors promote a replica that has it. If more nodes fail at once, writes block by default
+   * so that no acknowledged write is lost; see {@link WhenUncertain}.
    */
   REPLICATED
 }

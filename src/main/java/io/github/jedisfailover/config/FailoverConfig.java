@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.text.Addresses;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -343,14 +344,14 @@ public final class FailoverConfig {
     }
 
     /**
-     * As {@link #nodes(NodeAddress...)}, each {@code host:port}.
+     * As {@link #nodes(NodeAddress...)}, each {@code host:port}, or {@code host} for port 6379.
      *
      * @param addresses 1 to 100 different addresses
      * @return this builder
      * @throws IllegalArgumentException if an address is invalid or given twice
      */
     public Builder nodes(String... addresses) {
-      return nodes(Arrays.stream(addresses).map(NodeAddress::parse).toArray(NodeAddress[]::new));
+      return nodes(Arrays.stream(addresses).map(Addresses::node).toArray(NodeAddress[]::new));
     }
 
     /**
@@ -533,7 +534,8 @@ public final class FailoverConfig {
      */
     public FailoverConfig build() {
       if (nodes.isEmpty() && !nodesFound) {
-        throw new IllegalArgumentException("nodes must be set: 1..100 addresses, was none");
+        throw new IllegalArgumentException(
+            "nodes must be set to the addresses of the Redis servers");
       }
       return new FailoverConfig(this);
     }

@@ -201,7 +201,7 @@ public final class ListenerConfig {
     public Builder requirePass(String password) {
       if (password.isEmpty()) {
         throw new IllegalArgumentException(
-            "requirePass must be 1 or more characters (not set: no password), was empty");
+            "requirePass must not be empty. Leave it unset to run without a password");
       }
       this.requirePass = password;
       return this;
@@ -223,11 +223,11 @@ public final class ListenerConfig {
     /**
      * File with all users, for ACL LOAD and ACL SAVE; read at the start if it exists.
      *
-     * @param file the file
+     * @param file the file; a leading {@code ~} is the home directory
      * @return this builder
      */
     public Builder aclFile(Path file) {
-      this.aclFile = Objects.requireNonNull(file, "aclFile");
+      this.aclFile = Checks.path("aclFile", file);
       return this;
     }
 

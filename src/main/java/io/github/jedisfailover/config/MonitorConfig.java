@@ -1,5 +1,6 @@
 package io.github.jedisfailover.config;
 
+import io.github.jedisfailover.internal.text.Addresses;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -269,14 +270,14 @@ public final class MonitorConfig {
     }
 
     /**
-     * As {@link #voters(NodeAddress...)}, each {@code host:port}.
+     * As {@link #voters(NodeAddress...)}, each {@code host:port}, or {@code host} for port 26379.
      *
      * @param addresses 1 to 15 different addresses
      * @return this builder
      * @throws IllegalArgumentException if an address is invalid or given twice
      */
     public Builder voters(String... addresses) {
-      return voters(Arrays.stream(addresses).map(NodeAddress::parse).toArray(NodeAddress[]::new));
+      return voters(Arrays.stream(addresses).map(Addresses::monitor).toArray(NodeAddress[]::new));
     }
 
     /**
@@ -298,13 +299,14 @@ public final class MonitorConfig {
      * JVM runs; each has a directory of its own in the {@code stateDirectory} then. If there is
      * none, the start fails.
      *
-     * @param address {@code auto}, or {@code host:port}, one of the voters
+     * @param address {@code auto}, or one of the voters as {@code host:port}; the default port is
+     *     26379
      * @return this builder
      * @throws IllegalArgumentException if the address is invalid
      */
     public Builder listen(String address) {
       if (!address.trim().equalsIgnoreCase(AUTO)) {
-        return listen(NodeAddress.parse(address));
+        return listen(Addresses.monitor(address));
       }
       this.listen = null;
       this.listenAuto = true;
@@ -317,11 +319,11 @@ public final class MonitorConfig {
      * after each start the voter does not vote until it has heard every other voter's current
      * epoch. Without {@link #copies}, a majority of the voters suffices after 20 s.
      *
-     * @param directory the directory
+     * @param directory the directory; a leading {@code ~} is the home directory
      * @return this builder
      */
     public Builder stateDirectory(Path directory) {
-      this.stateDirectory = Objects.requireNonNull(directory, "stateDirectory");
+      this.stateDirectory = Checks.path("stateDirectory", directory);
       return this;
     }
 
@@ -454,7 +456,7 @@ public final class MonitorConfig {
     public Builder renameCommand(String command, String name) {
       if (!command.matches("\\S+") || !name.matches("\\S+")) {
         throw new IllegalArgumentException(
-            "renameCommand must have two names without blanks, was '"
+            "renameCommand must have two names without spaces, was '"
                 + command
                 + "' and '"
                 + name
@@ -514,20 +516,20 @@ public final class MonitorConfig {
      */
     public MonitorConfig build() {
       if (voters.isEmpty()) {
-        throw new IllegalArgumentException("voters must be set: 1..15 addresses, was none");
+        throw new IllegalArgumentException("voters must be set to the addresses of all monitors");
       }
       if (quorum > voters.size()) {
         throw new IllegalArgumentException(
-            "quorum must be 1.." + voters.size() + " (voters), was " + quorum);
+            "quorum must be 1.." + voters.size() + " (the number of monitors), was " + quorum);
       }
       if (listen != null && !voters.contains(listen)) {
         throw new IllegalArgumentException(
-            "listen must be one of the voters " + voters + ", was " + listen);
+            "listen must be one of the monitors " + voters + ", was " + listen);
       }
       if (listen == null && !listenAuto && stateDirectory != null) {
         throw new IllegalArgumentException(
-            "stateDirectory must be set together with listen (an observer keeps no state), was "
-                + stateDirectory);
+            "listen must be set when stateDirectory is set, because only a JVM that runs a monitor"
+                + " has state. Set listen, or remove stateDirectory");
       }
       if (listen != null) {
         checkTlsPort(listen);
@@ -542,16 +544,16 @@ public final class MonitorConfig {
       boolean same = tlsPort.filter(port -> port == own.port()).isPresent();
       if (voterTls != null && !same) {
         throw new IllegalArgumentException(
-            "the port of the listener's tls must be that of listen, "
+            "listener.tls.port must be the port of listen ("
                 + own.port()
-                + ", when voterTls is set, was "
+                + ") when voterTls is set, was "
                 + tlsPort.map(String::valueOf).orElse("not set"));
       }
       if (voterTls == null && same) {
         throw new IllegalArgumentException(
-            "voterTls must be set when the port of the listener's tls is that of listen, "
+            "voterTls must be set when listener.tls.port is the port of listen ("
                 + own.port()
-                + ", was not set");
+                + "), because that port then accepts only TLS");
       }
     }
   }

@@ -47,8 +47,8 @@ public enum Preset {
    * parallelSyncs} 1, so that after a failover one replica at a time copies the data and the others
    * serve. Client: reads from replicas, from the master if there is none; 64 connections per node.
    *
-   * <p>The price: a read may miss the newest writes, the caller's own too; each node holds up to 64
-   * connections per client.
+   * <p>The price: a read may miss recent writes of other programs, and the caller's own only with
+   * {@link Consistency#EVENTUAL}; each node holds up to 64 connections per client.
    */
   READ_HEAVY(
       client -> client.readFrom(ReadFrom.REPLICA_PREFERRED).connectionsPerNode(64),

@@ -13,10 +13,12 @@ import java.util.stream.Collectors;
 /**
  * Which nodes may serve a command that only reads, in which order, and how far behind they may be.
  *
- * <p>A replica copies its master asynchronously: a read from it may miss the newest writes, also
- * the caller's own. A replica takes part only while its link to the master is up (or the master is
- * down) and it is not in its initial synchronisation. Several fit replicas take turns. Writes, and
- * every command that is not known to be a harmless read, go to the master whatever is chosen here.
+ * <p>Replication is asynchronous, so a read from a replica may miss recent writes of other
+ * programs. With the default {@link Consistency#FOLLOWING} it sees the caller's own writes; with
+ * {@link Consistency#EVENTUAL}, or with the policy {@link #REPLICA}, it may miss those too. A
+ * replica takes part only while its link to the master is up (or the master is down) and it is not
+ * in its initial synchronisation. Several fit replicas take turns. Writes, and every command that
+ * is not known to be a harmless read, go to the master whatever is chosen here.
  *
  * <p>A policy is an order of roles, to which a preference for near nodes and bounds on the lag may
  * be added: {@code ReadFrom.REPLICA_PREFERRED.near("rack 7", inRack7).within(ofMillis(500))}. No
@@ -164,8 +166,8 @@ public final class ReadFrom {
   private ReadFrom with(Near nodes) {
     if (order == Order.LOWEST_LATENCY) {
       throw new IllegalArgumentException(
-          "a preference for near nodes must follow another policy than LOWEST_LATENCY, which has"
-              + " its own order, was "
+          "LOWEST_LATENCY orders nodes by latency and cannot be combined with the locality"
+              + " preference "
               + nodes);
     }
     return new ReadFrom(order, nodes, maxLag, maxLagBytes);
@@ -207,7 +209,7 @@ public final class ReadFrom {
   private void needsReplicas(String setting) {
     if (!allowsReplica()) {
       throw new IllegalArgumentException(
-          setting + " must follow a policy that reads from replicas, was " + order);
+          setting + " requires a policy that reads from replicas, was " + order);
     }
   }
 

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.config;
 
 import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.text.Spelling;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Objects;
 
 /** The text form of a read policy. */
@@ -21,11 +21,8 @@ final class ReadFromText {
   }
 
   private static ReadFrom named(String name, String text) {
-    // replicaPreferred, replica-preferred and REPLICA_PREFERRED meet in the middle.
-    String plain =
-        name.replace('-', '_').replaceAll("([a-z])([A-Z])", "$1_$2").toUpperCase(Locale.ROOT);
     return Arrays.stream(ReadFrom.Order.values())
-        .filter(o -> o.name().equals(plain))
+        .filter(o -> Spelling.plain(o.name()).equals(Spelling.plain(name)))
         .findFirst()
         .map(ReadFrom::of)
         .orElseThrow(
@@ -38,22 +35,21 @@ final class ReadFromText {
     int equals = option.indexOf('=');
     String value = option.substring(equals + 1).trim();
     try {
-      return switch (equals < 0 ? option : option.substring(0, equals).trim()) {
+      return switch (Spelling.plain(equals < 0 ? option : option.substring(0, equals).trim())) {
         case "subnet" -> policy.inSubnet(value.split("\\+"));
         case "within" -> policy.within(duration(value));
-        case "withinBytes" -> policy.withinBytes(Long.parseLong(value));
-        default -> throw refused("have no option but subnet, within and withinBytes", text, null);
+        case "withinbytes" -> policy.withinBytes(Long.parseLong(value));
+        default ->
+            throw refused("have only the options subnet, within and withinBytes", text, null);
       };
     } catch (NumberFormatException e) {
-      throw refused("have within=<n>ms or <n>s and withinBytes=<n>", text, e);
+      throw refused(
+          "have a duration with its unit for within, and a whole number for withinBytes", text, e);
     }
   }
 
-  /** Milliseconds or seconds only, unlike in other settings. */
   private static Duration duration(String value) {
-    return Parsed.duration(value)
-        .filter(d -> value.matches("\\d+m?s"))
-        .orElseThrow(() -> new NumberFormatException("no unit"));
+    return Parsed.duration(value).orElseThrow(() -> new NumberFormatException("no unit"));
   }
 
   private static IllegalArgumentException refused(String rule, String text, Exception cause) {

@@ -41,7 +41,7 @@ public record RetryPolicy(
     Checks.between("maxBackoff", maxBackoff, initialBackoff, Duration.ofSeconds(10));
     if (repeats.contains(SideEffect.NEVER)) {
       throw new IllegalArgumentException(
-          "repeats must not contain NEVER: such commands are not repeated, was " + repeats);
+          "repeats must not contain NEVER because such commands are never retried, was " + repeats);
     }
     EnumSet<SideEffect> kinds = EnumSet.of(SideEffect.READ);
     kinds.addAll(repeats);
@@ -70,8 +70,8 @@ public record RetryPolicy(
   }
 
   /**
-   * The same policy that also repeats {@link SideEffect#LAST_WRITE_WINS} when the outcome is
-   * unknown.
+   * The same policy that repeats {@link SideEffect#LAST_WRITE_WINS}, and no others but reads, when
+   * the outcome is unknown.
    *
    * @return a copy
    */

@@ -1,11 +1,17 @@
 package io.github.jedisfailover.config;
 
-/** Whether short commands of many callers go over one connection per node, beside its pool. */
+/**
+ * Whether short commands of many callers are multiplexed over one connection per node, in addition
+ * to the node's pool.
+ */
 public enum SharedConnections {
-  /** Each call borrows a connection. */
+  /** Each call borrows a connection from the pool. */
   OFF,
-  /** All that may share a connection does. */
+  /** Every command that can be multiplexed uses the shared connection. */
   ON,
-  /** From when callers have to wait for the pool, until they have come one by one for a second. */
+  /**
+   * Multiplexing starts when callers have to wait for the pool. It stops when calls have not
+   * overlapped for a second.
+   */
   AUTO
 }

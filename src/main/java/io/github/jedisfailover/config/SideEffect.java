@@ -3,7 +3,8 @@ package io.github.jedisfailover.config;
 /**
  * What a second run of a command does if the first one was applied and only its reply was lost. The
  * name and the arguments decide: {@code SET k v} is {@link #LAST_WRITE_WINS}, {@code SET k v NX} is
- * {@link #CHECKED}. The page <em>Repeats</em> of the documentation lists every command.
+ * {@link #CHECKED}. The page <em>Retry class of each command</em> of the documentation lists every
+ * command.
  */
 public enum SideEffect {
   /** Changes no data. Always repeated. */

@@ -21,8 +21,10 @@ class BuilderTest {
   void refusesToStartWithoutAWayToFindTheMaster() {
     assertThatThrownBy(() -> RedisFailoverClient.builder().nodes("h:1").build())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("exactly one of monitor(MonitorConfig)")
-        .hasMessageEndingWith("was []");
+        .hasMessage(
+            "No failover mode is configured. Set 'monitors' (embedded monitors; in Java,"
+                + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
+                + " automatic failover).");
   }
 
   @Test
@@ -35,7 +37,8 @@ class BuilderTest {
                     .monitor(MonitorConfig.builder().voters("h:2").build())
                     .build())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageEndingWith("was [monitor(MonitorConfig), source(TopologySource)]");
+        .hasMessage(
+            "More than one failover mode is configured: [monitor(MonitorConfig), source(TopologySource)]. Keep only one.");
   }
 
   @Test
@@ -66,7 +69,7 @@ class BuilderTest {
                     .startTimeout(Duration.ofMillis(50))
                     .build())
         .isInstanceOf(MasterUnavailableException.class)
-        .hasMessageContaining("no master found within 50 ms, asked [h:1]");
+        .hasMessageContaining("no master found within 50 ms. Nodes: h:1: ");
     assertThat(Thread.getAllStackTraces().keySet())
         .noneMatch(thread -> thread.isAlive() && thread.getName().startsWith("ha-masterless"));
   }

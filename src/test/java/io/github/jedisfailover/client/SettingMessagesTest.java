@@ -36,11 +36,11 @@ class SettingMessagesTest {
       textBlock =
           """
       preset | fast | preset must be one of fastFailover, conservative, readHeavy, was 'fast'
-      nodes | h1 | nodes: address must be host:port, was 'h1'
+      nodes | 6379 | nodes: address must be host:port, was '6379'
       nodes | h1:x | nodes: address must be host:port with a numeric port, was 'h1:x'
       nodes | h1:0 | nodes: port must be 1..65535, was 0
       nodes | h1:1,h1:1 | nodes must be different addresses, was [h1:1, h1:1]
-      nodes | h1:1,,h2:1 | nodes must be a list with commas between its parts and no empty part, was 'h1:1,,h2:1'
+      nodes | h1:1,,h2:1 | nodes must be a comma-separated list without empty entries, was 'h1:1,,h2:1'
       masterName | a b | masterName must be 1..128 printable ASCII characters without spaces or commas, was 'a b'
       clientName | a,b | clientName must be 1..128 printable ASCII characters without spaces or commas, was 'a,b'
       readFrom | slave | readFrom must begin with one of [MASTER, MASTER_PREFERRED, REPLICA, REPLICA_PREFERRED, ANY, LOWEST_LATENCY], was 'slave'
@@ -56,19 +56,19 @@ class SettingMessagesTest {
       retry.initialBackoff | 11s | retry.initialBackoff must be 1 ms..10000 ms, was 11000 ms
       retry.maxBackoff | 0ms | retry.maxBackoff must be 1 ms..10000 ms, was 0 ms
       retry.repeats | writes | retry.repeats must be one of read, lastWriteWins, checked, blockingPop, accumulates, never, was 'writes'
-      retry.repeats | never | retry.repeats must not contain NEVER: such commands are not repeated, was [NEVER]
+      retry.repeats | never | retry.repeats must not contain NEVER because such commands are never retried, was [NEVER]
       database | -1 | database must be 0..1000000, was -1
       connectionName | a b | connectionName must be printable ASCII characters without spaces, was 'a b'
       protocol | resp4 | protocol must be one of auto, resp2, resp3, was 'resp4'
       connectionTimeout | 0s | connectionTimeout must be 1 ms..3600000 ms, was 0 ms
       socketTimeout | 2h | socketTimeout must be 1 ms..3600000 ms, was 7200000 ms
       blockingSocketTimeout | 2h | blockingSocketTimeout must be 0 ms..3600000 ms, was 7200000 ms
-      addressMap | a:1 | addressMap must be pairs of announced=dialled, each host:port, with commas between, was 'a:1'
+      addressMap | a:1 | addressMap must be a comma-separated list of announcedHost:port=reachableHost:port, was 'a:1'
       addressMap | a:1=b | addressMap: address must be host:port, was 'b'
-      addressMap | a:1=b:1,a:1=c:1 | addressMap must be pairs of announced=dialled, each host:port, no address twice, was 'a:1=b:1,a:1=c:1'
-      zones | a=z | zones: address must be host:port, was 'a'
-      zones | a:1 | zones must be pairs of node=zone, each node host:port, with commas between, was 'a:1'
-      zone | a,b | zone must be without commas, equals signs and empty names, was 'a,b'
+      addressMap | a:1=b:1,a:1=c:1 | addressMap must be a list of announcedHost:port=reachableHost:port that names each address once, was 'a:1=b:1,a:1=c:1'
+      zones | :1=z | zones: address must be host:port, was ':1'
+      zones | a:1 | zones must be a comma-separated list of host:port=zone, was 'a:1'
+      zone | a,b | zone must be a non-empty zone name without commas or equals signs, was 'a,b'
       callTimeout | 999999999999999h | callTimeout must be a duration with its unit, such as 500ms, 2s, 5m, 1h or PT2S, was '999999999999999h'
       tls | yes | tls must be true or false, was 'yes'
       tlsVerify | none | tlsVerify must be one of insecure, ca, full, was 'none'
@@ -78,9 +78,9 @@ class SettingMessagesTest {
       pool.maxIdle | -1 | pool.maxIdle must be 0..100000, was -1
       pool.maxWait | 2h | pool.maxWait must be 0 ms..3600000 ms, was 7200000 ms
       pool.lifo | 1 | pool.lifo must be true or false, was '1'
-      monitors | h | monitors: address must be host:port, was 'h'
+      monitors | ${M} | monitors: address must be host:port, was '${M}'
       monitors | h:1,h:1 | monitors must be different addresses, was [h:1, h:1]
-      listen | h | listen: address must be host:port, was 'h'
+      listen | 26379 | listen: address must be host:port, was '26379'
       quorum | 16 | quorum must be 1..15, was 16
       downAfter | 99ms | downAfter must be 100 ms..3600000 ms, was 99 ms
       failoverTimeout | 25h | failoverTimeout must be 1000 ms..86400000 ms, was 90000000 ms
@@ -104,8 +104,8 @@ class SettingMessagesTest {
       subscribeByReadFrom | 1 | subscribeByReadFrom must be true or false, was '1'
       staticNodes | 2 | staticNodes must be true or false, was '2'
       readForm | any | unknown setting 'readForm', did you mean 'readFrom'?
-      master_name | x | unknown setting 'master_name', did you mean 'masterName'?
-      pool.max-total | x | unknown setting 'pool.max-total', did you mean 'pool.maxTotal'?
+      master_nmae | x | unknown setting 'master_nmae', did you mean 'masterName'?
+      max-total | x | unknown setting 'max-total', did you mean 'pool.maxTotal'?
       passwort | geheim | unknown setting 'passwort', did you mean 'password'?
       """)
   void aWrongValueByName(String name, String value, String message) {
@@ -120,7 +120,7 @@ class SettingMessagesTest {
         row(
             () -> FailoverConfig.builder().nodes("a:1", "A:1"),
             "nodes must be different addresses, was [a:1, a:1]"),
-        row(() -> FailoverConfig.builder().nodes("a"), "address must be host:port, was 'a'"),
+        row(() -> FailoverConfig.builder().nodes(":1"), "address must be host:port, was ':1'"),
         row(
             () -> FailoverConfig.builder().masterName(""),
             "masterName must be 1..128 printable ASCII characters without spaces or commas, was"
@@ -142,7 +142,7 @@ class SettingMessagesTest {
             "warmTimeout must be 0 ms..60000 ms, was -1 ms"),
         row(
             () -> FailoverConfig.builder().build(),
-            "nodes must be set: 1..100 addresses, was none"),
+            "nodes must be set to the addresses of the Redis servers"),
         row(
             () -> RetryPolicy.DEFAULT.withMaxAttempts(10_001),
             "maxAttempts must be 1..10000, was 10001"),
@@ -154,7 +154,7 @@ class SettingMessagesTest {
             "maxBackoff must be 9 ms..10000 ms, was 5 ms"),
         row(
             () -> RetryPolicy.DEFAULT.repeating(SideEffect.NEVER),
-            "repeats must not contain NEVER: such commands are not repeated, was [NEVER]"),
+            "repeats must not contain NEVER because such commands are never retried, was [NEVER]"),
         row(
             () -> MonitorConfig.builder().voters(new NodeAddress[0]),
             "voters must be 1..15, was 0"),
@@ -164,14 +164,16 @@ class SettingMessagesTest {
         row(() -> MonitorConfig.builder().quorum(0), "quorum must be 1..15, was 0"),
         row(
             () -> MonitorConfig.builder().voters("a:1").quorum(2).build(),
-            "quorum must be 1..1 (voters), was 2"),
-        row(() -> MonitorConfig.builder().build(), "voters must be set: 1..15 addresses, was none"),
+            "quorum must be 1..1 (the number of monitors), was 2"),
+        row(
+            () -> MonitorConfig.builder().build(),
+            "voters must be set to the addresses of all monitors"),
         row(
             () -> MonitorConfig.builder().voters("a:1").listen("b:1").build(),
-            "listen must be one of the voters [a:1], was b:1"),
+            "listen must be one of the monitors [a:1], was b:1"),
         row(
             () -> MonitorConfig.builder().voters("a:1").stateDirectory(Path.of("x")).build(),
-            "stateDirectory must be set together with listen (an observer keeps no state), was x"),
+            "listen must be set when stateDirectory is set, because only a JVM that runs a monitor has state. Set listen, or remove stateDirectory"),
         row(() -> MonitorConfig.builder().parallelSyncs(0), "parallelSyncs must be 1..100, was 0"),
         row(
             () -> MonitorConfig.builder().downAfter(Duration.ofMillis(1)),
@@ -184,7 +186,7 @@ class SettingMessagesTest {
             "maxClients must be 1..10000, was 10001"),
         row(
             () -> ListenerConfig.builder().requirePass(""),
-            "requirePass must be 1 or more characters (not set: no password), was empty"),
+            "requirePass must not be empty. Leave it unset to run without a password"),
         row(
             () -> ListenerConfig.builder().aclFile(Path.of("f")).requirePass("secret").build(),
             "aclFile must not be set together with users or requirePass, was f"),
@@ -199,7 +201,7 @@ class SettingMessagesTest {
             "sentinels must be different addresses, was [a:1, a:1]"),
         row(
             () -> RedisFailover.builder().staticNodes().build(),
-            "nodes must be set: 1..100 addresses, was none"));
+            "nodes must be set to the addresses of the Redis servers"));
   }
 
   @ParameterizedTest(name = "{1}")
@@ -210,64 +212,63 @@ class SettingMessagesTest {
 
   static Stream<Arguments> relations() {
     return Stream.of(
-        row("monitors must be set when quorum is: 1..15 addresses, was none", "quorum=2"),
-        row("quorum must be 1..1 (voters), was 2", "monitors=a:1", "quorum=2"),
-        row("zones must be set when zone is, was not set", "staticNodes=true", "zone=a"),
+        row("monitors must be set when quorum is set", "quorum=2"),
+        row("quorum must be 1..1 (the number of monitors), was 2", "monitors=a:1", "quorum=2"),
+        row("zones must be set when zone is set", "staticNodes=true", "zone=a"),
         row(
-            "zone must be the only preference for near nodes, was set together with readFrom"
+            "zone must not be combined with another locality preference, but readFrom is"
                 + " ANY;subnet=10.0.0.0/8",
             "staticNodes=true",
             "readFrom=any;subnet=10.0.0.0/8",
             "zone=a",
             "zones=h:1=a"),
         row(
-            "sentinels must be set when sentinelPassword is, was not set",
+            "sentinels must be set when sentinelPassword is set",
             "staticNodes=true",
             "sentinelPassword=p"),
         row(
-            "listener.tls.port must be set when listener.tls.clients is, was not set",
+            "listener.tls.port must be set when listener.tls.clients is set",
             "monitors=a:1",
             "listener.tls.clients=required"),
         row(
-            "listener.tls.keyStore must be set when listener.tls.port is, was not set",
+            "listener.tls.keyStore must be set when listener.tls.port is set",
             "monitors=a:1",
             "listener.tls.port=1"),
         row(
-            "voterTls.keyStore must be set when voterTls.keyStorePassword is, was not set",
+            "voterTls.keyStore must be set when voterTls.keyStorePassword is set",
             "monitors=a:1",
             "voterTls.keyStorePassword=secret"),
         row(
-            "voterTls.keyStore and voterTls.trustStore must be stores that can be read with their"
-                + " passwords, was pom.xml and null",
+            "voterTls.keyStore pom.xml cannot be loaded. Check the file format (PKCS12 or JKS) and the store password",
             "monitors=a:1",
             "voterTls.keyStore=pom.xml"),
         row(
-            "keyStore and trustStore must be stores that can be read with their passwords, was null"
-                + " and pom.xml",
+            "trustStore pom.xml cannot be loaded. Check the file format (PKCS12 or JKS) and the store password",
             "staticNodes=true",
             "tls=true",
             "trustStore=pom.xml"),
-        row("password must be set when user is, was not set", "staticNodes=true", "user=u"),
         row(
-            "sentinelPassword must be set when sentinelUser is, was not set",
+            "password must be set when user is set. In a URI, write user:password@host, or :password@host for the default user",
+            "staticNodes=true",
+            "user=u"),
+        row(
+            "sentinelPassword must be set when sentinelUser is set",
             "sentinels=a:1",
             "sentinelUser=u"),
         row(
-            "trustStore must be set when trustStorePassword is, was not set",
+            "trustStore must be set when trustStorePassword is set",
             "staticNodes=true",
             "trustStorePassword=secret"),
         row(
-            "tls or sentinelTls must be set when tlsVerify is, was not set",
+            "tls or sentinelTls must be set when tlsVerify is set",
             "staticNodes=true",
             "tlsVerify=ca"),
         row(
-            "retry.maxBackoff must be retry.initialBackoff or longer, 1000 ms, was 200 ms",
+            "retry.maxBackoff must be at least retry.initialBackoff (1000 ms), was 200 ms",
             "staticNodes=true",
             "retry.initialBackoff=1s"),
         row(
-            "exactly one of monitor(MonitorConfig), monitor(EmbeddedMonitor), monitors by name,"
-                + " sentinels, staticNodes and source(TopologySource) must be set, was [monitors by"
-                + " name, staticNodes]",
+            "More than one failover mode is configured: [monitors, staticNodes]. Keep only one.",
             "monitors=a:1",
             "staticNodes=true"));
   }
@@ -294,16 +295,16 @@ class SettingMessagesTest {
       quoteCharacter = '"',
       textBlock =
           """
-      redis://h:1 | the URI must start with redis+failover:// or rediss+failover://, was redis://
-      h:1 | the URI must start with redis+failover:// or rediss+failover://
-      redis+failover://h:x | the URI must have host or host:port as each node, node 1 is neither (it may be a part of the password: a user or password with one of @ : / ? # % must be percent-encoded)
+      http://h:1 | the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead of redis for TLS), was http://
+      h:1 | the URI must start with redis+failover://, redis:// or redis-sentinel:// (rediss instead of redis for TLS)
+      redis+failover://h:x | the URI must list its hosts as host or host:port, but host 1 is neither. The text is not shown because it may be part of the password. Percent-encode the characters @ : / ? # % in the user and the password
       redis+failover://h:0 | nodes: port must be 1..65535, was 0
-      redis+failover://h/one | the URI must have a database number or nothing after the nodes and /, was something else (hidden, it may be a part of the password: a user or password with one of @ : / ? # % must be percent-encoded)
-      redis+failover://h/0?readFrom | the URI must have name=value after the ? and each &, one is not (hidden)
-      redis+failover://h/0?readFrom=any&readFrom=any | readFrom must be given once in the URI, was given twice
-      redis+failover://h/0?database=1 | database must be given once in the URI, was given twice
-      redis+failover://h/0?nodes=g:1 | nodes must be given once in the URI, was given twice
-      redis+failover://h/0?readFrom=%4 | readFrom in the URI must have two hexadecimal digits after each %
+      redis+failover://h/one | the URI must have a database number as its path, or no path. The text is not shown because it may be part of the password. Percent-encode the characters @ : / ? # % in the user and the password
+      redis+failover://h/0?readFrom | the URI must have parameters of the form name=value, separated by &. Write %26 for an & in a value
+      redis+failover://h/0?readFrom=any&readFrom=any | readFrom is given twice in the URI. Remove one of the values
+      redis+failover://h/0?database=1 | database is given twice in the URI. Remove one of the values
+      redis+failover://h/0?nodes=g:1 | nodes is given twice in the URI. Remove one of the values
+      redis+failover://h/0?readFrom=%4 | readFrom in the URI must have two hexadecimal digits after each %. Write %25 for a percent sign
       redis+failover://h/0?readForm=any | unknown setting 'readForm', did you mean 'readFrom'?
       redis+failover://h/0?quorum=0 | quorum must be 1..15, was 0
       """)
@@ -324,7 +325,11 @@ class SettingMessagesTest {
     "redis+failover://u:hem%lich@h:1",
     "redis+failover://u:hemlich",
     "redis+failover://u:hemlich@h:1?readFrom=no",
-    "redis://u:hemlich@h:1",
+    "http://u:hemlich@h:1",
+    "redis://u:hem/lich@h:1",
+    "redis-sentinel://u:hem#lich@h:1",
+    "redis-sentinel://h:1?sentinelPassword=hem#lich",
+    "redis+failover://h:1?uri=redis://u:hemlich%40h",
     "u:hemlich@h:1"
   })
   void noMessageShowsAPassword(String uri) {
@@ -358,7 +363,7 @@ class SettingMessagesTest {
     twice.put("retry", Map.of("maxAttempts", 2));
     refuses(
         () -> RedisFailover.builder().settings(twice),
-        "retry.maxAttempts must be given once, was given twice");
+        "retry.maxAttempts is given twice. Remove one of the values");
   }
 
   @Test

@@ -44,8 +44,8 @@ class MonitorTlsTest {
     assertThatThrownBy(config::build)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "voterTls must be set when the port of the listener's tls is that of listen, 1,"
-                + " was not set");
+            "voterTls must be set when listener.tls.port is the port of listen (1), because that"
+                + " port then accepts only TLS");
   }
 
   @Test
@@ -54,7 +54,7 @@ class MonitorTlsTest {
     assertThatThrownBy(config::build)
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "the port of the listener's tls must be that of listen, 1, when voterTls is set, was"
+            "listener.tls.port must be the port of listen (1) when voterTls is set, was"
                 + " not set");
     listenerOn(3);
     assertThatThrownBy(config::build).hasMessageEndingWith("was 3");

@@ -22,6 +22,8 @@ class ReadFromTest {
     "REPLICA_PREFERRED, REPLICA_PREFERRED",
     "any, ANY",
     "lowestLatency, LOWEST_LATENCY",
+    "REPLICAPREFERRED;Within=1.5S;within-bytes=7, REPLICA_PREFERRED;within=1500ms;withinBytes=7",
+    "replica;within=1m, REPLICA;within=60000ms",
     "replica;within=2s, REPLICA;within=2000ms",
     "any; within=500ms ;withinBytes=7, ANY;within=500ms;withinBytes=7",
     "replica;subnet=10.1.0.0/16+fd00::/8, REPLICA;subnet=10.1.0.0/16+fd00::/8",
@@ -48,13 +50,13 @@ class ReadFromTest {
       textBlock =
           """
           nearest | readFrom must begin with one of [MASTER, MASTER_PREFERRED, REPLICA, REPLICA_PREFERRED, ANY, LOWEST_LATENCY], was 'nearest'
-          any;zone=a | readFrom must have no option but subnet, within and withinBytes, was 'any;zone=a'
-          any;within=5 | readFrom must have within=<n>ms or <n>s and withinBytes=<n>, was 'any;within=5'
+          any;zone=a | readFrom must have only the options subnet, within and withinBytes, was 'any;zone=a'
+          any;within=5 | readFrom must have a duration with its unit for within, and a whole number for withinBytes, was 'any;within=5'
           any;within=9ms | within must be 10 ms..86400000 ms, was 9 ms
           any;withinBytes=-1 | withinBytes must be 0 or more, was -1
-          master;within=1s | within must follow a policy that reads from replicas, was MASTER
+          master;within=1s | within requires a policy that reads from replicas, was MASTER
           any;subnet=10.0.0.1 | subnet must be a network such as 10.1.0.0/16 or fd00:1::/32, was '10.0.0.1'
-          lowestLatency;subnet=::/0 | a preference for near nodes must follow another policy than LOWEST_LATENCY, which has its own order, was subnet=::/0
+          lowestLatency;subnet=::/0 | LOWEST_LATENCY orders nodes by latency and cannot be combined with the locality preference subnet=::/0
           """)
   void refusesWhatItIsNot(String text, String message) {
     assertThatThrownBy(() -> ReadFrom.parse(text))

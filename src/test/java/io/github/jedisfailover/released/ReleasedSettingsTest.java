@@ -37,7 +37,11 @@ class ReleasedSettingsTest {
           "redis+failover://user:p%40ss@a:1/0?masterName=orders&monitors=m:1,n:1",
           "redis+failover://:secret@a:1",
           "redis+failover:///0?sentinels=s:1",
-          "rediss+failover://a:1");
+          "rediss+failover://a:1",
+          "redis://secret@a/1",
+          "rediss://user:secret@a",
+          "redis-sentinel://:secret@s,t:1/2#orders",
+          "rediss-sentinel://s");
 
   @Test
   void areTaken() {

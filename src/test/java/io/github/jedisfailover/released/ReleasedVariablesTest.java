@@ -15,7 +15,7 @@ class ReleasedVariablesTest {
   private static final Pattern TEXT = Pattern.compile("\"([^\"\\s]+)\"");
 
   /** Those of the JVM and of the system. */
-  private static final Pattern OTHERS = Pattern.compile("(java|os)\\..*|PATH");
+  private static final Pattern OTHERS = Pattern.compile("(java|os|user)\\..*|PATH");
 
   @Test
   void areAskedFor() throws IOException {

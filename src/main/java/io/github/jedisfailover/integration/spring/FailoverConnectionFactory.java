@@ -64,7 +64,7 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
   @Override
   public RedisConnection getConnection() {
     if (!isRunning()) {
-      throw new IllegalStateException("the connection factory is stopped: start() begins again");
+      throw new IllegalStateException("The connection factory is not running. Call start() first");
     }
     JedisConnection connection =
         TAKES_CLIENT

@@ -23,7 +23,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 
 /**
  * One client that survives failovers, and Spring Data's connection factory over it, when {@code
- * jedis-failover.nodes} or {@code .sentinels} is set, or a bean of type {@link
+ * jedis-failover.nodes}, {@code .sentinels} or {@code .uri} is set, or a bean of type {@link
  * JedisFailoverConnectionDetails} is there. Templates, repositories, sessions and caches are Boot's
  * own. Backs off where the application has beans of these types.
  */
@@ -45,7 +45,7 @@ public final class JedisFailoverAutoConfiguration {
   @Bean
   JedisFailoverProperties jedisFailoverProperties(Environment environment) {
     LettuceSettings.warnOfThoseIn(environment);
-    return new JedisFailoverProperties(Binder.get(environment));
+    return JedisFailoverProperties.of(environment);
   }
 
   /** Closed after everything that uses it: after the web server and the connection factory. */

@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
-/** What {@link JedisFailoverHealthAutoConfiguration} does, on Spring Boot 3. */
+/** The equivalent of {@link JedisFailoverHealthAutoConfiguration} for Spring Boot 3. */
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnClass(name = {Boot3Health.INDICATOR, JedisVersion.MARKER})
 @ConditionalOnMissingClass("org.springframework.boot.health.contributor.HealthContributor")

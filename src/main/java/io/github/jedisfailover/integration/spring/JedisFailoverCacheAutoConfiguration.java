@@ -21,8 +21,9 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.util.ClassUtils;
 
 /**
- * Boot's cache manager reads from the master unless {@code jedis-failover.read-from} is set: a
- * master that evicts by use counts only the reads that it serves itself.
+ * Makes Boot's cache manager read from the master unless {@code jedis-failover.read-from} is set.
+ * LRU and LFU eviction count only the reads that the master serves, so reading from replicas would
+ * make it evict the most used keys.
  */
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnClass(value = RedisCacheManager.class, name = JedisVersion.MARKER)

@@ -2,13 +2,19 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.settings.NamedSettings;
 import io.github.jedisfailover.internal.settings.Setting;
+import io.github.jedisfailover.internal.settings.SettingUri;
 import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.bind.BindException;
 import org.springframework.boot.context.properties.bind.BindHandler;
+import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.handler.NoUnboundElementsBindHandler;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
+import org.springframework.core.env.Environment;
 
 /**
  * The settings of the library under their own names; what is not set has the default of the
@@ -20,6 +26,9 @@ import org.springframework.boot.context.properties.source.UnboundElementsSourceF
 @ConfigurationProperties(JedisFailoverProperties.PREFIX)
 final class JedisFailoverProperties {
   static final String PREFIX = "jedis-failover";
+
+  private static final String COMMAND_LINE_URI = "JEDIS_FAILOVER_URI";
+  private static final Logger log = LoggerFactory.getLogger(JedisFailoverProperties.class);
 
   private final SettingValues values = new SettingValues();
 
@@ -34,15 +43,67 @@ final class JedisFailoverProperties {
     BindHandler known =
         new NoUnboundElementsBindHandler(BindHandler.DEFAULT, new UnboundElementsSourceFilter());
     for (Setting setting : NamedSettings.table()) {
-      binder
-          .bind(PropertyNames.property(setting.name()), type(setting), known)
-          .ifBound(value -> values.put(setting.name(), value));
+      bind(binder, setting, known).ifBound(value -> values.put(setting.name(), value));
     }
     binder.bind(PREFIX, Bindable.of(Own.class), known); // last: refuses what nobody asked for
   }
 
-  private static Bindable<?> type(Setting setting) {
-    return setting.isList() ? Bindable.listOf(setting.type()) : Bindable.of(setting.type());
+  /**
+   * Binds the properties, checks the environment variables, and replaces the URI by its parts.
+   *
+   * @throws WrongSettingException if a variable is unknown or the URI is invalid
+   */
+  static JedisFailoverProperties of(Environment environment) {
+    GivenProperty.rejectUnknownIn(environment);
+    JedisFailoverProperties properties = new JedisFailoverProperties(Binder.get(environment));
+    properties.expandUri(environment);
+    return properties;
+  }
+
+  /**
+   * Boot converts the forms that only it has, such as a number of milliseconds without a unit.
+   * Every other text goes to the library's parser, which accepts it or explains the rule.
+   */
+  private static BindResult<?> bind(Binder binder, Setting setting, BindHandler handler) {
+    String property = PropertyNames.property(setting.name());
+    try {
+      return binder.bind(property, type(setting, setting.type()), handler);
+    } catch (BindException e) {
+      return binder.bind(property, type(setting, String.class), handler);
+    }
+  }
+
+  private static Bindable<?> type(Setting setting, Class<?> type) {
+    return setting.isList() ? Bindable.listOf(type) : Bindable.of(type);
+  }
+
+  private void expandUri(Environment environment) {
+    if (!(values.all().get(SettingUri.NAME) instanceof String uri)) {
+      return;
+    }
+    values.remove(SettingUri.NAME);
+    // The command line's URI may be in the same environment, with an operator's credentials.
+    if (hasAddresses() && isCommandLineVariable(uri, environment)) {
+      log.warn(
+          "The environment variable JEDIS_FAILOVER_URI is ignored because jedis-failover.nodes or"
+              + " jedis-failover.sentinels is set. Remove that property to use the URI.");
+      return;
+    }
+    try {
+      SettingUri.parse(uri).forEach(values::putIfAbsent);
+    } catch (IllegalArgumentException e) {
+      throw new WrongSettingException(e);
+    }
+  }
+
+  private static boolean isCommandLineVariable(String uri, Environment environment) {
+    return GivenProperty.in(environment).stream()
+        .filter(given -> given.name().equals(COMMAND_LINE_URI))
+        .anyMatch(given -> uri.equals(given.source().getProperty(COMMAND_LINE_URI)));
+  }
+
+  boolean hasAddresses() {
+    return values.all().containsKey("nodes") || values.all().containsKey("sentinels");
   }
 
   /** All that are set, by name. */

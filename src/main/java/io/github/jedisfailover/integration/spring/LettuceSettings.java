@@ -20,8 +20,8 @@ final class LettuceSettings {
     List<String> names = namesIn(environment);
     if (!names.isEmpty()) {
       log.warn(
-          "{} without effect: this client is Jedis. Its pool is set by"
-              + " spring.data.redis.jedis.pool or jedis-failover.pool",
+          "The properties {} have no effect because this client uses Jedis, not Lettuce. Configure"
+              + " its pool with spring.data.redis.jedis.pool or jedis-failover.pool.",
           names);
     }
   }

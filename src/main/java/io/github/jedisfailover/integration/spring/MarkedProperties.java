@@ -43,7 +43,8 @@ final class MarkedProperties {
             .anyMatch(name -> name.replace(ZERO, "").contains(JedisFailoverProperties.PREFIX));
     if (wide) {
       return Optional.of(
-          source.getName() + " is saved as UTF-16, which properties cannot be: save it as UTF-8");
+          source.getName()
+              + " is saved as UTF-16, which Spring Boot cannot read. Save it as UTF-8");
     }
     return Stream.of(source.getPropertyNames())
         .filter(name -> name.startsWith(MARK + JedisFailoverProperties.PREFIX))
@@ -51,8 +52,8 @@ final class MarkedProperties {
         .map(
             name ->
                 source.getName()
-                    + " begins with a byte-order mark, so that its first property, "
+                    + " begins with a byte-order mark, so its first property, "
                     + name.substring(MARK.length())
-                    + ", is not read: save it as UTF-8 without one");
+                    + ", is not read. Save the file as UTF-8 without a byte-order mark");
   }
 }

@@ -10,10 +10,10 @@ final class NoMasterFailureAnalyzer extends AbstractFailureAnalyzer<MasterUnavai
   protected FailureAnalysis analyze(Throwable root, MasterUnavailableException none) {
     return new FailureAnalysis(
         "No Redis master: " + none.getMessage(),
-        "Check that the nodes, and the monitors or Sentinels, run and can be reached from here, that"
-            + " user and password are theirs, and that jedis-failover.master-name is the name that"
-            + " they have for the group. jedis-failover.start-timeout is how long the start waits;"
-            + " with 0ms it does not wait, and calls do until there is a master.",
+        "Check that the Redis servers and the monitors or Sentinels are running and reachable, that"
+            + " the credentials are valid, and that jedis-failover.master-name matches theirs. If"
+            + " this application should run a monitor, set jedis-failover.listen. To start without"
+            + " a master, set jedis-failover.start-timeout to 0.",
         none);
   }
 }

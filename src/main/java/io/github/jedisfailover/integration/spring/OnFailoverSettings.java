@@ -27,7 +27,7 @@ final class OnFailoverSettings extends AnyNestedCondition {
 
   /** Lists may be written in several ways; only the binder knows all of them. */
   static final class OnAddresses extends SpringBootCondition {
-    private static final List<String> NAMES = List.of("nodes", "sentinels");
+    private static final List<String> NAMES = List.of("nodes", "sentinels", "uri");
 
     @Override
     public ConditionOutcome getMatchOutcome(

@@ -29,7 +29,7 @@ final class PropertiesForEditors {
           Map.entry("pool.maxTotal", "; spring.data.redis.jedis.pool.max-active by default."),
           Map.entry("pool.maxIdle", "; spring.data.redis.jedis.pool.max-idle by default."),
           Map.entry("pool.minIdle", "; spring.data.redis.jedis.pool.min-idle by default."),
-          Map.entry("tls", "; spring.data.redis.ssl is the other way."),
+          Map.entry("tls", "; spring.data.redis.ssl also enables TLS."),
           Map.entry("protocol", ". Spring Data expects RESP2."));
 
   private PropertiesForEditors() {}
@@ -59,7 +59,8 @@ final class PropertiesForEditors {
         property(
             "jedis-failover.enabled",
             "java.lang.Boolean",
-            "Whether the auto-configuration is active; it is when nodes or sentinels are set.",
+            "Whether to enable the auto-configuration. If false, all other jedis-failover"
+                + " properties are ignored.",
             true));
     properties.add(
         property(

@@ -21,6 +21,12 @@ final class SettingValues {
     }
   }
 
+  void putIfAbsent(String name, Object value) {
+    if (!values.containsKey(name)) {
+      put(name, value);
+    }
+  }
+
   void remove(String... names) {
     for (String name : names) {
       values.remove(name);

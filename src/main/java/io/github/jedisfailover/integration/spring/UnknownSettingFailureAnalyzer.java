@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.settings.NamedSettings;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
@@ -33,19 +34,22 @@ final class UnknownSettingFailureAnalyzer
             .map(UnknownSettingFailureAnalyzer::described)
             .collect(Collectors.joining());
     return new FailureAnalysis(
-        "Jedis Failover has no such setting, or got no value for it:\n" + described,
-        "Correct the name, give it a value, or remove it.",
+        "These Jedis Failover properties are unknown or have no value:\n" + described,
+        "Correct the name, set a value, or remove the property.",
         unbound);
   }
 
   private static String described(ConfigurationProperty property) {
     ConfigurationPropertyName name = property.getName();
-    String nearest =
-        NamedSettings.nearest(name.subName(OURS.getNumberOfElements()).toString())
+    List<String> similar =
+        NamedSettings.nearest(name.subName(OURS.getNumberOfElements()).toString()).stream()
             .map(PropertyNames::property)
-            .map(ConfigurationPropertyName::of)
-            .map(n -> n.equals(name) ? ", which has no value" : ", did you mean " + n + "?")
-            .orElse("");
+            .toList();
+    String nearest =
+        similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar) + "?";
+    if (similar.stream().map(ConfigurationPropertyName::of).anyMatch(name::equals)) {
+      nearest = ", which has no value";
+    }
     String origin = property.getOrigin() == null ? "" : "\n    Origin: " + property.getOrigin();
     return "\n    Property: " + name + nearest + origin;
   }

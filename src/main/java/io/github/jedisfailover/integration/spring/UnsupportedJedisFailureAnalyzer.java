@@ -15,8 +15,8 @@ final class UnsupportedJedisFailureAnalyzer
             + needed
             + " or later, but the Jedis on the class path is "
             + unsupported.found()
-            + ": Spring Boot's dependency management chooses that release.",
-        "Set the release of Jedis yourself, and build again:"
+            + ": Spring Boot's dependency management selects that version.",
+        "Override the Jedis version and rebuild:"
             + "\n\n    Maven, in the <properties> of pom.xml:\n        <jedis.version>"
             + needed
             + "</jedis.version>"

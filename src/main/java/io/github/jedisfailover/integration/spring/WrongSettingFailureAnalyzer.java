@@ -14,7 +14,7 @@ import org.springframework.core.env.Environment;
 /** Says which property is wrong, where it stands, the rule, and what to do. */
 final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSettingException> {
   private static final String PAGE =
-      " The page Configuration of Jedis Failover's documentation has every setting with its range.";
+      " The Configuration page of the Jedis Failover manual lists every setting and its range.";
 
   private final Environment environment;
 
@@ -28,16 +28,22 @@ final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSet
     Optional<String> setting = PropertyNames.settingIn(message);
     String what = setting.map(this::described).orElse("");
     return new FailureAnalysis(
-        "A setting of Jedis Failover is wrong: " + message + what, action(message, setting), wrong);
+        "The Jedis Failover configuration is invalid: " + message + what,
+        action(message, setting),
+        wrong);
   }
 
   private String described(String setting) {
     String property = PropertyNames.property(setting);
     StringBuilder text = new StringBuilder("\n\n    Property: ").append(property);
     Optional<ConfigurationProperty> given = given(property);
-    if (given.isPresent() && !NamedSettings.isSecret(setting)) {
-      text.append("\n    Value: \"").append(given.get().getValue()).append('"');
-    }
+    given
+        .map(p -> String.valueOf(p.getValue()))
+        .filter(
+            value ->
+                !NamedSettings.isSecret(setting)
+                    && !value.contains("://")) // a URI may hold a password
+        .ifPresent(value -> text.append("\n    Value: \"").append(value).append('"'));
     given
         .map(ConfigurationProperty::getOrigin)
         .ifPresent(origin -> text.append("\n    Origin: ").append(origin));
@@ -59,17 +65,24 @@ final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSet
     return Optional.empty();
   }
 
-  private static String action(String message, Optional<String> setting) {
+  private String action(String message, Optional<String> setting) {
     if (setting.isPresent()) {
       String property = PropertyNames.property(setting.get());
       boolean missing = message.startsWith(setting.get() + " must be set");
-      return (missing ? "Set " : "Give another value to ") + property + "." + PAGE;
+      if (missing) {
+        return "Set " + property + "." + PAGE;
+      }
+      boolean inUri = given(property).isEmpty() && given(PropertyNames.property("uri")).isPresent();
+      return "Correct "
+          + (inUri ? setting.get() + " in jedis-failover.uri" : property)
+          + "."
+          + PAGE;
     }
-    return message.startsWith("exactly one of")
-        ? "Set one of jedis-failover.monitors (the voters, the same list in every JVM),"
-            + " jedis-failover.sentinels (Redis Sentinels) and jedis-failover.static-nodes: true"
-            + " (nobody monitors the nodes)."
+    return message.contains("failover mode is configured")
+        ? "Set exactly one of jedis-failover.monitors (embedded monitors), jedis-failover.sentinels"
+            + " (existing Redis Sentinels) and jedis-failover.static-nodes=true (no automatic"
+            + " failover)."
             + PAGE
-        : "Correct the settings under jedis-failover." + PAGE;
+        : "Correct the jedis-failover properties." + PAGE;
   }
 }

@@ -1,7 +1,7 @@
 /**
  * Spring Boot 4.1: with this library on the class path and {@code jedis-failover.nodes} (or {@code
- * .sentinels}) set, everything that Spring Data Redis offers goes through one client that survives
- * failovers.
+ * .sentinels} or {@code .uri}) set, everything that Spring Data Redis offers goes through one
+ * client that survives failovers.
  *
  * <p>May import all of ours, of the internals the names of settings and the check of Jedis alone.
  * Spring is optional: nothing outside of this package knows it.

@@ -35,7 +35,7 @@ public final class SourceChoices {
   private enum Way {
     OWN_MONITOR("monitor(MonitorConfig)"),
     SHARED_MONITOR("monitor(EmbeddedMonitor)"),
-    NAMED_MONITOR("monitors by name"),
+    NAMED_MONITOR("monitors"),
     SENTINELS("sentinels"),
     STATIC_NODES("staticNodes"),
     SOURCE("source(TopologySource)");
@@ -125,8 +125,7 @@ public final class SourceChoices {
         .filter(name -> !all.chosen.containsKey(Way.SENTINELS))
         .ifPresent(
             name -> {
-              throw new IllegalArgumentException(
-                  "sentinels must be set when " + name + " is, was not set");
+              throw new IllegalArgumentException("sentinels must be set when " + name + " is set");
             });
     if (named.staticNodes()) {
       all.staticNodes();
@@ -136,11 +135,15 @@ public final class SourceChoices {
   }
 
   public ClientRuntime.SourceChoice only() {
-    if (chosen.size() != 1) {
+    if (chosen.isEmpty()) {
       throw new IllegalArgumentException(
-          "exactly one of monitor(MonitorConfig), monitor(EmbeddedMonitor), monitors by name,"
-              + " sentinels, staticNodes and source(TopologySource) must be set, was "
-              + chosen.keySet());
+          "No failover mode is configured. Set 'monitors' (embedded monitors; in Java,"
+              + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
+              + " automatic failover).");
+    }
+    if (chosen.size() > 1) {
+      throw new IllegalArgumentException(
+          "More than one failover mode is configured: " + chosen.keySet() + ". Keep only one.");
     }
     return chosen.values().iterator().next();
   }
@@ -151,7 +154,7 @@ public final class SourceChoices {
       return group;
     }
     if (!chosen.containsKey(Way.SENTINELS)) {
-      throw new IllegalArgumentException("nodes must be set: 1..100 addresses, was none");
+      throw new IllegalArgumentException("nodes must be set to the addresses of the Redis servers");
     }
     List<NodeAddress> found =
         NodeDirectory.ask(

@@ -23,26 +23,26 @@ final class ConnectionSettings {
     return List.of(
         Setting.of("user", String.class, (d, t) -> d.login.user = t.value())
             .secret()
-            .about("User.")
+            .about("ACL user for the Redis servers.")
             .shown(c -> given(c.clientConfig().getUser())),
         Setting.of("password", String.class, (d, t) -> d.login.password = t.value())
             .secret()
-            .about("Password.")
+            .about("Password for the Redis servers.")
             .shown(c -> given(c.clientConfig().getPassword())),
         Setting.of(
                 "database",
                 Integer.class,
                 (d, t) ->
                     number(d, t.number(0, 1_000_000), DefaultJedisClientConfig.Builder::database))
-            .about("Database index.", "0")
+            .about("Database number.", "0")
             .shown(c -> c.clientConfig().getDatabase()),
         Setting.of("connectionName", String.class, ConnectionSettings::connectionName)
-            .about("CLIENT SETNAME of each connection."),
+            .about("Name that each connection sets with CLIENT SETNAME."),
         Setting.of("protocol", String.class, ConnectionSettings::protocol)
-            .about("Protocol of the connections.", "auto")
-            .choice("auto", "What the first node that answers speaks.")
-            .choice("resp2", "What Spring Data expects.")
-            .choice("resp3", "Replies may have shapes that Spring Data does not know.")
+            .about("Protocol version of the connections.", "auto")
+            .choice("auto", "The protocol that the first responding node negotiates.")
+            .choice("resp2", "RESP2, which Spring Data expects.")
+            .choice("resp3", "RESP3. Some replies have types that Spring Data does not expect.")
             .shown(c -> c.clientConfig().getRedisProtocol()),
         Setting.of(
                 "connectionTimeout",
@@ -50,7 +50,7 @@ final class ConnectionSettings {
                 (d, t) ->
                     number(
                         d, millis(t, 1), DefaultJedisClientConfig.Builder::connectionTimeoutMillis))
-            .about("Connecting.", "2s")
+            .about("Timeout for opening a connection.", "2s")
             .shown(c -> c.clientConfig().getConnectionTimeoutMillis() + " ms")
             .live(),
         Setting.of(
@@ -58,7 +58,7 @@ final class ConnectionSettings {
                 Duration.class,
                 (d, t) ->
                     number(d, millis(t, 1), DefaultJedisClientConfig.Builder::socketTimeoutMillis))
-            .about("The reply to a command.", "2s")
+            .about("Timeout for the reply to a command.", "2s")
             .shown(c -> c.clientConfig().getSocketTimeoutMillis() + " ms")
             .live(),
         Setting.of(
@@ -69,21 +69,23 @@ final class ConnectionSettings {
                         d,
                         millis(t, 0),
                         DefaultJedisClientConfig.Builder::blockingSocketTimeoutMillis))
-            .about("The reply to a command that blocks; zero: for ever.", "0ms")
+            .about("Timeout for the reply to a blocking command, or 0 for no limit.", "0ms")
             .shown(c -> c.clientConfig().getBlockingSocketTimeoutMillis() + " ms"),
         Setting.ofList("addressMap", String.class, ConnectionSettings::addressMap)
-            .about("NAT and containers: announced=dialled, each host:port."),
+            .about(
+                "Address translation for NAT and containers, as"
+                    + " announcedHost:port=reachableHost:port."),
         Setting.of("tls", Boolean.class, (d, t) -> d.login.tls = t.truth())
-            .about("Whether to connect with TLS with the stores given here.", "false")
+            .about("Whether connections to the Redis servers use TLS.", "false")
             .shown(c -> c.clientConfig().isSsl()),
         Setting.of(
                 "tlsVerify",
                 String.class,
                 (d, t) -> d.login.verify = t.oneOf(List.of(SslVerifyMode.values()), Enum::name))
-            .about("What of the certificate is checked.", "full")
-            .choice("full", "Certificate and host name.")
-            .choice("ca", "The certificate.")
-            .choice("insecure", "Nothing."));
+            .about("How the server certificate is verified.", "full")
+            .choice("full", "Verifies the certificate and the host name.")
+            .choice("ca", "Verifies the certificate only.")
+            .choice("insecure", "Verifies nothing."));
   }
 
   private static String given(String secret) {
@@ -122,7 +124,7 @@ final class ConnectionSettings {
   /** {@code announced=dialled} with commas between. */
   private static void addressMap(Draft draft, Text text) {
     Map<HostAndPort, HostAndPort> map = new HashMap<>();
-    text.pairs("announced=dialled, each host:port")
+    text.pairs("announcedHost:port=reachableHost:port", NodeAddress::parse)
         .forEach(
             (announced, dialled) ->
                 map.put(

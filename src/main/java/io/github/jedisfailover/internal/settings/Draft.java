@@ -114,8 +114,7 @@ final class Draft {
     }
     if (NEAR.matcher(given.toString()).find()) {
       throw new IllegalArgumentException(
-          "zone must be the only preference for near nodes, was set together with readFrom "
-              + given);
+          "zone must not be combined with another locality preference, but readFrom is " + given);
     }
     return given.inZone(zone, zones);
   }
@@ -127,9 +126,9 @@ final class Draft {
       Duration longest = maxBackoff == null ? given.maxBackoff() : maxBackoff;
       if (longest.compareTo(first) < 0) {
         throw new IllegalArgumentException(
-            "retry.maxBackoff must be retry.initialBackoff or longer, "
+            "retry.maxBackoff must be at least retry.initialBackoff ("
                 + first.toMillis()
-                + " ms, was "
+                + " ms), was "
                 + longest.toMillis()
                 + " ms");
       }
@@ -147,8 +146,7 @@ final class Draft {
 
   MonitorConfig buildMonitor() {
     if (!votersSet) {
-      throw new IllegalArgumentException(
-          "monitors must be set when " + monitorNeeds + " is: 1..15 addresses, was none");
+      throw new IllegalArgumentException("monitors must be set when " + monitorNeeds + " is set");
     }
     voterTls.check();
     if (voterTls.isSet()) {

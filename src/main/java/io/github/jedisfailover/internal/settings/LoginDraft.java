@@ -82,7 +82,11 @@ final class LoginDraft {
   }
 
   private void check() {
-    Needs.check("password", password, "user", user);
+    if (user != null && password == null) {
+      throw new IllegalArgumentException(
+          "password must be set when user is set. In a URI, write user:password@host, or"
+              + " :password@host for the default user");
+    }
     Needs.check("sentinelPassword", sentinelPassword, "sentinelUser", sentinelUser);
     stores.check();
     boolean on = Boolean.TRUE.equals(tls) || Boolean.TRUE.equals(sentinelTls);

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.PubSubBuffer;
 import io.github.jedisfailover.config.SentinelDeparture;
 import io.github.jedisfailover.config.WhenUncertain;
+import io.github.jedisfailover.internal.text.Addresses;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,11 +23,11 @@ final class MonitorSettings {
             own(),
             StoresDraft.settings(
                 "voterTls.",
-                "File with the certificate shown to voters that ask for one.",
+                "Key store file with the client certificate for connections to monitors.",
                 d -> d.voterTls("voterTls")),
             StoresDraft.settings(
                 "listener.tls.",
-                "File with the certificate of the voter.",
+                "Key store file with the monitor's certificate.",
                 d -> d.listenerTls("listener.tls").stores))
         .flatMap(List::stream)
         .toList();
@@ -34,44 +35,49 @@ final class MonitorSettings {
 
   private static List<Setting> own() {
     return List.of(
-        Setting.ofList("monitors", String.class, (d, t) -> d.voters(t.addresses(15)))
-            .about("All voters, host:port, the same list in every JVM."),
+        Setting.ofList(
+                "monitors", String.class, (d, t) -> d.voters(t.addresses(15, Addresses::monitor)))
+            .about(
+                "All monitors as host[:port], the same list in every JVM. The default port is"
+                    + " 26379."),
         Setting.of("listen", String.class, MonitorSettings::listen)
             .about(
-                "The one of the monitors that this JVM runs; auto: the one at this host; none: it"
-                    + " observes."),
+                "The monitor that this JVM runs, or auto for the one with this host's address. If"
+                    + " it is not set, this JVM runs no monitor."),
         Setting.of(
                 "stateDirectory",
                 String.class,
                 (d, t) -> d.monitor(t.name()).stateDirectory(path(t)))
-            .about("Directory for identity, epochs and votes of this voter; in memory by default."),
+            .about(
+                "Directory for the monitor's identity, epochs and votes. By default they are lost"
+                    + " at a restart."),
         Setting.of("quorum", Integer.class, (d, t) -> d.monitor(t.name()).quorum(t.number(1, 15)))
-            .about("Voters that must call the master down; the majority by default."),
+            .about("Monitors that must agree that the master is down. The default is a majority."),
         Setting.of(
                 "downAfter", Duration.class, (d, t) -> d.monitor(t.name()).downAfter(t.duration()))
-            .about(
-                "Silence after which the master is called down, down-after-milliseconds.", "30s"),
+            .about("How long the master may be unresponsive before it is marked as down.", "30s"),
         Setting.of(
                 "masterRebootDownAfterPeriod",
                 Duration.class,
                 (d, t) -> d.monitor(t.name()).masterRebootDownAfterPeriod(t.duration()))
             .about(
-                "How long a restarted master may load its data, master-reboot-down-after-period; as"
-                    + " downAfter by default, zero: as long as it needs."),
+                "How long a restarted master may load its data before it is failed over, or 0 for"
+                    + " no limit. The default is downAfter."),
         Setting.of(
                 "failoverTimeout",
                 Duration.class,
                 (d, t) -> d.monitor(t.name()).failoverTimeout(t.duration()))
-            .about("As failover-timeout of Sentinel.", "180s"),
+            .about(
+                "Time limit for the steps of a failover, as Sentinel's failover-timeout.", "180s"),
         Setting.of(
                 "parallelSyncs",
                 Integer.class,
                 (d, t) -> d.monitor(t.name()).parallelSyncs(t.number(1, 100)))
-            .about("As parallel-syncs of Sentinel.", "1"),
+            .about("Replicas that are reconfigured at the same time after a failover.", "1"),
         Setting.of("copies", Integer.class, (d, t) -> d.monitor(t.name()).copies(t.number(0, 10)))
             .about(
-                "Replicas that must have a write before it counts as replicated; the same in all"
-                    + " voters.",
+                "Replica acknowledgements that a replicated write needs. It must be the same on all"
+                    + " monitors.",
                 "0"),
         Setting.of(
                 "whenUncertain",
@@ -85,74 +91,80 @@ final class MonitorSettings {
                 "restartGrace",
                 Duration.class,
                 (d, t) -> d.monitor(t.name()).restartGrace(t.duration()))
-            .about("How long a master whose process has ended may take to come back.", "0ms"),
+            .about("How long a failover is delayed so that a crashed master can restart.", "0ms"),
         Setting.ofList("renameCommand", String.class, MonitorSettings::renameCommand)
-            .about("As rename-command of Sentinel: command=name, the name that the nodes know."),
+            .about("Commands that the Redis servers have renamed, as command=name."),
         Setting.ofList("without", SentinelDeparture.class, MonitorSettings::without)
-            .about("Departures from Sentinel's rules to switch off."),
+            .about("Deviations from Sentinel's behaviour to disable."),
         Setting.ofList(
                 "listener.bind",
                 String.class,
                 (d, t) -> d.listener(t.name()).bind(t.list().toArray(String[]::new)))
-            .about("Hosts to listen on, with the port of listen; the host of listen by default."),
+            .about("Interfaces on which the monitor listens. The default is the host of listen."),
         Setting.of(
                 "listener.requirePass",
                 String.class,
                 (d, t) -> d.listener(t.name()).requirePass(t.value()))
             .secret()
-            .about("Password of the default user, which observers need too."),
+            .about(
+                "Password for the monitors' port. Every client and monitor needs the same value."),
         Setting.ofList("listener.users", String.class, MonitorSettings::users)
             .secret()
-            .about("Lines of an ACL file."),
+            .about(
+                "ACL users for the monitor's port, each as an ACL file line without the word"
+                    + " user."),
         Setting.of(
                 "listener.aclFile", String.class, (d, t) -> d.listener(t.name()).aclFile(path(t)))
-            .about("ACL file; instead of users and password."),
+            .about("ACL file for the monitor's port, instead of users and a password."),
         Setting.of(
                 "listener.aclLogMaxLen",
                 Integer.class,
                 (d, t) -> d.listener(t.name()).aclLogMaxLen(t.number(0, 10_000)))
-            .about("As acllog-max-len.", "128"),
+            .about("Maximum entries in ACL LOG.", "128"),
         Setting.of(
                 "listener.protectedMode",
                 Boolean.class,
                 (d, t) -> d.listener(t.name()).protectedMode(t.truth()))
-            .about("As protected-mode.", "false"),
+            .about("Whether remote connections are rejected while no password is set.", "false"),
         Setting.of(
                 "listener.maxClients",
                 Integer.class,
                 (d, t) -> d.listener(t.name()).maxClients(t.number(1, 10_000)))
-            .about("As maxclients; a thread each.", "1024"),
+            .about("Maximum connections to the monitor. Each uses one thread.", "1024"),
         Setting.of(
                 "listener.timeout",
                 Duration.class,
                 (d, t) -> d.listener(t.name()).timeout(t.duration()))
-            .about("As timeout; zero: never.", "10m"),
+            .about(
+                "Idle time after which the monitor closes a connection, or 0 for no limit.", "10m"),
         Setting.of(
                 "listener.maxRequestBytes",
                 Integer.class,
                 (d, t) -> d.listener(t.name()).maxRequestBytes(t.number(KIB, 16 * KIB * KIB)))
-            .about("Longest request.", "65536"),
+            .about("Maximum size of a request.", "65536"),
         Setting.of(
                 "listener.maxArguments",
                 Integer.class,
                 (d, t) -> d.listener(t.name()).maxArguments(t.number(10, 100_000)))
-            .about("Most arguments of a request.", "64"),
+            .about("Maximum arguments of a request.", "64"),
         Setting.of("listener.pubSub.hardBytes", Integer.class, MonitorSettings::hardBytes)
-            .about("The hard limit of client-output-buffer-limit pubsub.", "1048576"),
+            .about("Output buffer size at which a subscriber is disconnected at once.", "1048576"),
         Setting.of("listener.pubSub.softBytes", Integer.class, MonitorSettings::softBytes)
-            .about("The soft limit.", "262144"),
+            .about(
+                "Output buffer size that a subscriber may exceed only for the soft time.",
+                "262144"),
         Setting.of("listener.pubSub.softTime", Duration.class, MonitorSettings::softTime)
-            .about("How long it may be above the soft one.", "1m"),
+            .about("How long a subscriber may exceed the soft limit.", "1m"),
         Setting.of(
                 "listener.tls.port",
                 Integer.class,
                 (d, t) -> d.listenerTls(t.name()).port = t.number(1, 65_535))
-            .about("The port; needs a key store."),
+            .about("The monitor's TLS port. It requires a key store."),
         Setting.of("listener.tls.clients", String.class, MonitorSettings::certificates)
-            .about("Certificates that clients have to show: none, optional or required.")
-            .choice("none", "They show none.")
-            .choice("optional", "One that is shown has to be good.")
-            .choice("required", "Each shows a good one."));
+            .about("Whether clients must present a certificate: none, optional or required.")
+            .choice("none", "Clients need no certificate.")
+            .choice("optional", "A client certificate is verified if it is presented.")
+            .choice("required", "Every client must present a trusted certificate."));
   }
 
   private static void listen(Draft draft, Text text) {
@@ -167,7 +179,7 @@ final class MonitorSettings {
     for (String pair : text.list()) {
       String[] names = pair.split("=", -1);
       if (names.length != 2) {
-        throw text.wrong("pairs of command=name, with commas between");
+        throw text.wrong("a comma-separated list of command=name");
       }
       draft.monitor(text.name()).renameCommand(names[0].trim(), names[1].trim());
     }

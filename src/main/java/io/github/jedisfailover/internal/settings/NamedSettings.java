@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.settings;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
+import io.github.jedisfailover.internal.text.Spelling;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
@@ -19,6 +21,8 @@ import redis.clients.jedis.JedisClientConfig;
 /** The settings of one builder that were given by name. Not thread-safe. */
 public final class NamedSettings {
   private static final Map<String, Setting> TABLE = byName();
+  private static final Map<String, String> BY_SPELLING =
+      TABLE.keySet().stream().collect(Collectors.toUnmodifiableMap(Spelling::plain, n -> n));
 
   private final FailoverConfig.Builder client;
   private final Draft draft;
@@ -36,7 +40,8 @@ public final class NamedSettings {
     Stream.of(
             ClientSettings.all(),
             ConnectionSettings.all(),
-            StoresDraft.settings("", "File with this client's certificate.", d -> d.login.stores),
+            StoresDraft.settings(
+                "", "Key store file with this client's certificate.", d -> d.login.stores),
             PoolSettings.all(),
             MonitorSettings.all())
         .flatMap(List::stream)
@@ -49,8 +54,13 @@ public final class NamedSettings {
     return TABLE.keySet();
   }
 
-  /** The one that is written most alike. */
-  public static Optional<String> nearest(String written) {
+  /** Returns {@code callTimeout} for {@code call-timeout}, and an unknown name unchanged. */
+  public static String canonical(String written) {
+    return BY_SPELLING.getOrDefault(Spelling.plain(written.strip()), written);
+  }
+
+  /** The settings that an unknown name may stand for; empty if none is similar. */
+  public static List<String> nearest(String written) {
     return NearestName.to(written, TABLE.keySet());
   }
 
@@ -83,7 +93,7 @@ public final class NamedSettings {
     if (!setting.isLive()) {
       throw new IllegalArgumentException(
           name
-              + " must be set before the client starts; what can be changed afterwards is "
+              + " must be set before the client starts. Only these can be changed at run time: "
               + TABLE.values().stream().filter(Setting::isLive).map(Setting::name).toList());
     }
     return setting;
@@ -95,7 +105,8 @@ public final class NamedSettings {
    *
    * @throws IllegalArgumentException if a name is unknown, or naming setting, rule and value
    */
-  public void add(Map<String, String> values) {
+  public void add(Map<String, String> given) {
+    Map<String, String> values = SettingUri.expand(given);
     values.keySet().forEach(NamedSettings::known);
     TABLE.forEach(
         (name, setting) -> {
@@ -107,13 +118,13 @@ public final class NamedSettings {
 
   private static void known(String name) {
     if (!TABLE.containsKey(name)) {
+      List<String> nearest = nearest(name);
       throw new IllegalArgumentException(
           "unknown setting '"
               + name
-              + "', "
-              + NearestName.to(name, TABLE.keySet())
-                  .map(n -> "did you mean '" + n + "'?")
-                  .orElseGet(() -> "known are " + TABLE.keySet().stream().sorted().toList()));
+              + (nearest.isEmpty()
+                  ? "'. The Configuration page of the manual lists all settings"
+                  : "', did you mean '" + String.join("' or '", nearest) + "'?"));
     }
   }
 

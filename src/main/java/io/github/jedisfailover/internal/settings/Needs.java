@@ -11,7 +11,7 @@ final class Needs {
    */
   static void check(String needed, Object there, String by, Object given) {
     if (given != null && there == null) {
-      throw new IllegalArgumentException(needed + " must be set when " + by + " is, was not set");
+      throw new IllegalArgumentException(needed + " must be set when " + by + " is set");
     }
   }
 }

@@ -22,59 +22,60 @@ final class PoolSettings {
                 Integer.class,
                 t -> t.number(1, MOST),
                 GenericObjectPoolConfig::setMaxTotal)
-            .about("Connections.", "8")
+            .about("Maximum connections per node.", "8")
             .shown(c -> c.poolConfig().getMaxTotal()),
         pool("maxIdle", Integer.class, t -> t.number(0, MOST), GenericObjectPoolConfig::setMaxIdle)
-            .about("Idle ones of them.", "8")
+            .about("Maximum idle connections per node.", "8")
             .shown(c -> c.poolConfig().getMaxIdle()),
         pool("minIdle", Integer.class, t -> t.number(0, MOST), GenericObjectPoolConfig::setMinIdle)
-            .about("Kept ready.", "0")
+            .about("Minimum idle connections per node.", "0")
             .shown(c -> c.poolConfig().getMinIdle()),
         pool(
                 "maxWait",
                 Duration.class,
                 t -> t.duration(Duration.ZERO, MAX_WAIT),
                 GenericObjectPoolConfig::setMaxWait)
-            .about("Wait for a free connection; the call's deadline by default.")
+            .about(
+                "How long a call waits for a free connection. The default is until its deadline.")
             .shown(c -> c.poolConfig().getMaxWaitDuration()),
         pool("lifo", Boolean.class, Text::truth, GenericObjectPoolConfig::setLifo)
-            .about("Whether the last connection used is used first.", "true"),
+            .about("Whether the most recently returned connection is borrowed first.", "true"),
         pool("fairness", Boolean.class, Text::truth, GenericObjectPoolConfig::setFairness)
-            .about("No difference, see the documentation.", "false"),
+            .about("Has no effect, because the pool always prevents starvation.", "false"),
         pool(
                 "blockWhenExhausted",
                 Boolean.class,
                 Text::truth,
                 GenericObjectPoolConfig::setBlockWhenExhausted)
-            .about("Whether to wait for a free connection at all.", "true"),
+            .about("Whether a call waits when all connections are in use.", "true"),
         pool("testOnCreate", Boolean.class, Text::truth, GenericObjectPoolConfig::setTestOnCreate)
-            .about("PING a new connection.", "false"),
+            .about("Whether a new connection is tested with PING.", "false"),
         pool("testOnBorrow", Boolean.class, Text::truth, GenericObjectPoolConfig::setTestOnBorrow)
-            .about("PING before each use.", "false"),
+            .about("Whether a connection is tested with PING before each use.", "false"),
         pool("testOnReturn", Boolean.class, Text::truth, GenericObjectPoolConfig::setTestOnReturn)
-            .about("PING after each use.", "false"),
+            .about("Whether a connection is tested with PING after each use.", "false"),
         pool("testWhileIdle", Boolean.class, Text::truth, GenericObjectPoolConfig::setTestWhileIdle)
-            .about("PING idle connections.", "true"),
+            .about("Whether idle connections are tested with PING.", "true"),
         pool(
                 "timeBetweenEvictionRuns",
                 Duration.class,
                 PoolSettings::idleTime,
                 GenericObjectPoolConfig::setTimeBetweenEvictionRuns)
-            .about("How often idle connections are looked at.", "30s"),
+            .about("Interval between checks of idle connections.", "30s"),
         pool(
                 "minEvictableIdleDuration",
                 Duration.class,
                 PoolSettings::idleTime,
                 GenericObjectPoolConfig::setMinEvictableIdleDuration)
-            .about("An idle connection this old is closed.", "60s"),
+            .about("Idle time after which a connection is closed.", "60s"),
         pool(
                 "numTestsPerEvictionRun",
                 Integer.class,
                 t -> t.number(-MOST, MOST),
                 GenericObjectPoolConfig::setNumTestsPerEvictionRun)
-            .about("Connections per look; -1: all.", "-1"),
+            .about("Connections examined per check; -1 examines all.", "-1"),
         pool("jmxEnabled", Boolean.class, Text::truth, GenericObjectPoolConfig::setJmxEnabled)
-            .about("Whether the pool is shown in JMX.", "true"));
+            .about("Whether the pool is registered in JMX.", "true"));
   }
 
   private static Duration idleTime(Text text) {

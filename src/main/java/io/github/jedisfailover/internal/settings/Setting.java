@@ -144,7 +144,8 @@ public final class Setting {
     } catch (IllegalArgumentException e) {
       if (secret) {
         // not even as the cause: its message has the value
-        throw new IllegalArgumentException(name + " is not valid, was hidden: it is a secret");
+        throw new IllegalArgumentException(
+            name + " is not valid (the value is a secret and is not shown)");
       }
       throw named(e);
     }

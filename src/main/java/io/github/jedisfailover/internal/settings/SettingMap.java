@@ -6,7 +6,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Names and values out of what configuration files are read into. */
@@ -33,11 +34,11 @@ public final class SettingMap {
   private static void flatten(String prefix, Map<?, ?> map, Map<String, String> flat) {
     map.forEach(
         (key, value) -> {
-          String name = prefix + key;
+          String name = NamedSettings.canonical(ByteOrderMark.strip(prefix + key));
           if (value instanceof Map<?, ?> inner && !PAIRS.contains(name)) {
             flatten(name + ".", inner, flat);
           } else if (flat.putIfAbsent(name, text(name, value)) != null) {
-            throw new IllegalArgumentException(name + " must be given once, was given twice");
+            throw new IllegalArgumentException(name + " is given twice. Remove one of the values");
           }
         });
   }
@@ -61,14 +62,42 @@ public final class SettingMap {
         : value.toString();
   }
 
-  /** Those whose names begin with the prefix, without it; defaults of the properties included. */
+  /**
+   * Those whose names begin with the prefix, without it; defaults of the properties included.
+   *
+   * @throws IllegalArgumentException if the file's encoding has made a setting unreadable
+   */
   public static Map<String, String> of(Properties properties, String prefix) {
-    Map<String, String> named = new LinkedHashMap<>();
-    for (String name : new TreeSet<>(properties.stringPropertyNames())) {
-      if (name.startsWith(prefix)) {
-        named.put(name.substring(prefix.length()), properties.getProperty(name));
-      }
+    Map<String, Object> all = new TreeMap<>();
+    properties.stringPropertyNames().forEach(key -> all.put(key, properties.getProperty(key)));
+    properties.forEach((key, value) -> all.put(key.toString(), value)); // also numbers and lists
+    Map<String, Object> named = new LinkedHashMap<>();
+    all.forEach(
+        (key, value) -> {
+          String name = ByteOrderMark.strip(key);
+          rejectUnreadable(key, name, value, prefix);
+          // The mark hides a comment in the first line, and a later line overrides the first.
+          boolean skipped =
+              !name.equals(key) && (name.matches("([#!].*)?") || properties.containsKey(name));
+          if (!skipped && name.startsWith(prefix)) {
+            named.put(name.substring(prefix.length()), value);
+          }
+        });
+    return flat(named);
+  }
+
+  private static void rejectUnreadable(String key, String name, Object value, String prefix) {
+    if (key.contains("\0") && key.replace("\0", "").contains(prefix)) {
+      throw new IllegalArgumentException(
+          "The properties cannot be read because their file is saved as UTF-16. Save it as UTF-8");
     }
-    return named;
+    // After the mark and a space, Properties takes the whole first line for the mark's value.
+    if (name.isEmpty()
+        && !key.isEmpty()
+        && value.toString().matches("(?![#!])" + Pattern.quote(prefix) + ".+")) {
+      throw new IllegalArgumentException(
+          "The first property cannot be read because its line starts with a byte-order mark and a"
+              + " space. Save the file as UTF-8 without a byte-order mark");
+    }
   }
 }

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.settings;
 
+import io.github.jedisfailover.internal.text.HomeDirectory;
 import java.io.File;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import javax.net.ssl.SSLContext;
@@ -34,7 +36,7 @@ final class StoresDraft {
     return List.of(
         Setting.of(
                 prefix + "trustStore", String.class, (d, t) -> stores.apply(d).trustStore = file(t))
-            .about("File with trusted certificates; the JVM's by default."),
+            .about("Trust store file. The default is the JVM's trust store."),
         Setting.of(
                 prefix + "trustStorePassword",
                 String.class,
@@ -52,7 +54,7 @@ final class StoresDraft {
   }
 
   private static File file(Text text) {
-    File file = new File(text.value());
+    File file = new File(HomeDirectory.expand(text.name(), text.value()));
     if (!file.isFile() || !file.canRead()) {
       throw text.wrong("a file that can be read");
     }
@@ -105,14 +107,16 @@ final class StoresDraft {
     try {
       return options().sslVerifyMode(SslVerifyMode.FULL).build().createSslContext();
     } catch (IOException | GeneralSecurityException e) {
+      List<String> stores = new ArrayList<>();
+      if (keyStore != null) {
+        stores.add(prefix + "keyStore " + keyStore);
+      }
+      if (trustStore != null) {
+        stores.add(prefix + "trustStore " + trustStore);
+      }
       throw new IllegalArgumentException(
-          prefix
-              + "keyStore and "
-              + prefix
-              + "trustStore must be stores that can be read with their passwords, was "
-              + keyStore
-              + " and "
-              + trustStore,
+          (stores.isEmpty() ? "The JVM's default trust store" : String.join(" or ", stores))
+              + " cannot be loaded. Check the file format (PKCS12 or JKS) and the store password",
           e);
     }
   }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.settings;
 
 import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.text.Spelling;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
@@ -68,18 +69,18 @@ record Text(String name, String value) {
   List<String> list() {
     List<String> parts = Arrays.stream(value.split(",", -1)).map(String::trim).toList();
     if (parts.contains("")) {
-      throw wrong("a list with commas between its parts and no empty part");
+      throw wrong("a comma-separated list without empty entries");
     }
     return parts;
   }
 
   NodeAddress address() {
-    return address(value.trim());
+    return address(value.trim(), NodeAddress::parse);
   }
 
-  private NodeAddress address(String part) {
+  private NodeAddress address(String part, Function<String, NodeAddress> parser) {
     try {
-      return NodeAddress.parse(part);
+      return parser.apply(part);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(name + ": " + e.getMessage(), e);
     }
@@ -90,22 +91,22 @@ record Text(String name, String value) {
    *
    * @param form of a pair, for messages
    */
-  Map<NodeAddress, String> pairs(String form) {
+  Map<NodeAddress, String> pairs(String form, Function<String, NodeAddress> parser) {
     Map<NodeAddress, String> pairs = new LinkedHashMap<>();
     for (String pair : list()) {
       String[] sides = pair.split("=", -1);
       if (sides.length != 2) {
-        throw wrong("pairs of " + form + ", with commas between");
+        throw wrong("a comma-separated list of " + form);
       }
-      if (pairs.put(address(sides[0].trim()), sides[1].trim()) != null) {
-        throw wrong("pairs of " + form + ", no address twice");
+      if (pairs.put(address(sides[0].trim(), parser), sides[1].trim()) != null) {
+        throw wrong("a list of " + form + " that names each address once");
       }
     }
     return pairs;
   }
 
-  NodeAddress[] addresses(int max) {
-    List<NodeAddress> addresses = list().stream().map(this::address).toList();
+  NodeAddress[] addresses(int max, Function<String, NodeAddress> parser) {
+    List<NodeAddress> addresses = list().stream().map(part -> address(part, parser)).toList();
     if (addresses.size() > max) {
       throw new IllegalArgumentException(
           name + " must be 1.." + max + " addresses, was " + addresses.size());
@@ -122,9 +123,9 @@ record Text(String name, String value) {
   }
 
   <E> E oneOf(String word, List<E> constants, Function<E, String> constantName) {
-    String wanted = plain(word);
+    String wanted = Spelling.plain(word);
     return constants.stream()
-        .filter(c -> plain(constantName.apply(c)).equals(wanted))
+        .filter(c -> Spelling.plain(constantName.apply(c)).equals(wanted))
         .findFirst()
         .orElseThrow(
             () ->
@@ -132,10 +133,6 @@ record Text(String name, String value) {
                     "one of "
                         + String.join(
                             ", ", constants.stream().map(constantName).map(Text::camel).toList())));
-  }
-
-  private static String plain(String word) {
-    return word.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
   }
 
   /** {@code REPLICA_PREFERRED} as {@code replicaPreferred}. */

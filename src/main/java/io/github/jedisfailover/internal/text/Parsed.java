@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.text;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
@@ -10,7 +12,8 @@ import java.util.regex.Pattern;
 
 /** One value out of what a stranger wrote; empty if it cannot be one. */
 public final class Parsed {
-  private static final Pattern DURATION = Pattern.compile("(\\d{1,15}) ?(ms|s|m|h)");
+  private static final Pattern DURATION =
+      Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?) *(ns|us|ms|s|m|h|d)", Pattern.CASE_INSENSITIVE);
 
   /** What has no number of milliseconds fits nowhere. */
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
@@ -40,10 +43,13 @@ public final class Parsed {
   }
 
   /**
-   * {@code 500ms}, {@code 2s}, {@code 5m}, {@code 1h} or {@code PT2S}. A number alone is none:
-   * whoever writes 5 may mean seconds.
+   * {@code 500ms}, {@code 1.5s}, {@code 5m}, {@code 1h} or {@code PT2S}, in any case. A number
+   * other than 0 needs a unit: 5 may mean seconds or milliseconds.
    */
   public static Optional<Duration> duration(String text) {
+    if (text.equals("0")) {
+      return Optional.of(Duration.ZERO);
+    }
     Matcher match = DURATION.matcher(text);
     try {
       Duration duration =
@@ -54,13 +60,20 @@ public final class Parsed {
     }
   }
 
-  private static Duration amount(String digits, String unit) {
-    long amount = Long.parseLong(digits);
-    return switch (unit) {
-      case "ms" -> Duration.ofMillis(amount);
-      case "s" -> Duration.ofSeconds(amount);
-      case "m" -> Duration.ofMinutes(amount);
-      default -> Duration.ofHours(amount);
-    };
+  private static Duration amount(String number, String unit) {
+    Duration one =
+        switch (unit.toLowerCase(Locale.ROOT)) {
+          case "ns" -> Duration.ofNanos(1);
+          case "us" -> Duration.ofNanos(1_000);
+          case "ms" -> Duration.ofMillis(1);
+          case "s" -> Duration.ofSeconds(1);
+          case "m" -> Duration.ofMinutes(1);
+          case "h" -> Duration.ofHours(1);
+          default -> Duration.ofDays(1);
+        };
+    BigDecimal amount = new BigDecimal(number);
+    BigDecimal fraction = amount.remainder(BigDecimal.ONE);
+    return one.multipliedBy(amount.longValue())
+        .plusNanos(fraction.multiply(BigDecimal.valueOf(one.toNanos())).longValue());
   }
 }

@@ -48,6 +48,6 @@ public final class BoundSettings {
     if (bound.size() != written.size()) {
       throw new IllegalStateException(written + " are written, bound are " + bound);
     }
-    return bound;
+    return JedisFailoverProperties.of(environment).values().all(); // with the parts of a URI
   }
 }

@@ -27,7 +27,7 @@ class OldJedisTest {
     assertThat(outcome.status()).as(outcome.output()).isEqualTo(1);
     assertThat(outcome.output())
         .contains(
-            "PLAIN Jedis Failover needs Jedis 6.0.0 or later, on the class path is Jedis 5.2.0")
+            "PLAIN Jedis Failover needs Jedis 6.0.0 or later, but the class path has Jedis 5.2.0")
         .containsPattern("(?m)^APPLICATION FAILED TO START$")
         .containsPattern(
             "(?m)^Jedis Failover needs Jedis 6.0.0 or later, but the Jedis on the class path is 5\\.2\\.0: ")

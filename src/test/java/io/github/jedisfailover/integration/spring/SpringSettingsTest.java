@@ -20,6 +20,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
 
 /** Properties, their metadata and the documentation say the same. */
 class SpringSettingsTest {
@@ -114,6 +116,17 @@ class SpringSettingsTest {
     } catch (ClassNotFoundException e) {
       throw new IllegalArgumentException(choices, e);
     }
+  }
+
+  /** A file that is read as UTF-8 keeps the mark as one character, which Boot skips in a name. */
+  @Test
+  void aDecodedByteOrderMarkDropsNoSetting() {
+    StandardEnvironment environment = new StandardEnvironment();
+    environment
+        .getPropertySources()
+        .addFirst(new MapPropertySource("file", Map.of("\uFEFFjedis-failover.master-name", "a")));
+    assertThat(JedisFailoverProperties.of(environment).values().all())
+        .containsEntry("masterName", "a");
   }
 
   /** YAML makes truth values of these words. */

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.Charset;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,6 +40,7 @@ class StartFailureTest {
               AutoConfigurations.of(
                   JedisVersionAutoConfiguration.class,
                   JedisFailoverAutoConfiguration.class,
+                  UnusedSettingsAutoConfiguration.class,
                   JedisFailoverHealthAutoConfiguration.class,
                   JedisFailoverMetricsAutoConfiguration.class,
                   DataRedisAutoConfiguration.class));
@@ -47,17 +50,22 @@ class StartFailureTest {
       delimiter = '|',
       textBlock =
           """
-          call-timeout=2h     | A setting of Jedis Failover is wrong: callTimeout must be 1 ms..3600000 ms, was 7200000 ms; Property: jedis-failover.call-timeout; Value: "2h"; Origin: "jedis-failover.call-timeout" from property source "given"; Give another value to jedis-failover.call-timeout.
+          call-timeout=2h     | The Jedis Failover configuration is invalid: callTimeout must be 1 ms..3600000 ms, was 7200000 ms; Property: jedis-failover.call-timeout; Value: "2h"; Origin: "jedis-failover.call-timeout" from property source "given"; Correct jedis-failover.call-timeout.
           nodes=one:1,one:1   | nodes must be different addresses; Property: jedis-failover.nodes
-          user=u              | password must be set when user is; Set jedis-failover.password.
+          user=u              | password must be set when user is set; Set jedis-failover.password.
           retry.repeats=never | Property: jedis-failover.retry.repeats
           preset=fast         | Property: jedis-failover.preset; Value: "fast"; Origin:
-          call-timout=2s      | Jedis Failover has no such setting; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
+          call-timout=2s      | properties are unknown or have no value; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
           callTimout=2s       | did you mean jedis-failover.call-timeout?; Origin:
-          downAfter=          | which has no value; give it a value
-          down-after=         | Property: jedis-failover.down-after, which has no value; give it a value
+          downAfter=          | which has no value; set a value
+          down-after=         | Property: jedis-failover.down-after, which has no value; set a value
+          down-afer=2s        | did you mean jedis-failover.down-after?; Origin:
+          voters=m:1          | Property: jedis-failover.voters, did you mean jedis-failover.monitors?
+          down-after=2        | downAfter must be 100 ms..3600000 ms, was 2 ms; Value: "2"
+          down-after=2sec     | downAfter must be a duration with its unit; Property: jedis-failover.down-after
+          uri=redis://?quorum=0 | quorum must be 1..15, was 0; Correct quorum in jedis-failover.uri.
           monitors=m:0        | Property: jedis-failover.monitors
-          database=0          | exactly one of; Set one of jedis-failover.monitors (the voters, the same list in every JVM), jedis-failover.sentinels (Redis Sentinels) and jedis-failover.static-nodes: true
+          database=0          | No failover mode is configured; Set exactly one of jedis-failover.monitors (embedded monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {
     assertThat(told("nodes=127.0.0.1:1", setting)).contains(List.of(expected.split("; ")));
@@ -70,18 +78,46 @@ class StartFailureTest {
         .getPropertySources()
         .addFirst(new MapPropertySource("given", Map.of("jedis-failover.password", "hush")));
     IllegalArgumentException refused =
-        new IllegalArgumentException("password is not valid, was hidden: it is a secret");
+        new IllegalArgumentException(
+            "password is not valid (the value is a secret and is not shown)");
 
     assertThat(told(new WrongSettingException(refused), environment))
         .contains("Property: jedis-failover.password", "Origin: ")
         .doesNotContain("hush");
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"nodes=redis://u:hush@h:1", "uri=redis://u:hush@h:x", "url=redis://u:hush@h:1"})
+  void showsNoPasswordOfAUri(String setting) {
+    assertThat(told(setting)).contains("jedis-failover").doesNotContain("hush");
+  }
+
+  /** Boot would otherwise connect Lettuce to localhost. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          node=a:1;monitors=m:1;listen=auto;down-after=2s | Property: jedis-failover.node, did you mean jedis-failover.nodes?
+          url=redis://a | did you mean jedis-failover.uri?
+          monitors=m:1  | No Redis address is configured, although these properties are set: jedis-failover.monitors. Set jedis-failover.nodes, jedis-failover.sentinels or jedis-failover.uri, or set jedis-failover.enabled to false.
+          nodes=        | No Redis address is configured
+          uri=          | No Redis address is configured
+          enabled=true  | No Redis address is configured
+          """)
+  void propertiesWithoutAnAddressStopTheStart(String settings, String expected) {
+    assertThat(told(settings.split(";"))).contains(expected);
+  }
+
   @Test
-  void withoutAMasterItSaysWhereToLook() {
-    assertThat(told("nodes=127.0.0.1:1", "static-nodes=true", "start-timeout=100ms"))
-        .contains("No Redis master: Master group 'mymaster': no master found within 100 ms")
-        .contains("jedis-failover.start-timeout");
+  void withoutAMasterItSaysWhereToLook() throws IOException {
+    try (Socket closed = new Socket()) { // reserves a port on which nothing listens
+      closed.bind(new InetSocketAddress("127.0.0.1", 0));
+      String nodes = "nodes=127.0.0.1:" + closed.getLocalPort();
+      assertThat(told(nodes, "static-nodes=true", "start-timeout=100ms"))
+          .startsWith("No Redis master: ")
+          .contains("'mymaster'", "within 100 ms", "jedis-failover.start-timeout");
+    }
   }
 
   /** It would be a part of the first name, and the setting missing without a word. */
@@ -152,7 +188,7 @@ class StartFailureTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "spring.data.redis.host=localhost",
-    "jedis-failover.nodes=",
+    "jedis-failover.enabled=false;jedis-failover.node=a:1",
     "jedis-failover.enabled=false;jedis-failover.nodes=a:1"
   })
   void isNotThereUnlessItIsAskedFor(String properties) {

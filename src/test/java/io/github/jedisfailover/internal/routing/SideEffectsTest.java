@@ -109,7 +109,8 @@ class SideEffectsTest {
         .containsExactly(SideEffect.READ, SideEffect.CHECKED, SideEffect.ACCUMULATES);
     assertThatThrownBy(() -> RetryPolicy.DEFAULT.repeating(SideEffect.NEVER))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("repeats must not contain NEVER: such commands are not repeated, was [NEVER]");
+        .hasMessage(
+            "repeats must not contain NEVER because such commands are never retried, was [NEVER]");
   }
 
   private static SideEffect of(String command) {

@@ -1,0 +1,144 @@
+package io.github.jedisfailover.integration.spring;
+
+import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.settings.Setting;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+
+/**
+ * A property or environment variable with this library's prefix, spelled as it was given.
+ *
+ * <p>Boot's check for unbound properties skips environment variables and system properties, because
+ * other programs use them too. This class checks those two sources and knows the other users.
+ */
+record GivenProperty(String name, EnumerablePropertySource<?> source) {
+  private static final Pattern PREFIX = Pattern.compile("(?i)^jedis[-_]?failover[._]");
+  private static final Pattern INDEX = Pattern.compile("[_.\\[](\\d+)[_\\]]?$");
+
+  /** The test kit's image, and names that build scripts and Dockerfiles commonly use. */
+  private static final Pattern TOOLS = Pattern.compile("(?i)redis[._]image|version|home");
+
+  /** Kubernetes defines these for a Service whose name starts with {@code jedis-failover}. */
+  private static final Pattern SERVICE =
+      Pattern.compile("(.+_)?(SERVICE_HOST|SERVICE_PORT(_.+)?|PORT_\\d+_(TCP|UDP|SCTP)(_.+)?)");
+
+  /** The command line and the standalone monitor read these; they are valid settings as well. */
+  private static final Set<String> SHARED =
+      Set.of(
+          "JEDIS_FAILOVER_PASSWORD",
+          "JEDIS_FAILOVER_SENTINEL_PASSWORD",
+          "JEDIS_FAILOVER_TRUST_STORE_PASSWORD",
+          "JEDIS_FAILOVER_KEY_STORE_PASSWORD",
+          "JEDIS_FAILOVER_WITHOUT");
+
+  /** Returns the names that can only be meant for the auto-configuration. */
+  static List<GivenProperty> in(Environment environment) {
+    return sources(environment)
+        .flatMap(s -> Stream.of(s.getPropertyNames()).map(name -> new GivenProperty(name, s)))
+        .filter(given -> PREFIX.matcher(given.name).find() && !given.belongsToAnotherProgram())
+        .filter(given -> !given.isUnknown() || !given.isPlaceholderIn(environment))
+        .toList();
+  }
+
+  /**
+   * Checks the environment variables and system properties.
+   *
+   * @throws WrongSettingException if Boot binds one of them to no setting
+   */
+  static void rejectUnknownIn(Environment environment) {
+    String unknown =
+        in(environment).stream()
+            .filter(GivenProperty::isUnknown)
+            .map(GivenProperty::unknownMessage)
+            .collect(Collectors.joining("\n"));
+    if (!unknown.isEmpty()) {
+      throw new WrongSettingException(new IllegalArgumentException(unknown));
+    }
+  }
+
+  private static Stream<EnumerablePropertySource<?>> sources(Environment environment) {
+    return environment instanceof ConfigurableEnvironment known
+        ? known.getPropertySources().stream()
+            .filter(EnumerablePropertySource.class::isInstance)
+            .map(source -> (EnumerablePropertySource<?>) source)
+        : Stream.empty();
+  }
+
+  private boolean isVariable() {
+    return source.getName().equals(StandardEnvironment.SYSTEM_ENVIRONMENT_PROPERTY_SOURCE_NAME);
+  }
+
+  private boolean isSystemWide() {
+    return isVariable()
+        || source.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME);
+  }
+
+  private String withoutPrefix() {
+    return PREFIX.matcher(name).replaceFirst("");
+  }
+
+  private boolean belongsToAnotherProgram() {
+    return isSystemWide()
+        && (SHARED.contains(name)
+            || TOOLS.matcher(withoutPrefix()).matches()
+            || SERVICE.matcher(withoutPrefix()).matches()
+            || name.endsWith("_PORT") && String.valueOf(source.getProperty(name)).contains("://"));
+  }
+
+  /** The application may give its own variables any name, as in {@code ${JEDIS_FAILOVER_HOSTS}}. */
+  private boolean isPlaceholderIn(Environment environment) {
+    Pattern placeholder = Pattern.compile("\\$\\{" + Pattern.quote(name) + "[:}]");
+    return sources(environment)
+        .flatMap(s -> Stream.of(s.getPropertyNames()).map(s::getProperty))
+        .anyMatch(value -> placeholder.matcher(String.valueOf(value)).find());
+  }
+
+  /** Asks Boot, whose rules accept DOWN_AFTER and DOWNAFTER only with the matching prefix. */
+  private boolean isUnknown() {
+    if (!isSystemWide()) {
+      return false;
+    }
+    Map<String, Object> only = Map.of(name, "");
+    ConfigurationPropertySource alone =
+        ConfigurationPropertySource.from(
+            isVariable()
+                ? new SystemEnvironmentPropertySource(source.getName(), only)
+                : new MapPropertySource(source.getName(), only));
+    return Stream.concat(
+            Stream.of(PropertyNames.property("enabled")),
+            NamedSettings.table().stream().map(this::propertyOf))
+        .map(ConfigurationPropertyName::of)
+        .allMatch(property -> alone.getConfigurationProperty(property) == null);
+  }
+
+  private String propertyOf(Setting setting) {
+    Matcher index = INDEX.matcher(name);
+    return PropertyNames.property(setting.name())
+        + (setting.isList() && index.find() ? "[" + index.group(1) + "]" : "");
+  }
+
+  private String unknownMessage() {
+    String nearest =
+        NamedSettings.nearest(withoutPrefix()).stream()
+            .map(PropertyNames::property)
+            .map(p -> isVariable() ? p.replaceAll("[.-]", "_").toUpperCase(Locale.ROOT) : p)
+            .collect(Collectors.joining(" or "));
+    return (isVariable() ? "unknown environment variable " : "unknown system property ")
+        + name
+        + (nearest.isEmpty() ? "" : ", did you mean " + nearest + "?");
+  }
+}
