@@ -78,8 +78,7 @@ class SettersByNameTest {
 
   private static List<String> rows() throws IOException {
     try (Stream<String> page = Files.lines(Path.of("src/site/markdown/configuration.md"))) {
-      return page.dropWhile(l -> !l.startsWith("### Setters with no name of their own"))
-          .takeWhile(l -> !l.equals("## Presets"))
+      return page.dropWhile(l -> !l.startsWith("## Java-only setters"))
           .map(ROW::matcher)
           .filter(Matcher::matches)
           .map(m -> m.group(1) + "(" + m.group(2) + ")")

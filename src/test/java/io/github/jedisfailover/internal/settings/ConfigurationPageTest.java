@@ -38,7 +38,7 @@ class ConfigurationPageTest {
 
   private static List<Line> lines() {
     try (Stream<String> page = Files.lines(Path.of("src/site/markdown/configuration.md"))) {
-      return page.dropWhile(l -> !l.equals("### Client"))
+      return page.dropWhile(l -> !l.equals("## Essential settings"))
           .takeWhile(l -> !l.equals("## Presets"))
           .map(ROW::matcher)
           .filter(Matcher::matches)
