@@ -137,8 +137,11 @@ class ObservedFailoverIT {
       monitors.voters().get(2).close();
       HealthReport report = awaitStatus(voting, HealthStatus.DEGRADED);
       assertThat(report.reasons())
-          .anyMatch(r -> r.startsWith("Voter " + monitors.addresses().get(2)))
-          .anyMatch(r -> r.contains("2 of 3 voters can vote, 2 are needed: quorum is at risk"));
+          .anyMatch(r -> r.startsWith("Monitor " + monitors.addresses().get(2)))
+          .anyMatch(
+              r ->
+                  r.contains(
+                      "2 of 3 monitors can vote, and a failover needs 2. The quorum is at risk"));
     }
   }
 
@@ -296,7 +299,7 @@ class ObservedFailoverIT {
             "== Health: UP",
             old.address() + "",
             "seen-master",
-            "voter ",
+            "monitor 127.",
             "== Parked calls: 0",
             "WritesResumed[client=seen")
         .doesNotContain(PASSWORD)

@@ -47,7 +47,7 @@ class UnpromotableReplicasIT {
       awaitReason(client, "No replica may be promoted", "CONFIG SET replica-priority 100");
       RedisNode replica = group.replicas().get(0);
       group.master().kill();
-      awaitReason(client, "unless an obstacle below prevents it");
+      awaitReason(client, "unless a problem below prevents it");
       await()
           .atMost(LIMIT)
           .until(

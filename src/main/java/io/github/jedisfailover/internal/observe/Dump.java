@@ -44,7 +44,7 @@ final class Dump {
     }
     dump.opinions(Opinions.of(parts.source()));
     dump.calls(parts.calls());
-    dump.part("Writes waited last", events.lastWait().map(Dump::wait).stream().toList());
+    dump.part("Last write pause", events.lastWait().map(Dump::wait).stream().toList());
     dump.part(
         "Last events, oldest first", events.all().stream().map(e -> e.at() + " " + e).toList());
     return dump.text.toString();
@@ -82,17 +82,17 @@ final class Dump {
     part(
         "Master found by " + opinions.by() + "; quorum " + opinions.quorum(),
         opinions.voters().stream()
-            .map(v -> "voter " + v.address() + ": " + v.says() + (v.answers() ? "" : " (lost)"))
+            .map(v -> "monitor " + v.address() + ": " + v.says() + (v.answers() ? "" : " (down)"))
             .toList());
     part(
-        "Who says another thing",
+        "Nodes and monitors that disagree",
         opinions.dissents().stream().map(d -> d.who() + ": " + d.says()).toList());
   }
 
   private void calls(CallWatch calls) {
     Parking parking = calls.parking();
     part(
-        "Parked calls: " + parking.count() + ", the longest",
+        "Parked calls: " + parking.count() + ", longest first",
         parking.longest(10).stream()
             .map(w -> w.what() + " for " + w.nanos() / 1_000_000 + " ms")
             .toList());
@@ -107,7 +107,7 @@ final class Dump {
     line("== " + title);
     int left = Math.max(0, lines.size() - MOST_LINES);
     if (left > 0) {
-      line("  (" + left + " more before)");
+      line("  (" + left + " earlier lines omitted)");
     }
     lines.stream().skip(left).forEach(l -> line("  " + l));
   }

@@ -36,6 +36,9 @@ final class HealthRule {
    *
    * @param shared words on the shared connections of each node
    * @param answersCalls whether calls reach the master although the monitor does not
+   * @param inGrace whether an unavailable master may well be healthy: just after startup, a
+   *     reconnect or a pause of this JVM. The log waits equally long
+   * @param masterTrouble why the master is unavailable, to follow its address; empty if unknown
    * @param readsMiss what reads may miss, empty if nothing
    * @param outvoted how long {@link #isOutvoted} was so at each look
    */
@@ -49,6 +52,8 @@ final class HealthRule {
       List<PoolFigures> pools,
       Map<NodeAddress, String> shared,
       boolean answersCalls,
+      boolean inGrace,
+      String masterTrouble,
       String readsMiss,
       Duration outvoted) {}
 
@@ -106,14 +111,21 @@ final class HealthRule {
       down.add(
           "No master of group '"
               + seen.masterName()
-              + "' is known: writes wait until callTimeout and then fail. See that a node runs,"
-              + " answers from here and says role:master (INFO replication).");
+              + "' is known. Writes block until callTimeout and then fail. Check that the"
+              + " monitors are running and that a reachable node reports role:master in"
+              + " INFO replication.");
     } else if (!master.get().reachable()) {
-      String node = "Master " + master.get().address() + " does not answer the monitor";
+      String node = "Master " + master.get().address() + " ";
+      String trouble = seen.masterTrouble().isEmpty() ? "is unavailable" : seen.masterTrouble();
       if (seen.answersCalls()) {
-        degraded.add(node + ", but still answers calls: look at the network between the two.");
+        degraded.add(
+            node
+                + "does not answer the monitor but still serves commands. Check the network"
+                + " between them.");
+      } else if (seen.inGrace()) {
+        degraded.add(node + trouble + ". This has only just begun and may be transient.");
       } else {
-        down.add(node + ": writes wait for it or for a new master. " + outlook());
+        down.add(node + trouble + ". Writes block until a master is available. " + outlook());
       }
     }
   }
@@ -125,7 +137,7 @@ final class HealthRule {
     }
     List<Opinions.Claim> others = others(seen.topology(), seen.opinions());
     String what =
-        "%d of %d voters name %s as the master since epoch %d, and this client still follows %s"
+        "%d of %d monitors report %s as the master since epoch %d, but this client still uses %s"
             .formatted(
                 others.size(),
                 seen.opinions().voters().size(),
@@ -133,23 +145,24 @@ final class HealthRule {
                 others.get(0).epoch(),
                 seen.topology().master().orElseThrow().address());
     if (seen.outvoted().compareTo(LONG_SWITCH) < 0) {
-      degraded.add(what + ": it is about to switch.");
+      degraded.add(what + ". The client is about to switch.");
     } else {
-      down.add(what + ", where its writes are lost: restart the application, and keep its log.");
+      down.add(what + ". Its writes will be lost. Save the log and restart the application.");
     }
   }
 
   private String outlook() {
     if (seen.opinions().voters().isEmpty()) {
-      return "Nobody votes here: bring it back, or promote a replica by hand.";
+      return "No monitor is known that could replace it. Restart the master, or promote"
+          + " a replica manually.";
     }
     if (voting() < needed()) {
-      return "Too few voters answer for a failover: bring them back, or decide for them:"
-          + " jedis-failover settle.";
+      return "Too few monitors can vote for a failover. Start the missing monitors, or"
+          + " choose the master with jedis-failover settle.";
     }
     return hasObstacles()
-        ? "The voters decide after downAfter, unless an obstacle below prevents it."
-        : "The voters decide after downAfter.";
+        ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."
+        : "The monitors start a failover after downAfter.";
   }
 
   private boolean hasObstacles() {
@@ -164,43 +177,48 @@ final class HealthRule {
     if (seen.closed() || replicas.stream().anyMatch(NodeView::fitForReads)) {
       return;
     }
-    String what = replicas.isEmpty() ? "No replica is known" : "No replica is fit";
+    String what = replicas.isEmpty() ? "No replica is known" : "No replica is healthy";
     List<String> why = replicas.stream().map(r -> r.address() + " " + stateOf(r)).toList();
     degraded.add(
         what
             + (why.isEmpty() ? "" : " (" + String.join("; ", why) + ")")
             + (replicas.stream().anyMatch(NodeView::reachable) && !hasObstacles()
-                ? ": a failover may lose recent writes"
-                : ": a failover has no candidate")
-            + ", and only the master can serve reads. Start a replica or mend its replication.");
+                ? ". A failover may lose recent writes"
+                : ". A failover has no candidate")
+            + ", and only the master can serve reads. Start a replica or fix its replication.");
   }
 
   private void judgeVoters() {
     List<Opinions.Voter> voters = seen.opinions().voters();
-    if (voters.isEmpty() || seen.closed()) {
+    if (seen.closed()) {
       return;
     }
     for (Opinions.Voter voter : voters) {
       if (!voter.answers()) {
         degraded.add(
-            "Voter "
-                + voter.address()
-                + " "
+            name(voter)
+                + " is unreachable ("
                 + voter.says()
-                + ": start the application again that it is a part of, and see that its port can be"
-                + " reached from here.");
+                + "). Start the application that hosts it, or check the firewall.");
       } else if (!voter.votes()) {
-        degraded.add("Voter " + voter.address() + " gives no vote: " + voter.says() + ".");
+        degraded.add(name(voter) + " cannot vote: " + voter.says() + ".");
       }
     }
     degraded.addAll(seen.opinions().dangers());
-    String count = voting() + " of " + voters.size() + " voters can vote, " + needed();
-    if (voting() < needed()) {
-      degraded.add(
-          count + " are needed: no failover possible, a master that dies now is not replaced.");
-    } else if (voting() == needed() && voting() < voters.size() && !hasObstacles()) {
-      degraded.add(count + " are needed: quorum is at risk, none may be lost any more.");
+    if (voters.isEmpty()) {
+      return;
     }
+    String count =
+        voting() + " of " + voters.size() + " monitors can vote, and a failover needs " + needed();
+    if (voting() < needed()) {
+      degraded.add(count + ". No failover is possible.");
+    } else if (voting() == needed() && voting() < voters.size() && !hasObstacles()) {
+      degraded.add(count + ". The quorum is at risk if another monitor fails.");
+    }
+  }
+
+  private static String name(Opinions.Voter voter) {
+    return "Monitor " + voter.address() + (voter.self() ? " (this JVM)" : "");
   }
 
   /** What the voters found out while all was well. */
@@ -243,7 +261,7 @@ final class HealthRule {
   }
 
   private static String text(PoolFigures p) {
-    String most = p.max() < 0 ? "" : " of at most " + p.max();
+    String most = p.max() < 0 ? "" : ", at most " + p.max();
     return p.used()
         + " connections in use, "
         + p.idle()
@@ -251,20 +269,20 @@ final class HealthRule {
         + most
         + ", "
         + p.pending()
-        + " callers wait";
+        + " callers waiting";
   }
 
   static String stateOf(NodeView node) {
     if (!node.reachable()) {
-      return "does not answer";
+      return node.role() == NodeRole.MASTER ? "is unavailable" : "does not answer";
     }
     if (node.role() == NodeRole.MASTER) {
       return "answers";
     }
     if (node.syncing()) {
-      return "gets its first copy";
+      return "is in a full resynchronization";
     }
-    return node.linkUp() ? "follows the master" : "has no link to the master, or follows another";
+    return node.linkUp() ? "replicates from the master" : "has no replication link to the master";
   }
 
   private static VoterHealth voter(Opinions.Voter voter) {

@@ -120,19 +120,20 @@ public final class Narrator {
     @Override
     public void lost(NodeAddress master, String why) {
       String trouble = why.isEmpty() ? "does not answer" : why;
-      log.warn("[{}] master {} {}: writes wait for it or for another one", owner, master, trouble);
+      log.warn(
+          "[{}] master {} {}. Writes block until a master is available", owner, master, trouble);
     }
 
     @Override
     public void back(NodeAddress master, long waited) {
-      log.info("[{}] master {} can be used again{}", owner, master, waited(waited));
+      log.info("[{}] master {} is available again{}", owner, master, waited(waited));
     }
 
     @Override
     public void replaced(NodeAddress old, NodeAddress master, long epoch, String why, long waited) {
       if (why.isEmpty()) {
         log.info(
-            "[{}] switchover: {} is the master now{}, in the place of {}{}",
+            "[{}] switchover: {} is the master now{}, replacing {}{}",
             owner,
             master,
             numbered(epoch),
@@ -140,8 +141,8 @@ public final class Narrator {
             waited(waited));
       } else {
         log.warn(
-            "[{}] failover: {} is the master now{}, since {} {}{}. Left to do: start {}"
-                + " again, unless it comes back by itself: it becomes a replica",
+            "[{}] failover: {} is the master now{}, since {} {}{}. Restart {} if it"
+                + " does not recover. It will rejoin as a replica",
             owner,
             master,
             numbered(epoch),
@@ -154,7 +155,7 @@ public final class Narrator {
 
     @Override
     public void writesGoOn(NodeAddress master, long waited) {
-      log.info("[{}] writes go on at {}, they waited {} ms", owner, master, waited);
+      log.info("[{}] writes resumed on {} after waiting {} ms", owner, master, waited);
     }
   }
 
@@ -163,20 +164,21 @@ public final class Narrator {
     public void lost(NodeView replica) {
       String state = HealthRule.stateOf(replica);
       if (replica.reachable()) {
-        log.warn("[{}] replica {} serves no reads: it {}", owner, replica.address(), state);
+        log.warn("[{}] replica {} serves no reads because it {}", owner, replica.address(), state);
       } else {
-        log.warn("[{}] replica {} {}. Left to do: start it again", owner, replica.address(), state);
+        log.warn(
+            "[{}] replica {} {}. Restart it or check the network", owner, replica.address(), state);
       }
     }
 
     @Override
     public void added(NodeAddress replica) {
-      log.info("[{}] replica {} is new and serves reads", owner, replica);
+      log.info("[{}] new replica {} serves reads", owner, replica);
     }
 
     @Override
     public void back(NodeAddress replica, long away, boolean replaced) {
-      String since = replaced ? "the failover" : "it was missed";
+      String since = replaced ? "the failover" : "it became unavailable";
       log.info("[{}] {} is back as a replica, {} ms after {}", owner, replica, away, since);
     }
   }

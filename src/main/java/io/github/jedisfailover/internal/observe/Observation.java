@@ -35,6 +35,7 @@ public final class Observation implements AutoCloseable {
   private final EventMemory memory = new EventMemory();
   private final Narrator narrator;
   private volatile long lostAt; // written under the hub's lock
+  private volatile long graceEndMillis = Long.MIN_VALUE; // likewise
   private volatile Parts parts;
   private volatile Long outvotedSince; // null unless health() has just seen that
 
@@ -95,8 +96,12 @@ public final class Observation implements AutoCloseable {
     Optional<NodeAddress> is = reached(after);
     if (was.isPresent() && is.isEmpty()) {
       lostAt = clock.nanos();
+      graceEndMillis = clock.millis() + MasterStory.AWAY;
       calls.masterLost();
       events.publish(new FailoverEvent.MasterLost(client, clock.wallNow(), was.get()));
+    }
+    if (lostAt == 0 && before.master().isEmpty() && after.master().isPresent()) {
+      graceEndMillis = clock.millis() + MasterStory.LOOKED_AT;
     }
     if (was.isEmpty() && is.isPresent()) {
       Duration lostFor = lostAt == 0 ? Duration.ZERO : Duration.ofNanos(clock.nanos() - lostAt);
@@ -160,6 +165,8 @@ public final class Observation implements AutoCloseable {
             figures.pools(),
             now.pools().describeShared(),
             answersCalls(),
+            clock.millis() < graceEndMillis,
+            topology.master().map(m -> troubleOf(m.address())).orElse(""),
             calls.reads().shortfall(),
             outvotedFor(HealthRule.isOutvoted(topology, opinions))));
   }

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 
 /** What a voter in this JVM knows of the others; pure. */
 final class EmbeddedOpinions {
-  private static final String BY = "a voter in this JVM";
+  private static final String BY = "a monitor in this JVM";
 
   private EmbeddedOpinions() {}
 
@@ -23,12 +23,16 @@ final class EmbeddedOpinions {
       NodeAddress me, String masterName, Optional<CoreView> seen, Optional<String> diskTrouble) {
     Optional<CoreView.Master> group = seen.flatMap(v -> v.master(masterName));
     if (group.isEmpty()) {
-      return Opinions.none(BY + ", which has not found the group yet");
+      String unchecked =
+          "The monitor in this JVM has not checked group '"
+              + masterName
+              + "' yet, so it is unknown whether a failover is possible.";
+      return new Opinions(BY, 0, List.of(), List.of(), Opinions.Outlook.GOOD, List.of(unchecked));
     }
     CoreView.Master known = group.get();
     List<Opinions.Voter> voters = new ArrayList<>();
     Opinions.Claim own = new Opinions.Claim(known.current(), known.configEpoch());
-    voters.add(self(me, seen.get(), diskTrouble, own));
+    voters.add(self(me, seen.get(), known.stateMissing(), diskTrouble, own));
     known.peers().forEach(p -> voters.add(peer(p)));
     Readiness readiness = known.readiness();
     return new Opinions(
@@ -41,29 +45,37 @@ final class EmbeddedOpinions {
   }
 
   private static Opinions.Voter self(
-      NodeAddress me, CoreView view, Optional<String> diskTrouble, Opinions.Claim names) {
+      NodeAddress me,
+      CoreView view,
+      boolean stateMissing,
+      Optional<String> diskTrouble,
+      Opinions.Claim names) {
     if (diskTrouble.isPresent()) {
       return new Opinions.Voter(me, true, true, false, diskTrouble.get(), names);
     }
     String says =
         view.tilt()
-            ? "in TILT for " + view.tiltMillis() + " ms: its clock jumped or it got no CPU"
+            ? "it has been in TILT mode for "
+                + view.tiltMillis()
+                + " ms, because the JVM was paused or its clock jumped"
             : view.canVote()
                 ? "in this JVM, epoch " + view.currentEpoch()
-                : "in this JVM, gives no votes yet: it started without a memory of earlier ones"
-                    + " (no stateDirectory, or the first start)";
+                : stateMissing
+                    ? "it has no saved state (first start, or no stateDirectory) and must hear"
+                        + " from the other monitors first"
+                    : "it cannot write to its stateDirectory";
     return new Opinions.Voter(me, true, true, view.canVote() && !view.tilt(), says, names);
   }
 
   private static Opinions.Voter peer(CoreView.Peer peer) {
     CoreView.Instance instance = peer.instance();
     boolean answers = !has(instance, "s_down") && !has(instance, "disconnected");
-    String says = "answered " + instance.lastPingReplyMillis() + " ms ago";
+    String says = contact(peer, answers);
     if (has(instance, "master_down")) {
-      says += ", finds the master down";
+      says += ", reports the master as down";
     }
     if (answers && !peer.votes()) {
-      says += ", has no saved state or cannot write to its stateDirectory";
+      says = "it has no saved state or cannot write to its stateDirectory (" + says + ")";
     }
     Opinions.Claim names =
         peer.claimedMaster() == null
@@ -73,14 +85,26 @@ final class EmbeddedOpinions {
         instance.address(), false, answers, answers && peer.votes(), says, names);
   }
 
+  /**
+   * The age of the last reply starts with the link, so it does not prove that there was a reply.
+   */
+  private static String contact(CoreView.Peer peer, boolean answers) {
+    if (peer.claimedMaster() == null) {
+      return answers
+          ? "connected, but no report on the group yet"
+          : "no report on the group since the monitor in this JVM started";
+    }
+    return "last contact " + peer.instance().lastOkPingMillis() + " ms ago";
+  }
+
   private static List<String> dangers(NodeAddress me, CoreView view, CoreView.Master group) {
     List<String> dangers = new ArrayList<>(sharedIds(me, view, group));
     for (NodeAddress stranger : group.strangers()) {
       dangers.add(
-          "Voter "
+          "Monitor "
               + stranger
-              + " is not in the list of voters here: two lists can elect two masters. Give all JVMs"
-              + " the same list.");
+              + " is not in this JVM's list of monitors. Different lists can elect two"
+              + " masters (split brain). Configure the same list in all JVMs.");
     }
     return dangers;
   }
@@ -97,10 +121,10 @@ final class EmbeddedOpinions {
         .filter(voters -> voters.size() > 1)
         .map(
             voters ->
-                "Voters "
+                "Monitors "
                     + voters.stream().map(NodeAddress::toString).collect(Collectors.joining(", "))
-                    + " have one identity, from a copied state directory: stop all of them but one,"
-                    + " delete their stateDirectory, start them again.")
+                    + " share one identity, because a state directory was copied. Stop all but"
+                    + " one of them, delete their stateDirectory and start them again.")
         .toList();
   }
 
@@ -109,7 +133,7 @@ final class EmbeddedOpinions {
     NodeAddress current = group.current();
     boolean same = group.instance().address().equals(current);
     if (same && !has(group.instance(), "s_down") && isReplica(group.redis())) {
-      dissents.add(new Opinions.Dissent(current.toString(), "says it is a replica"));
+      dissents.add(new Opinions.Dissent(current.toString(), "reports the role replica"));
     }
     for (CoreView.Replica replica : group.replicas()) {
       NodeAddress address = replica.instance().address();
@@ -117,9 +141,9 @@ final class EmbeddedOpinions {
         continue;
       }
       if ("master".equals(replica.redis().roleReported())) {
-        dissents.add(new Opinions.Dissent(address.toString(), "says it is a master"));
+        dissents.add(new Opinions.Dissent(address.toString(), "reports the role master"));
       } else if (replica.masterAddress() != null && !replica.masterAddress().equals(current)) {
-        String says = "copies " + replica.masterAddress();
+        String says = "replicates from " + replica.masterAddress();
         dissents.add(new Opinions.Dissent(address.toString(), says));
       }
     }
@@ -127,7 +151,7 @@ final class EmbeddedOpinions {
       NodeAddress claim = peer.claimedMaster();
       if (claim != null && !claim.equals(current)) {
         String says = "the master is " + claim + ", epoch " + peer.claimedEpoch();
-        dissents.add(new Opinions.Dissent("voter " + peer.instance().address(), says));
+        dissents.add(new Opinions.Dissent("monitor " + peer.instance().address(), says));
       }
     }
     return dissents;

@@ -149,7 +149,7 @@ class BootSampleIT {
         .untilAsserted(
             () ->
                 assertThat(health(sample).getAsJsonObject("details").get("reasons").toString())
-                    .contains("No replica is fit"));
+                    .contains("No replica is healthy"));
 
     master.kill();
     sample.awaitStatus(HEALTH, 503);

@@ -56,7 +56,7 @@ class VotersInTroubleIT {
       awaitToldByLogAndHealth(
           client,
           "1 of 3 voters of mymaster: no failover possible",
-          "1 of 3 voters can vote, 2 are needed: no failover possible");
+          "1 of 3 monitors can vote, and a failover needs 2. No failover is possible");
       assertThat(client.health().isServing()).isTrue();
     }
   }
@@ -70,7 +70,7 @@ class VotersInTroubleIT {
       awaitToldByLogAndHealth(
           client,
           stranger + " votes on mymaster too and is not in the list",
-          "Voter " + stranger + " is not in the list of voters here");
+          "Monitor " + stranger + " is not in this JVM's list of monitors");
       String both = monitors.addresses().get(0) + "," + stranger;
       assertThat(Printed.here("doctor", "-s", both, "--sample=0", "--json").json().toString())
           .contains("monitor-lists-differ");

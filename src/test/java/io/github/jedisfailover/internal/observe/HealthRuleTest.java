@@ -49,6 +49,8 @@ class HealthRuleTest {
             List.of(pool),
             Map.of(),
             answersCalls,
+            false,
+            "",
             readsMiss,
             Duration.ZERO));
   }
@@ -67,8 +69,37 @@ class HealthRuleTest {
             List.of(),
             Map.of(),
             true,
+            false,
+            "",
             "",
             outvoted));
+  }
+
+  @Test
+  void aMasterThatHasJustBecomeUnavailableIsNotDownYet() {
+    TopologySnapshot snapshot =
+        new TopologySnapshot(new TopologySnapshot.Version(7, 1), List.of(LOST_MASTER, REPLICA));
+    HealthReport report =
+        HealthRule.judge(
+            new HealthRule.Seen(
+                "c",
+                "m",
+                Instant.EPOCH,
+                false,
+                snapshot,
+                NOBODY,
+                List.of(),
+                Map.of(),
+                false,
+                true,
+                "is being checked",
+                "",
+                Duration.ZERO));
+    assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
+    assertThat(report.reasons())
+        .singleElement()
+        .asString()
+        .contains("Master a:1 is being checked", "may be transient");
   }
 
   /** Of three voters so many name {@code B}, since this epoch. */
@@ -95,14 +126,14 @@ class HealthRuleTest {
   void aClientThatStaysBehindASwitchIsDown() {
     HealthReport soon = judge(naming(2, 8), Duration.ofSeconds(1));
     assertThat(soon.status()).isEqualTo(HealthStatus.DEGRADED);
-    assertThat(soon.reasons()).singleElement().asString().contains("it is about to switch");
+    assertThat(soon.reasons()).singleElement().asString().contains("The client is about to switch");
     HealthReport late = judge(naming(2, 8), Duration.ofSeconds(11));
     assertThat(late.status()).isEqualTo(HealthStatus.DOWN);
     assertThat(late.reasons())
         .singleElement()
         .asString()
-        .startsWith("2 of 3 voters name b:2 as the master since epoch 8")
-        .contains("still follows a:1");
+        .startsWith("2 of 3 monitors report b:2 as the master since epoch 8")
+        .contains("still uses a:1");
   }
 
   /** Voters may know the same master by an address of their own network. */
@@ -142,7 +173,7 @@ class HealthRuleTest {
     assertThat(report.epoch()).isEqualTo(7);
     assertThat(report.nodes()).extracting("address").containsExactly(A, B);
     assertThat(report.nodes().get(0).detail())
-        .isEqualTo("answers; 2 connections in use, 1 idle of at most 8, 3 callers wait");
+        .isEqualTo("answers; 2 connections in use, 1 idle, at most 8, 3 callers waiting");
     assertThat(report.voters()).hasSize(3).allMatch(v -> v.status() == HealthStatus.UP);
   }
 
@@ -160,19 +191,20 @@ class HealthRuleTest {
     HealthReport report = judge(opinions, false, LOST_MASTER, REPLICA);
     assertThat(report.status()).isEqualTo(HealthStatus.DOWN);
     assertThat(report.nodes().get(0).status()).isEqualTo(HealthStatus.DOWN);
-    assertThat(report.reasons().get(0)).contains("a:1", "The voters decide after downAfter");
+    assertThat(report.reasons().get(0))
+        .contains("a:1", "The monitors start a failover after downAfter");
 
     HealthReport writing = judge(opinions, true, LOST_MASTER, REPLICA);
     assertThat(writing.status()).isEqualTo(HealthStatus.DEGRADED);
-    assertThat(writing.reasons().get(0)).contains("still answers calls");
+    assertThat(writing.reasons().get(0)).contains("still serves commands");
   }
 
   @Test
   void aSilentMasterTellsWhatCanBeDone() {
     assertThat(judge(NOBODY, false, LOST_MASTER, REPLICA).reasons().get(0))
-        .contains("promote a replica by hand");
+        .contains("promote a replica manually");
     assertThat(judge(voters(2, true, false, false), false, LOST_MASTER, REPLICA).reasons().get(0))
-        .contains("Too few voters");
+        .contains("Too few monitors");
   }
 
   @Test
@@ -182,7 +214,7 @@ class HealthRuleTest {
     assertThat(report.reasons())
         .singleElement()
         .asString()
-        .contains("No replica is fit", "b:2 has no link to the master");
+        .contains("No replica is healthy", "b:2 has no replication link to the master");
     assertThat(report.nodes().get(1).status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(judge(NOBODY, false, MASTER).reasons().get(0)).contains("No replica is known");
   }
@@ -193,17 +225,21 @@ class HealthRuleTest {
     assertThat(three.status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(three.reasons())
         .hasSize(2)
-        .anySatisfy(r -> assertThat(r).contains("Voter v:3 says 2", "start the application again"))
-        .anySatisfy(r -> assertThat(r).contains("2 of 3 voters", "quorum is at risk"));
+        .anySatisfy(
+            r ->
+                assertThat(r)
+                    .contains("Monitor v:3 is unreachable (says 2)", "Start the application"))
+        .anySatisfy(r -> assertThat(r).contains("2 of 3 monitors", "quorum is at risk"));
 
     assertThat(judge(voters(2, true, true, true, true, false), false, MASTER, REPLICA).reasons())
         .as("four of five are enough for one more loss")
         .hasSize(1);
     assertThat(judge(voters(2, true, false, false), false, MASTER, REPLICA).reasons())
-        .anySatisfy(r -> assertThat(r).contains("1 of 3", "is not replaced"));
+        .anySatisfy(r -> assertThat(r).contains("1 of 3", "No failover is possible"));
     assertThat(judge(voters(3, true, true, false), false, MASTER, REPLICA).reasons())
         .as("a quorum above the majority")
-        .anySatisfy(r -> assertThat(r).contains("2 of 3", "3 are needed", "is not replaced"));
+        .anySatisfy(
+            r -> assertThat(r).contains("2 of 3", "a failover needs 3", "No failover is possible"));
   }
 
   @Test
@@ -218,7 +254,7 @@ class HealthRuleTest {
     HealthReport report = judge(opinions, false, MASTER, REPLICA);
     assertThat(report.voters().get(0).status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(report.reasons())
-        .anySatisfy(r -> assertThat(r).contains("gives no vote: no memory yet"));
+        .anySatisfy(r -> assertThat(r).contains("(this JVM) cannot vote: no memory yet"));
   }
 
   @Test
@@ -234,6 +270,6 @@ class HealthRuleTest {
         .hasSize(3)
         .first()
         .asString()
-        .contains("unless an obstacle below prevents it");
+        .contains("unless a problem below prevents it");
   }
 }
