@@ -42,8 +42,8 @@ record Change(
                       terminal.doubtful(
                           Wrapped.text(
                               n
-                                  + " does not follow yet; when it is back, before clients write"
-                                  + " to it: REPLICAOF "
+                                  + " does not replicate from the new master yet. When it is back, and before"
+                                  + " clients write to it, run on it: REPLICAOF "
                                   + to.host()
                                   + " "
                                   + to.port(),

@@ -43,11 +43,13 @@ final class Collector implements AutoCloseable {
   private final DaemonThreads threads = new DaemonThreads("cli");
   private final BriefTalks nodeTalks;
   private final BriefTalks monitorTalks;
+  private final BriefTalks anonymousTalks;
 
   Collector(DeploymentAccess target) {
     this.target = target;
     this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
     this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
+    this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
   }
 
   private JedisClientConfig config(JedisClientConfig login) {
@@ -71,9 +73,16 @@ final class Collector implements AutoCloseable {
   /**
    * The deployment with the group that was looked at.
    *
-   * @throws ExitException if the monitors watch other groups only
+   * @throws ExitException if the monitors watch other groups only, or are all Redis servers
    */
   DeploymentAccess watched(Facts facts) {
+    if (facts.monitors().stream().allMatch(m -> m.problem().equals(MonitorFacts.NOT_A_MONITOR))) {
+      throw new ExitException(
+          Exit.UNREACHABLE,
+          target.monitors().get(0)
+              + " is a Redis server, not a monitor. Give --sentinels the port of a monitor"
+              + " (usually 26379).");
+    }
     GroupChoice.check(facts.group(), facts.monitors());
     return target;
   }
@@ -114,8 +123,19 @@ final class Collector implements AutoCloseable {
         nodes.values().stream()
             .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
             .toList();
-    Facts facts = new Facts(target.group(), all, List.copyOf(monitors.values()));
+    Facts facts =
+        new Facts(target.group(), all, List.copyOf(monitors.values()))
+            .withOpenMonitors(settingsToo ? open(monitors) : List.of());
     return sample.isZero() ? facts : facts.watched(rate(facts, sample), read(facts));
+  }
+
+  /** The monitors that also serve a connection that has not authenticated. */
+  private List<MonitorFacts> open(Map<NodeAddress, MonitorFacts> monitors) {
+    List<NodeAddress> watching =
+        monitors.keySet().stream().filter(a -> monitors.get(a).knowsGroup()).toList();
+    return together(watching, a -> monitor(anonymousTalks, a)).values().stream()
+        .filter(MonitorFacts::answered)
+        .toList();
   }
 
   private Stream<NodeAddress> peers(MonitorFacts monitor) {
@@ -177,8 +197,12 @@ final class Collector implements AutoCloseable {
   }
 
   private MonitorFacts monitor(NodeAddress monitor) {
+    return monitor(monitorTalks, monitor);
+  }
+
+  private MonitorFacts monitor(BriefTalks talks, NodeAddress monitor) {
     try {
-      return monitorTalks.ask(monitor, c -> new MonitorQuestions(c, target.group()).ask(monitor));
+      return talks.ask(monitor, c -> new MonitorQuestions(c, target.group()).ask(monitor));
     } catch (JedisException e) {
       return MonitorFacts.silent(
           monitor, MonitorQuestions.host(monitor), Connections.reason(e), refuses(e));
@@ -237,6 +261,7 @@ final class Collector implements AutoCloseable {
   public void close() {
     nodeTalks.close();
     monitorTalks.close();
+    anonymousTalks.close();
     threads.close();
   }
 }

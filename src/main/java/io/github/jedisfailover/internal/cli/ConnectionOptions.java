@@ -12,93 +12,94 @@ final class ConnectionOptions {
   static final String KEY_STORE_PASSWORD = "JEDIS_FAILOVER_KEY_STORE_PASSWORD";
 
   @Option(
-      names = {"-s", "--sentinels"},
+      names = {"-s", "--sentinels", "--monitors"},
       paramLabel = "HOST:PORT,...",
-      description = "Monitors or Redis Sentinels; one is enough, it knows the others.")
+      description = "Monitors or Redis Sentinels. One is enough to discover the others.")
   String sentinels;
 
   @Option(
       names = {"-n", "--nodes"},
       paramLabel = "HOST:PORT,...",
-      description = "Redis servers; without monitors, or besides them.")
+      description = "Redis servers, instead of monitors or in addition to them.")
   String nodes;
 
   @Option(
       names = {"-m", "--master-name"},
       paramLabel = "NAME",
-      description = "Name of the group (default: mymaster, or the only one there is).")
+      description = "Master name (default: the only monitored one, otherwise mymaster).")
   String masterName;
 
   @Option(
       names = {"-u", "--uri"},
       paramLabel = "URI",
       description =
-          "redis+failover://... as the client takes it. With a password in it, use the variable"
-              + " "
+          "The client's redis+failover:// URI. If it contains a password, set "
               + URI
-              + " instead: arguments are seen by all.")
+              + " instead, because other users can read arguments.")
   String uri;
 
   @Option(
       names = "--user",
       paramLabel = "NAME",
-      description = "User of the nodes (default: the default user).")
+      description = "ACL user on the Redis servers (default: the default user).")
   String user;
 
   @Option(
       names = "--password-file",
       paramLabel = "FILE",
-      description = "Its first line is the nodes' password. Or set the variable " + PASSWORD + ".")
+      description = "File whose first line is the Redis password. Alternative: " + PASSWORD + ".")
   Path passwordFile;
 
-  @Option(names = "--ask-password", description = "Ask for the nodes' password on the terminal.")
+  @Option(names = "--ask-password", description = "Prompt for the Redis password.")
   boolean askPassword;
 
-  @Option(names = "--sentinel-user", paramLabel = "NAME", description = "User of the monitors.")
+  @Option(names = "--sentinel-user", paramLabel = "NAME", description = "ACL user on the monitors.")
   String sentinelUser;
 
   @Option(
       names = "--sentinel-password-file",
       paramLabel = "FILE",
-      description = "The monitors' password. Or set the variable " + SENTINEL_PASSWORD + ".")
+      description =
+          "File whose first line is the monitors' password. Alternative: "
+              + SENTINEL_PASSWORD
+              + ".")
   Path sentinelPasswordFile;
 
-  @Option(names = "--tls", description = "TLS to the nodes.")
+  @Option(names = "--tls", description = "Use TLS for the Redis servers.")
   boolean tls;
 
-  @Option(names = "--sentinel-tls", description = "TLS to the monitors.")
+  @Option(names = "--sentinel-tls", description = "Use TLS for the monitors.")
   boolean sentinelTls;
 
   @Option(
       names = "--tls-verify",
-      paramLabel = "HOW",
-      description = "full (default), ca (not the host name) or insecure.")
+      paramLabel = "MODE",
+      description = "Certificate check: full (default), ca (no host name check) or insecure.")
   String tlsVerify;
 
   @Option(
       names = "--trust-store",
       paramLabel = "FILE",
       description =
-          "Key store with the certificates to trust; its password in " + TRUST_STORE_PASSWORD + ".")
+          "Key store with the trusted certificates. Password: " + TRUST_STORE_PASSWORD + ".")
   Path trustStore;
 
   @Option(
       names = "--key-store",
       paramLabel = "FILE",
-      description =
-          "Key store with our own certificate; its password in " + KEY_STORE_PASSWORD + ".")
+      description = "Key store with the client certificate. Password: " + KEY_STORE_PASSWORD + ".")
   Path keyStore;
 
   @Option(
       names = "--address-map",
-      paramLabel = "ANNOUNCED=DIALLED,...",
-      description = "Where announced addresses are dialled from here (NAT, containers).")
+      paramLabel = "ANNOUNCED=ACTUAL,...",
+      description = "Addresses to connect to instead of the announced ones (NAT, containers).")
   String addressMap;
 
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
       defaultValue = "2s",
-      description = "How long connecting may take, and a reply (default: ${DEFAULT-VALUE}).")
+      description = "Connect and read timeout (default: ${DEFAULT-VALUE}).")
   String timeout;
 }

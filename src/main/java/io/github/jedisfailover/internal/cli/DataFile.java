@@ -97,7 +97,7 @@ final class DataFile implements AutoCloseable {
     try {
       Files.deleteIfExists(path);
     } catch (IOException e) {
-      throw new UncheckedIOException(path + " is not complete and cannot be deleted", e);
+      throw new UncheckedIOException("Cannot delete the incomplete file " + path, e);
     }
   }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
@@ -39,6 +40,15 @@ record DeploymentAccess(
     renamed.put("masterName", name);
     return new DeploymentAccess(
         name, true, monitors, nodes, nodeLogin, monitorLogin, renamed, timeoutMillis);
+  }
+
+  /** The monitors' TLS settings and address mapping, without credentials. */
+  JedisClientConfig anonymousMonitorLogin() {
+    return DefaultJedisClientConfig.builder()
+        .ssl(monitorLogin.isSsl())
+        .sslOptions(monitorLogin.getSslOptions())
+        .hostAndPortMapper(monitorLogin.getHostAndPortMapper())
+        .build();
   }
 
   /** Without passwords. */

@@ -67,7 +67,8 @@ final class DeploymentReader {
     if (!values.containsKey("sentinels") && !values.containsKey("nodes")) {
       throw new ExitException(
           Exit.USAGE,
-          "the deployment must be named: --sentinels, --nodes, --uri or the variable "
+          "No deployment was given. Use --sentinels, --nodes or --uri, or set the"
+              + " environment variable "
               + ConnectionOptions.URI);
     }
     NamedSettings named = named(values);
@@ -169,17 +170,16 @@ final class DeploymentReader {
       }
       return line;
     } catch (IOException e) {
-      throw new IllegalArgumentException(
-          option + " must be a file that can be read, was " + file, e);
+      throw new IllegalArgumentException(option + " must be a readable file, was " + file, e);
     }
   }
 
   private static String asked() {
     Console console = System.console();
-    char[] typed = console == null ? null : console.readPassword("Password of the nodes: ");
+    char[] typed = console == null ? null : console.readPassword("Redis password: ");
     if (typed == null) {
       throw new IllegalArgumentException(
-          "--ask-password must be used on a terminal, there is none");
+          "--ask-password requires a terminal. Use --password-file instead.");
     }
     return new String(typed);
   }

@@ -19,8 +19,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "doctor",
     description = {
-      "Examines a deployment, says what is dangerous and how to mend it.",
-      "Only asks, changes nothing. Exit status 1 if it finds something."
+      "Checks a deployment for risks and explains how to fix them.",
+      "Changes nothing. Exits with status 1 if it finds a danger or a warning."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -36,21 +36,23 @@ final class DoctorCommand implements Callable<Integer> {
   private final CliEnvironment around;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--json", description = "One JSON object instead of text.")
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
   private boolean json;
 
   @Option(
       names = "--fail-on",
       paramLabel = "SEVERITY",
       defaultValue = "warning",
-      description = "Exit status 1 from danger, warning or note on (default: ${DEFAULT-VALUE}).")
+      description =
+          "Lowest severity that causes exit status 1: danger, warning or note"
+              + " (default: ${DEFAULT-VALUE}).")
   private Severity failOn;
 
   @Option(
       names = "--ignore",
       split = ",",
       paramLabel = "RULE",
-      description = "Findings that are meant to be so.")
+      description = "Findings to leave out of the report.")
   private List<String> ignore = List.of();
 
   @Option(
@@ -58,7 +60,7 @@ final class DoctorCommand implements Callable<Integer> {
       paramLabel = "SECONDS",
       defaultValue = "1",
       description =
-          "Watch so long what is written and read; 0: do not (default: ${DEFAULT-VALUE}).")
+          "How long to sample reads and writes; 0 disables it (default:" + " ${DEFAULT-VALUE}).")
   private int sample;
 
   DoctorCommand(CliEnvironment around) {
@@ -78,7 +80,7 @@ final class DoctorCommand implements Callable<Integer> {
         .ifPresent(
             r -> {
               throw new IllegalArgumentException(
-                  "--ignore must be of " + rules + ", was '" + r + "'");
+                  "--ignore must be one of " + rules + ", was '" + r + "'");
             });
     DeploymentAccess target = DeploymentReader.read(connection, around.environment());
     try (Collector collector = new Collector(target)) {

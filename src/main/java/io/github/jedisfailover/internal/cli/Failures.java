@@ -18,7 +18,7 @@ final class Failures {
     CommandLine line = e.getCommandLine();
     PrintWriter err = line.getErr();
     err.println(message(e));
-    err.println("'" + line.getCommandSpec().qualifiedName() + " --help' shows what there is.");
+    err.println("Run '" + line.getCommandSpec().qualifiedName() + " --help' for usage.");
     err.flush();
     return Exit.USAGE;
   }

@@ -92,7 +92,7 @@ final class GapProbe implements AutoCloseable {
     } catch (JedisDataException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (JedisException e) {
-      return Optional.of("no answer: " + e.getMessage());
+      return Optional.of("no response: " + e.getMessage());
     }
   }
 
@@ -129,8 +129,8 @@ final class GapProbe implements AutoCloseable {
 
     String words() {
       return refusal.isEmpty()
-          ? "writes waited " + millis + " ms at most"
-          : "how long writes waited was not measured: " + refusal;
+          ? "writes paused for at most " + millis + " ms"
+          : "the write pause was not measured: " + refusal;
     }
   }
 }

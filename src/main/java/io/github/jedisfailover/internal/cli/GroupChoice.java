@@ -23,7 +23,9 @@ final class GroupChoice {
     }
     if (groups.size() > 1) {
       throw new ExitException(
-          Exit.USAGE, "--master-name must say which group is meant: " + String.join(", ", groups));
+          Exit.USAGE,
+          "The monitors watch several groups. Choose one with --master-name: "
+              + String.join(", ", groups));
     }
     return Optional.of(groups.first());
   }
@@ -50,7 +52,7 @@ final class GroupChoice {
     groups.remove(group);
     return groups.isEmpty()
         ? ""
-        : "These monitors watch other groups too, see --master-name: " + String.join(", ", groups);
+        : "The monitors also watch these groups (see --master-name): " + String.join(", ", groups);
   }
 
   private static SortedSet<String> groups(Collection<MonitorFacts> monitors) {

@@ -11,18 +11,18 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "jedis-failover",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Looks after a Redis master, its replicas and its monitors.",
+    description = "Inspects and manages a Redis master, its replicas and its monitors.",
     versionProvider = Main.Version.class,
     mixinStandardHelpOptions = true,
     footer = {
       "",
       "Exit status:",
-      "  0  done, or all is well",
-      "  1  status, doctor: something is wrong or dangerous",
-      "  2  the command line or a setting is wrong",
-      "  3  no node or monitor can be reached, or none lets us in",
-      "  4  switchover, promote, settle: refused or given up, the reason is told",
-      "  5  a defect of this program",
+      "  0  success, or no problem was found",
+      "  1  status, doctor: a problem was found",
+      "  2  invalid argument or setting",
+      "  3  no node or monitor is reachable, or all reject the credentials",
+      "  4  switchover, promote, settle: the change was refused or aborted",
+      "  5  internal error",
       "",
       "'jedis-failover COMMAND --help' shows options and examples."
     })
@@ -65,7 +65,7 @@ final class Main implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "a command must be given: status, switchover, promote, settle or doctor");
+        "No command was given. Use status, switchover, promote, settle or doctor.");
   }
 
   /** From the jar's manifest. */

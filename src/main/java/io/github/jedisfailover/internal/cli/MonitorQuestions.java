@@ -17,6 +17,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** What a monitor or a Redis Sentinel is asked; nothing that changes it. */
 final class MonitorQuestions {
   private static final String NO_SUCH_MASTER = "ERR No such master";
+  private static final String UNKNOWN_COMMAND = "ERR unknown command";
 
   private static final Pattern GROUP = Pattern.compile("(?m)^master\\d+:name=(.*),status=");
 
@@ -39,6 +40,9 @@ final class MonitorQuestions {
     try {
       master = Replies.pairs(reply(Command.SENTINEL, "MASTER", group));
     } catch (JedisDataException e) {
+      if (String.valueOf(e.getMessage()).startsWith(UNKNOWN_COMMAND)) {
+        throw new JedisDataException(MonitorFacts.NOT_A_MONITOR);
+      }
       if (!String.valueOf(e.getMessage()).startsWith(NO_SUCH_MASTER)) {
         throw e;
       }

@@ -55,7 +55,7 @@ final class NodeQuestions {
   NodeFacts ask(NodeAddress node, boolean settingsToo) {
     NodeInfo info = NodeInfo.parse(Connections.text(reply(Command.INFO)));
     if (info.field("role").isEmpty()) {
-      throw new JedisDataException("this is no Redis server, perhaps a monitor");
+      throw new JedisDataException(NodeFacts.NOT_A_SERVER);
     }
     if (!settingsToo) {
       return NodeFacts.told(node, info, Map.of(), NodeFacts.Access.UNKNOWN);

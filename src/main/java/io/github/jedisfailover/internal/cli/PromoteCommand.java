@@ -21,10 +21,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "promote",
     description = {
-      "Makes a replica the master by hand, where no monitor does it.",
-      "A living master hands over without loss. Of a dead one: refuses a replica that"
-          + " is no copy of it or not the most advanced one, and while the master may be"
-          + " alive."
+      "Promotes a replica manually in a group that has no monitors.",
+      "If the master is running, no write is lost. If it has failed, the command"
+          + " requires its most advanced replica, and refuses while the master may"
+          + " still be running."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -44,10 +44,10 @@ final class PromoteCommand implements Callable<Integer> {
 
   @Option(
       names = "--force",
-      description = "Although a check says no. What the replica has not is lost.")
+      description = "Promote even if a check fails. Writes that the replica lacks are lost.")
   private boolean force;
 
-  @Option(names = "--json", description = "One JSON object instead of text.")
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
   private boolean json;
 
   PromoteCommand(CliEnvironment around) {
@@ -61,22 +61,24 @@ final class PromoteCommand implements Callable<Integer> {
     if (!target.monitors().isEmpty()) {
       throw new ExitException(
           Exit.USAGE,
-          "promote is for nodes that no monitor watches: name --nodes only. With monitors, which"
-              + " would undo it, use switchover or, if too few of them are left, settle");
+          "promote is for groups without monitors and takes only --nodes. Monitors"
+              + " would undo the promotion. Use switchover, or settle if too few monitors"
+              + " are running.");
     }
     try (Collector collector = new Collector(target)) {
       Facts before = collector.examine(Duration.ZERO);
       if (before.answering().isEmpty()) {
         throw new ExitException(
-            Exit.UNREACHABLE, "no node answers: " + before.nodes().get(0).problem());
+            Exit.UNREACHABLE, "No node is reachable: " + before.nodes().get(0).problem());
       }
       unwatched(before);
       Change change = promote(target, before, next, collector);
       change.tell(around.terminal(), json);
       if (isWatched(before) && !json) {
         String text =
-            "monitors watch these nodes: clients follow only once a majority of them has agreed."
-                + " Without one: jedis-failover settle "
+            "Monitors watch these nodes. Clients use the new master only after a"
+                + " majority of the monitors has accepted it. If no majority is running, run:"
+                + " jedis-failover settle "
                 + next
                 + " --sentinels ...";
         Terminal terminal = around.terminal();
@@ -103,8 +105,8 @@ final class PromoteCommand implements Callable<Integer> {
           watched.get().address()
               + " is watched by "
               + watched.get().access().watchers().getAsLong()
-              + " monitors, which would undo a promotion by hand: use switchover --sentinels or, if"
-              + " too few of them are left, settle --sentinels");
+              + " monitors, which would undo a manual promotion. Use switchover, or settle"
+              + " if too few monitors are running.");
     }
   }
 
@@ -118,7 +120,7 @@ final class PromoteCommand implements Callable<Integer> {
       GapProbe.Gap gap =
           masterLives
               ? GapProbe.during(client, change)
-              : GapProbe.unmeasured("the old master was down already", change);
+              : GapProbe.unmeasured("the old master was already down", change);
       return new Change(
           "promote",
           target.group(),
@@ -142,11 +144,17 @@ final class PromoteCommand implements Callable<Integer> {
   }
 
   private void awaitEnd(CountDownLatch done) {
-    around.terminal().err().println("The promotion has begun and is carried out; see status.");
+    around
+        .terminal()
+        .err()
+        .println("Finishing the promotion before exiting. Check it with status.");
     around.terminal().err().flush();
     try {
       if (!done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-        around.terminal().err().println("It hangs and was given up.");
+        around
+            .terminal()
+            .err()
+            .println("The promotion did not finish in time and may be incomplete.");
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

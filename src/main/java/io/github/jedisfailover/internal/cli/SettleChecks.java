@@ -15,11 +15,12 @@ final class SettleChecks {
   /** What nobody can wish for. */
   static Optional<String> impossible(NodeFacts next) {
     if (!next.answered()) {
-      return Optional.of(next.address() + " does not answer: " + next.problem());
+      return Optional.of(next.address() + " does not respond: " + next.problem());
     }
     boolean copying = next.info().syncing().orElse(false);
     return next.info().loading() || copying
-        ? Optional.of(next.address() + " has not all its data yet: wait until it has")
+        ? Optional.of(
+            next.address() + " is still loading or synchronizing its data. Try again later.")
         : Optional.empty();
   }
 
@@ -38,17 +39,16 @@ final class SettleChecks {
     }
     return Optional.of(
         lives
-            ? "the master "
+            ? "Master "
                 + master.get()
-                + " lives, and "
+                + " is running and "
                 + next.address()
-                + " copies it: use"
-                + " switchover, which loses nothing"
-            : "the master "
+                + " is its replica. Use switchover, which loses no writes"
+            : "Master "
                 + master.get()
-                + " does not answer here, but "
+                + " is unreachable from this host but may be running, because "
                 + linked.get()
-                + " has a connection to it: it may be alive");
+                + " is still connected to it");
   }
 
   /** What it takes on itself. */
@@ -67,19 +67,19 @@ final class SettleChecks {
               + there
               + " of "
               + all
-              + " monitors answer. If the others ("
+              + " monitors respond. If the others ("
               + silent
-              + ") live and are only cut off, they may have made another node the master, or still"
-              + " have the old one: both sides then take writes, and when they meet again this"
-              + " decision counts and the writes of the other side are lost.");
+              + ") are running behind a network partition, they may use another master"
+              + " (split brain). When the partition heals, your choice wins and the other"
+              + " side's writes are lost.");
     }
     List<NodeAddress> silent =
         facts.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList();
     if (!silent.isEmpty() && DataSides.different(facts).isEmpty()) {
       risks.add(
-          "Every node that answers is empty. The data of "
+          "Every reachable node is empty. The data on "
               + silent
-              + " cannot be saved, and are deleted when these nodes return as replicas.");
+              + " cannot be saved and will be deleted when these nodes rejoin as replicas.");
     }
     return risks;
   }

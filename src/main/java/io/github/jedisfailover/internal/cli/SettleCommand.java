@@ -25,15 +25,15 @@ import redis.clients.jedis.exceptions.JedisException;
 @Command(
     name = "settle",
     description = {
-      "Shows what each node holds, and makes the one that you name the master.",
+      "Shows the data on each node, or forces a node to be the master.",
       "Use it if too few monitors are left, if the monitors wait for a node that will not return,"
-          + " or after restoring a backup. Data that only other nodes may have are saved to a file"
-          + " first. Without a node it changes nothing."
+          + " or after restoring a backup. Data that exists only on other"
+          + " nodes is saved to a file first. Without a node argument, nothing is changed."
     },
     mixinStandardHelpOptions = true,
     footer = {
       "",
-      "What was saved is given back, but for keys that exist there, by",
+      "To restore the saved keys without overwriting existing ones, run:",
       "  redis-cli -h HOST -p PORT --pipe < FILE",
       "",
       "Examples:",
@@ -50,22 +50,22 @@ final class SettleCommand implements Callable<Integer> {
   @Parameters(
       arity = "0..1",
       paramLabel = "HOST:PORT",
-      description = "The node whose data count; it becomes the master.")
+      description = "The node that becomes the master and whose data is kept.")
   private String node;
 
   @Option(
       names = "--save-to",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
-      description = "Where the data of the others are saved (default: here).")
+      description = "Where to save the other nodes' data (default: the current directory).")
   private Path directory;
 
   @Option(
       names = "--force",
-      description = "Although a check says no, or data that will be lost cannot be saved.")
+      description = "Continue even if a check fails or data cannot be saved.")
   private boolean force;
 
-  @Option(names = "--json", description = "One JSON object instead of text.")
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
   private boolean json;
 
   SettleCommand(CliEnvironment around) {
@@ -78,8 +78,8 @@ final class SettleCommand implements Callable<Integer> {
     if (named.monitors().isEmpty()) {
       throw new ExitException(
           Exit.USAGE,
-          "settle needs --sentinels: monitors and clients have to follow. Where nobody monitors"
-              + " the nodes, use promote");
+          "settle needs --sentinels, because the monitors announce the new master."
+              + " For a group without monitors, use promote.");
     }
     NodeAddress next = node == null ? null : NodeAddress.parse(node);
     try (Collector collector = new Collector(next == null ? named : named.with(next))) {
@@ -88,9 +88,9 @@ final class SettleCommand implements Callable<Integer> {
       if (facts.watching().isEmpty()) {
         throw new ExitException(
             Exit.UNREACHABLE,
-            "no monitor that watches "
+            "No monitor that watches '"
                 + target.group()
-                + " answers; one is enough: start an application that has one");
+                + "' is reachable. Start at least one application that hosts a monitor.");
       }
       if (next == null) {
         show(target, facts);
@@ -125,7 +125,8 @@ final class SettleCommand implements Callable<Integer> {
     NodeFacts chosen = chosen(facts, next);
     SettleChecks.impossible(chosen).ifPresent(SettleCommand::refuse);
     if (!force) {
-      SettleChecks.doubt(facts, chosen).ifPresent(d -> refuse(d + ". --force overrules this"));
+      SettleChecks.doubt(facts, chosen)
+          .ifPresent(d -> refuse(d + ". To continue anyway, add --force."));
     }
   }
 
@@ -136,7 +137,9 @@ final class SettleCommand implements Callable<Integer> {
         .orElseThrow(
             () ->
                 new ExitException(
-                    Exit.USAGE, "name the node as the monitors do; they know " + known(facts)));
+                    Exit.USAGE,
+                    "Unknown node. Use one of the addresses that the monitors know: "
+                        + known(facts)));
   }
 
   private static void refuse(String why) {
@@ -160,13 +163,13 @@ final class SettleCommand implements Callable<Integer> {
           String why = e instanceof JedisException j ? Connections.reason(j) : e.getMessage();
           if (!force) {
             refuse(
-                "the data of "
+                "Nothing was changed, because the data on "
                     + loser.address()
-                    + " would be lost and cannot be saved, nothing was changed: "
+                    + " would be lost and cannot be saved: "
                     + why
-                    + ". --force does without");
+                    + ". To continue without saving it, add --force.");
           }
-          risks.add("The data of " + loser.address() + " were not saved, and are lost: " + why);
+          risks.add("The data on " + loser.address() + " was not saved and is lost: " + why);
         }
       }
     }

@@ -80,7 +80,8 @@ final class SettleOrder {
   }
 
   private String older(NodeAddress master) {
-    return "a Redis Sentinel or an older monitor, which takes no such decision: SENTINEL REMOVE "
+    return "Redis Sentinels and older monitors do not support settle. On each of them,"
+        + " run SENTINEL REMOVE "
         + target.group()
         + ", then SENTINEL MONITOR "
         + target.group()
@@ -88,6 +89,6 @@ final class SettleOrder {
         + master.host()
         + " "
         + master.port()
-        + " <quorum>, on each";
+        + " <quorum>";
   }
 }

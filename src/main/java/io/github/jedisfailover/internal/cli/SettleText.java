@@ -35,15 +35,17 @@ final class SettleText {
     lines.add("");
     List<NodeFacts> sides = DataSides.different(facts);
     if (sides.size() == 1) {
-      lines.add(Wrapped.text(sides.get(0).address() + " has all that the others have.", "", ""));
+      lines.add(
+          Wrapped.text(
+              sides.get(0).address() + " has all the data of the other reachable nodes.", "", ""));
     } else if (sides.size() > 1) {
       String names = sides.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
-      lines.add(Wrapped.text("Each of these may have data that the others lack: " + names, "", ""));
+      lines.add(Wrapped.text("These nodes may each have data that others lack: " + names, "", ""));
     }
     risks.forEach(r -> lines.add(terminal.bad(Wrapped.text(r, "! ", "  "))));
     lines.add("");
-    lines.add("Nothing was changed. This makes a node the master with the data it holds,");
-    lines.add("after what only others have was saved to a file here:");
+    lines.add("Nothing was changed. To make a node the master, run the command below.");
+    lines.add("It first saves data that exists only on other nodes to the current directory.");
     List<NodeFacts> candidates = sides.isEmpty() ? facts.answering() : sides; // all may be empty
     for (NodeFacts candidate : candidates) {
       lines.add("  " + command(target, candidate.address()));
@@ -64,7 +66,7 @@ final class SettleText {
     for (NodeFacts node : facts.nodes()) {
       String name = node.address().toString();
       if (!node.answered()) {
-        table.row(name, "silent: " + node.problem());
+        table.row(name, StatusText.problem(node.refuses(), node.problem()));
         continue;
       }
       table.row(

@@ -33,9 +33,10 @@ record Settled(
           s ->
               terminal
                   .out()
-                  .println("saved " + s.keys() + " keys of " + s.node() + ":" + "\n  " + s.file()));
+                  .println("Saved " + s.keys() + " keys of " + s.node() + " to\n  " + s.file()));
       risks.forEach(r -> warn(terminal, r));
-      silent.forEach(n -> warn(terminal, n + " is silent: it follows when it is back"));
+      silent.forEach(
+          n -> warn(terminal, n + " is unreachable. It becomes a replica when it is back."));
       notFollowing.stream()
           .filter(n -> !silent.contains(n))
           .forEach(n -> warn(terminal, n + " " + left()));
@@ -44,12 +45,12 @@ record Settled(
   }
 
   private String left() {
-    return "does not replicate from it yet. If status reports that the node is left out and its data"
-        + " may be deleted, run REPLICAOF "
+    return "does not replicate from the new master yet. If status reports that the"
+        + " node is not made a replica, and its data may be deleted, run REPLICAOF "
         + to.host()
         + " "
         + to.port()
-        + " on it";
+        + " on it.";
   }
 
   private static void warn(Terminal terminal, String text) {

@@ -12,8 +12,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "status",
     description = {
-      "Shows nodes, roles, lag, epochs, and what each monitor thinks.",
-      "Only asks, changes nothing. Exit status 1 if something is wrong now."
+      "Shows the nodes with their roles and lag, and each monitor's view.",
+      "Changes nothing. Exits with status 1 if there is a current problem."
     },
     mixinStandardHelpOptions = true,
     footer = {
@@ -29,7 +29,7 @@ final class StatusCommand implements Callable<Integer> {
   private final CliEnvironment around;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--json", description = "One JSON object a line instead of text.")
+  @Option(names = "--json", description = "Print one JSON object per line instead of text.")
   private boolean json;
 
   @Option(
@@ -37,7 +37,7 @@ final class StatusCommand implements Callable<Integer> {
       arity = "0..1",
       fallbackValue = "2",
       paramLabel = "SECONDS",
-      description = "Show it again and again, every 2 s or as given; Ctrl-C ends it.")
+      description = "Refresh at this interval until Ctrl-C (default: 2).")
   private Integer watch;
 
   StatusCommand(CliEnvironment around) {

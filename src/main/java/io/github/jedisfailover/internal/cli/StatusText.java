@@ -18,15 +18,22 @@ final class StatusText {
 
   /** Findings that last until an operator acts. They are shown with their fix. */
   private static final Set<Rule> NEED_OPERATOR =
-      Set.of(Rule.FAILOVER_PREVENTED, Rule.NODE_LEFT_OUT, Rule.QUORUM_UNREACHABLE);
+      Set.of(
+          Rule.FAILOVER_PREVENTED,
+          Rule.NODE_LEFT_OUT,
+          Rule.QUORUM_UNREACHABLE,
+          Rule.VOTES_WITHHELD,
+          Rule.ANSWER_REFUSED);
 
   private StatusText() {}
 
   static List<String> lines(Facts facts, Terminal terminal) {
     List<String> lines = new ArrayList<>();
     lines.add(headline(facts, terminal));
-    lines.add("");
-    addTable(lines, nodes(facts), terminal);
+    if (!facts.nodes().isEmpty()) {
+      lines.add("");
+      addTable(lines, nodes(facts), terminal);
+    }
     if (!facts.monitors().isEmpty()) {
       lines.add("");
       addTable(lines, monitors(facts), terminal);
@@ -36,7 +43,7 @@ final class StatusText {
       lines.add("");
     }
     for (Finding finding : wrong) {
-      String problem = "! " + String.join(", ", finding.where()) + " " + finding.what();
+      String problem = "! " + String.join(", ", finding.where()) + ": " + finding.what();
       lines.add(terminal.bad(Wrapped.text(problem, "", "  ")));
       if (NEED_OPERATOR.contains(finding.rule())) {
         lines.add(Wrapped.text(finding.mend(), "  -> ", "     "));
@@ -54,7 +61,10 @@ final class StatusText {
             .orElseGet(
                 () ->
                     terminal.bad(
-                        facts.named().map(a -> "master " + a + " not seen").orElse("no master"))));
+                        facts
+                            .named()
+                            .map(a -> "master " + a + " unavailable")
+                            .orElse("no master"))));
     if (facts.epoch() >= 0) {
       line.append(", epoch ").append(facts.epoch());
     }
@@ -81,7 +91,7 @@ final class StatusText {
     for (NodeFacts node : facts.nodes()) {
       String name = node.address().toString();
       if (!node.answered()) {
-        table.row(name, "silent: " + node.problem());
+        table.row(name, problem(node.refuses(), node.problem()));
       } else if (node.master()) {
         boolean stray = facts.master().filter(m -> m != node).isPresent();
         table.row(
@@ -108,6 +118,10 @@ final class StatusText {
     return table;
   }
 
+  static String problem(boolean errorReply, String problem) {
+    return (errorReply ? "error: " : "unreachable: ") + problem;
+  }
+
   static String link(NodeFacts replica) {
     boolean syncing = replica.info().syncing().orElse(false);
     return syncing ? "sync" : replica.info().linkUp() ? "up" : "down";
@@ -122,7 +136,7 @@ final class StatusText {
     for (MonitorFacts monitor : facts.monitors()) {
       String name = monitor.address().toString();
       if (!monitor.answered()) {
-        table.row(name, "silent: " + monitor.problem());
+        table.row(name, problem(monitor.refuses(), monitor.problem()));
       } else if (!monitor.knowsGroup()) {
         table.row(name, "does not watch " + facts.group());
       } else {

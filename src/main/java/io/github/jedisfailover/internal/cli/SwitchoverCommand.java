@@ -14,14 +14,14 @@ import picocli.CommandLine.Option;
 @Command(
     name = "switchover",
     description = {
-      "Has the monitors make a replica the master, losing no write.",
-      "The master's writes wait until the replica has all of them. Returns when it"
-          + " is done, and tells how long writes waited."
+      "Makes a replica the master through the monitors, without losing writes.",
+      "Writes are paused until the replica has caught up. The command waits for"
+          + " the switchover and prints how long writes were paused."
     },
     mixinStandardHelpOptions = true,
     footer = {
       "",
-      "Redis Sentinels take no --to, and may lose writes.",
+      "Redis Sentinels do not support --to, and their switchover can lose writes.",
       "",
       "Examples:",
       "  jedis-failover switchover --sentinels 10.0.1.1:26379",
@@ -31,7 +31,7 @@ final class SwitchoverCommand implements Callable<Integer> {
   private final CliEnvironment around;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
-  @Option(names = "--json", description = "One JSON object instead of text.")
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
   private boolean json;
 
   @Option(
@@ -50,8 +50,8 @@ final class SwitchoverCommand implements Callable<Integer> {
     if (named.monitors().isEmpty()) {
       throw new ExitException(
           Exit.USAGE,
-          "switchover needs --sentinels: the monitors carry it out. Where nobody monitors the"
-              + " nodes, use promote");
+          "switchover needs --sentinels, because the monitors perform it. For a group"
+              + " without monitors, use promote.");
     }
     Optional<NodeAddress> wanted = Optional.ofNullable(to).map(NodeAddress::parse);
     DeploymentAccess target = watched(named);
@@ -63,7 +63,10 @@ final class SwitchoverCommand implements Callable<Integer> {
       NodeAddress now =
           master(client)
               .orElseThrow(
-                  () -> new ExitException(Exit.REFUSED, "the new master was lost at once"));
+                  () ->
+                      new ExitException(
+                          Exit.REFUSED,
+                          "The new master was lost right after the switchover. Run status."));
       new Change("switchover", target.group(), from, now, gap, List.of())
           .tell(around.terminal(), json);
       return Exit.FINE;

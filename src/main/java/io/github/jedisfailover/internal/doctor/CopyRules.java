@@ -23,18 +23,20 @@ final class CopyRules {
             .map(MonitorFacts::address)
             .toList(),
         Rule.COPIES_UNCOUNTED,
-        "count no copies while others do: they may promote a replica that lacks confirmed writes",
-        "set copies alike in all voters, and take Redis Sentinels out of the group");
+        "The setting copies is 0 here but not on other monitors. A monitor without"
+            + " it may promote a replica that lacks acknowledged writes.",
+        "Set the same copies on all monitors, and remove Redis Sentinels from the" + " group.");
   }
 
   private static Stream<Finding> inMemory(Facts facts) {
     return Finding.ifAny(
         facts.nodes(n -> isNot(n, "appendonly", "yes") || isNot(n, "appendfsync", "always")),
         Rule.COPIES_IN_MEMORY,
-        "confirm writes that are not on disk yet: these survive any single fault, but not the"
-            + " loss of power of all nodes at once",
-        "if they may fail together: CONFIG SET appendonly yes and appendfsync always, then CONFIG"
-            + " REWRITE; each write waits for the disk then");
+        "Writes are acknowledged before they are on disk. They survive any single"
+            + " failure, but not a power loss on all nodes at once.",
+        "If the nodes can fail together, run CONFIG SET appendonly yes, CONFIG SET"
+            + " appendfsync always and CONFIG REWRITE. Every write then waits for the"
+            + " disk.");
   }
 
   private static boolean isNot(NodeFacts node, String setting, String value) {
@@ -45,8 +47,10 @@ final class CopyRules {
     return Finding.ifAny(
         facts.nodes(n -> true),
         Rule.START_ROLE_UNSEEN,
-        "do not tell how they are started: a master that comes back as one, from an old snapshot,"
-            + " can overwrite confirmed writes on its replicas",
-        "see that each has --replicaof 127.0.0.1 1 on its command line, not only in its file");
+        "The servers' start options cannot be checked. A server that restarts as a"
+            + " master from an old snapshot can overwrite acknowledged writes on its"
+            + " replicas.",
+        "Start each server with --replicaof 127.0.0.1 1 on its command line. The"
+            + " configuration file is not enough.");
   }
 }

@@ -39,11 +39,12 @@ final class DataRules {
     return Finding.ifAny(
         facts.nodes(DataRules::forgets),
         Rule.NO_PERSISTENCE,
-        "keep nothing on disk (save \"\" and appendonly no): a master that is restarted before the"
-            + " failover comes back empty, and its replicas copy the emptiness",
-        "CONFIG SET appendonly yes, then CONFIG REWRITE (else a restart forgets it, and the data)"
-            + " on all nodes; or no automatic restart. Monitors of this library replace a master"
-            + " that came back empty, Redis Sentinels do not");
+        "Persistence is off (save \"\" and appendonly no). A master that restarts"
+            + " before a failover comes back empty, and its replicas can then lose their"
+            + " data too.",
+        "Run CONFIG SET appendonly yes and CONFIG REWRITE on all nodes, or disable"
+            + " automatic restarts. This library's monitors replace a master that"
+            + " restarts empty, but Redis Sentinels do not.");
   }
 
   private static Stream<Finding> failing(Facts facts) {
@@ -53,10 +54,10 @@ final class DataRules {
                 n.info().field("rdb_last_bgsave_status").equals("err")
                     || n.info().field("aof_last_write_status").equals("err")),
         Rule.PERSISTENCE_FAILS,
-        "could not write to disk the last time: a master may refuse writes with MISCONF, and a"
-            + " restart loses data",
-        "look into the server's log; a full disk and missing memory for the fork are the usual"
-            + " causes");
+        "The last write to disk failed. A master may reject writes with MISCONF,"
+            + " and a restart loses data.",
+        "Check the server's log. The usual causes are a full disk and too little"
+            + " memory to fork.");
   }
 
   private static Stream<Finding> minReplicas(Facts facts) {
@@ -66,10 +67,12 @@ final class DataRules {
                 Stream.of(MIN_REPLICAS, "min-replicas-max-lag")
                     .anyMatch(s -> n.numberSetting(s).equals(OptionalLong.of(0)))),
         Rule.MIN_REPLICAS_UNSET,
-        "min-replicas-to-write (or its min-replicas-max-lag) is 0: a master that is cut off goes on"
-            + " acknowledging writes that are thrown away when the cut heals",
-        "CONFIG SET min-replicas-to-write 1 and min-replicas-max-lag 2 on all nodes, if there are"
-            + " at least two replicas or writes may wait for the only one");
+        "min-replicas-to-write or min-replicas-max-lag is 0. A master in a network"
+            + " partition keeps acknowledging writes, which are lost when the partition"
+            + " heals.",
+        "Run CONFIG SET min-replicas-to-write 1 and CONFIG SET min-replicas-max-lag"
+            + " 2 on all nodes. With only one replica, the master then rejects writes"
+            + " while that replica is down.");
   }
 
   private static Stream<Finding> refused(Facts facts) {
@@ -84,21 +87,23 @@ final class DataRules {
                 Finding.at(
                     Rule.WRITES_REFUSED,
                     List.of(m.address()),
-                    "refuses writes with NOREPLICAS: min-replicas-to-write is "
+                    "The master rejects writes with NOREPLICAS, because min-replicas-to-write is "
                         + m.numberSetting(MIN_REPLICAS).orElse(0)
-                        + ", good replicas are "
-                        + m.info().field("min_slaves_good_slaves"),
-                    "bring replicas back; meanwhile CONFIG SET min-replicas-to-write lower if"
-                        + " writes are worth more than copies"));
+                        + " and the number of healthy replicas is "
+                        + m.info().field("min_slaves_good_slaves")
+                        + ".",
+                    "Restore the replicas. If availability matters more than durability, lower"
+                        + " min-replicas-to-write with CONFIG SET until then."));
   }
 
   private static Stream<Finding> writable(Facts facts) {
     return Finding.ifAny(
         facts.nodes(n -> n.setting("replica-read-only").filter("no"::equals).isPresent()),
         Rule.REPLICA_WRITABLE,
-        "take writes as replicas (replica-read-only no): what a client writes there by mistake is"
-            + " on that node only and vanishes at its next full copy",
-        "CONFIG SET replica-read-only yes");
+        "Replicas accept writes (replica-read-only no). A write that reaches a"
+            + " replica by mistake is not replicated and is lost at the next full"
+            + " resynchronization.",
+        "Run CONFIG SET replica-read-only yes on all nodes.");
   }
 
   private static Stream<Finding> backlog(Facts facts) {
@@ -108,23 +113,26 @@ final class DataRules {
     return Finding.ifAny(
         facts.nodes(n -> n.backlog().orElse(wanted) < wanted),
         Rule.BACKLOG_SMALL,
-        "repl-backlog-size holds "
+        "repl-backlog-size "
             + (rate > 0
-                ? "less than a minute of writes (now " + rate + " bytes/s) or is the default"
-                : "1 MiB or less")
-            + ": a replica that was away for a moment, or follows a new master, copies everything"
-            + " again",
-        "CONFIG SET repl-backlog-size " + mend + " on all nodes");
+                ? "is at most 1 MiB or holds less than a minute of writes (now "
+                    + rate
+                    + " bytes/s)"
+                : "is at most 1 MiB")
+            + ". A replica may need a full resynchronization after a short disconnect or"
+            + " a failover.",
+        "Run CONFIG SET repl-backlog-size " + mend + " on all nodes.");
   }
 
   private static Stream<Finding> buffers(Facts facts) {
     return Finding.ifAny(
         facts.nodes(DataRules::cutsReplicas),
         Rule.OUTPUT_BUFFER_SMALL,
-        "client-output-buffer-limit replica is under 32 MiB or, before Redis 7.0, under the"
-            + " backlog: a replica that takes a first copy is cut off and begins again, for ever"
-            + " when much is written",
-        "CONFIG SET client-output-buffer-limit \"replica 256mb 64mb 60\", or more");
+        "client-output-buffer-limit replica is below 32 MiB or, before Redis 7.0,"
+            + " below the backlog size. Under heavy writes, a full resynchronization is"
+            + " aborted and restarted indefinitely.",
+        "Run CONFIG SET client-output-buffer-limit \"replica 256mb 64mb 60\", or"
+            + " set higher limits.");
   }
 
   private static boolean cutsReplicas(NodeFacts node) {

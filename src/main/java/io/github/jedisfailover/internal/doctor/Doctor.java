@@ -17,6 +17,7 @@ public final class Doctor {
             CopyRules.of(facts),
             ServerRules.of(facts),
             MonitorRules.of(facts),
+            MonitorAccessRules.of(facts),
             VotingRules.of(facts),
             VoterListRules.of(facts))
         .flatMap(s -> s)

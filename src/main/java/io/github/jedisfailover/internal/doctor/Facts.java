@@ -20,13 +20,15 @@ import java.util.function.Predicate;
  * @param monitors each process once, by address; none if nobody named any
  * @param bytesPerSecond of the replication stream while it was looked at
  * @param read replicas that served reads of keys meanwhile
+ * @param openMonitors that answered without a password, once for each address that was tried
  */
 public record Facts(
     String group,
     List<NodeFacts> nodes,
     List<MonitorFacts> monitors,
     OptionalLong bytesPerSecond,
-    List<NodeAddress> read) {
+    List<NodeAddress> read,
+    List<MonitorFacts> openMonitors) {
   /** A process that is known by two addresses counts once, by the one that others name. */
   public Facts {
     List<NodeFacts> announcedFirst = new ArrayList<>(nodes);
@@ -40,11 +42,12 @@ public record Facts(
             .sorted(Comparator.comparing(MonitorFacts::address))
             .toList();
     read = List.copyOf(read);
+    openMonitors = List.copyOf(openMonitors);
   }
 
   /** Of one moment. */
   public Facts(String group, List<NodeFacts> nodes, List<MonitorFacts> monitors) {
-    this(group, nodes, monitors, OptionalLong.empty(), List.of());
+    this(group, nodes, monitors, OptionalLong.empty(), List.of(), List.of());
   }
 
   private static <T> List<T> distinct(List<T> all, Function<T, String> id) {
@@ -54,7 +57,11 @@ public record Facts(
 
   /** With what was seen while it was watched. */
   public Facts watched(OptionalLong rate, List<NodeAddress> replicas) {
-    return new Facts(group, nodes, monitors, rate, replicas);
+    return new Facts(group, nodes, monitors, rate, replicas, openMonitors);
+  }
+
+  public Facts withOpenMonitors(List<MonitorFacts> open) {
+    return new Facts(group, nodes, monitors, bytesPerSecond, read, open);
   }
 
   /** Whether anybody answered. */
@@ -126,23 +133,23 @@ public record Facts(
    * forget its replicas too, and could promote none.
    */
   String forgetting() {
-    return master().isEmpty() ? "" : "; if it is gone for good, " + reset();
+    return master().isEmpty() ? "" : " If it was removed permanently, " + reset();
   }
 
   /** Voters of applications are configured: those forget nobody. */
   String forgettingSentinels() {
-    return master().isEmpty() ? "" : "; of Redis Sentinels alone: " + reset();
+    return master().isEmpty() ? "" : " To make Redis Sentinels forget it, " + reset();
   }
 
   private String reset() {
-    return "SENTINEL RESET "
-        + group
-        + " on each monitor that is left, one after the other, 30 s apart";
+    return "run SENTINEL RESET " + group + " on each remaining monitor, 30 s apart.";
   }
 
-  /** Whether more monitors are missing than an election can do without. */
-  boolean lacksMajority() {
-    return !watching().isEmpty() && watching().size() <= voters() / 2;
+  /** Whether too few of the monitors that answered can vote to win an election. */
+  boolean lacksVotes() {
+    long quorum = watching().stream().mapToLong(m -> m.number("quorum")).min().orElse(0);
+    return !watching().isEmpty()
+        && monitors(MonitorFacts::votes).size() < Math.max(quorum, voters() / 2 + 1);
   }
 
   /** How many monitors the one counts that knows the most. */

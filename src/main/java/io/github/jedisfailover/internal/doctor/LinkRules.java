@@ -31,28 +31,31 @@ final class LinkRules {
             Rule.LINK_DOWN,
             List.of(replica.address()),
             syncing
-                ? "is taking its first copy from " + of + ", and is no help until it has it"
-                : "has no connection to its master "
+                ? "The replica is synchronizing with "
+                    + of
+                    + " and cannot be used until it has finished."
+                : "The replica has had no connection to its master "
                     + of
                     + (replica.linkDownSeconds().isPresent()
                         ? " for " + replica.linkDownSeconds().getAsLong() + " s"
-                        : " since it was started")
-                    + ": what is written now is on one node less",
+                        : " since it started")
+                    + ". It receives no new writes.",
             syncing
-                ? "wait; if it begins again and again look at client-output-buffer-limit replica"
-                    + " and repl-timeout"
-                : "look into its log; masterauth, the network, and the version are the usual"
-                    + " causes"));
+                ? "Wait. If the synchronization keeps restarting, check"
+                    + " client-output-buffer-limit replica and repl-timeout."
+                : "Check the replica's log. The usual causes are a wrong masterauth, the"
+                    + " network and an incompatible version."));
   }
 
   private static Finding apart(NodeFacts replica) {
     return Finding.at(
         Rule.DATA_UNDECIDED,
         List.of(replica.address()),
-        "is detached from replication to protect its data while the monitors choose a master:"
-            + " clients may wait",
-        "check again in a few seconds. If it stays detached, failover-prevented gives the reason,"
-            + " and jedis-failover settle shows what each node holds");
+        "The replica is detached from replication to protect its data while the"
+            + " monitors choose a master. Clients may be blocked.",
+        "Check again in a few seconds. If the replica stays detached, the finding"
+            + " failover-prevented gives the reason, and jedis-failover settle shows the"
+            + " data on each node.");
   }
 
   private static Optional<Finding> follows(Facts facts, NodeFacts replica) {
@@ -68,16 +71,16 @@ final class LinkRules {
         Finding.at(
             Rule.REPLICA_OF_OTHER,
             List.of(replica.address()),
-            "follows "
+            "The replica replicates from "
                 + of.get()
-                + ", not the master "
+                + " instead of the master "
                 + master.get().address()
-                + ": it lags by one node more, and monitors do not count on it",
-            "REPLICAOF "
+                + ". This adds lag, and the monitors do not rely on the replica.",
+            "Run REPLICAOF "
                 + master.get().address().host()
                 + " "
                 + master.get().address().port()
-                + " on it"));
+                + " on the replica."));
   }
 
   /** By its own address, or by another of which we know only that it leads to no other node. */
@@ -104,12 +107,11 @@ final class LinkRules {
         Finding.at(
             Rule.REPLICA_LAGGING,
             List.of(replica.address()),
-            "is "
+            "The replica is "
                 + bytes
-                + " bytes behind, its last word is "
+                + " bytes behind and last acknowledged "
                 + seconds
-                + " s old: a failover to"
-                + " it would lose that",
-            "look for a slow disk, a slow command or a full network on it"));
+                + " s ago. A failover to it would lose the missing writes.",
+            "Check the replica for a slow disk, slow commands or a saturated network."));
   }
 }

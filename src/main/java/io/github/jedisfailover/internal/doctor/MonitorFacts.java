@@ -32,6 +32,9 @@ public record MonitorFacts(
     List<Map<String, String>> peers,
     String quorumCheck,
     boolean tilt) {
+  /** The {@link #problem} of an address at which a Redis server answers. */
+  public static final String NOT_A_MONITOR = "this is a Redis server, not a monitor";
+
   public MonitorFacts {
     groups = List.copyOf(groups);
     master = Map.copyOf(master);
@@ -70,6 +73,15 @@ public record MonitorFacts(
   /** Why it gives no votes; empty if it does, or does not say. */
   String votesWithheld() {
     return field(Remarks.VOTES_WITHHELD);
+  }
+
+  /** Whether it started without saved state and may not vote yet. */
+  boolean stateMissing() {
+    return number(Remarks.STATE_MISSING) > 0;
+  }
+
+  boolean votes() {
+    return votesWithheld().isEmpty() && !stateMissing();
   }
 
   public Optional<NodeAddress> masterAddress() {

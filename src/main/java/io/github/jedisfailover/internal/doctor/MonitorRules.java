@@ -41,15 +41,20 @@ final class MonitorRules {
                       Finding.at(
                           Rule.GROUP_UNKNOWN,
                           List.of(m.address()),
-                          "does not watch a group named '" + facts.group() + "'" + others(m),
-                          "name the group with --master-name, or have it watched: SENTINEL MONITOR "
+                          "The monitor does not watch a group named '"
+                              + facts.group()
+                              + "'."
+                              + others(m),
+                          "Choose the group with --master-name, or add it with SENTINEL MONITOR "
                               + facts.group()
                               + " <host> <port> <quorum>"));
             });
   }
 
   private static String others(MonitorFacts monitor) {
-    return monitor.groups().isEmpty() ? "" : ", but " + String.join(", ", monitor.groups());
+    return monitor.groups().isEmpty()
+        ? ""
+        : " It watches " + String.join(", ", monitor.groups()) + ".";
   }
 
   private static Finding silent(Facts facts, MonitorFacts monitor) {
@@ -62,19 +67,24 @@ final class MonitorRules {
         ? Finding.at(
             Rule.ADDRESS_UNREACHABLE,
             List.of(monitor.address()),
-            "is a monitor that others see, but cannot be reached from here ("
+            "The monitor is unreachable from this host ("
                 + monitor.problem()
-                + ")",
-            "set sentinel announce-ip and announce-port to what all can dial, or give clients an"
-                + " addressMap. If it died just now, look again in a moment")
+                + "), although other monitors reach it.",
+            "Set sentinel announce-ip and announce-port to an address that all hosts"
+                + " can reach, or give clients an addressMap. If the monitor has just failed,"
+                + " check again in a moment.")
         : Finding.at(
             Rule.MONITOR_SILENT,
             List.of(monitor.address()),
-            "is a monitor and does not answer: "
+            "The monitor is unreachable ("
                 + monitor.problem()
-                + "; it still counts for the majority",
-            "start it again, with the application that it is a part of; if its host is gone for"
-                + " good, give another one its place (page Operations)"
+                + ")."
+                + (facts.watching().isEmpty() || facts.lacksVotes()
+                    ? ""
+                    : " Enough other monitors can vote for a failover."),
+            "Start the application that hosts it. If its host is permanently lost,"
+                + " replace the monitor (see runbook.md#too-few-monitors-are-left in the"
+                + " manual)."
                 + facts.forgettingSentinels());
   }
 
@@ -92,7 +102,7 @@ final class MonitorRules {
                 Finding.at(
                     rule(field, r.getKey()),
                     r.getValue().stream().map(MonitorFacts::address).toList(),
-                    "say: " + Remarks.what(r.getKey()),
+                    Remarks.what(r.getKey()) + ".",
                     Remarks.mend(r.getKey())));
   }
 
@@ -120,7 +130,7 @@ final class MonitorRules {
             .collect(
                 Collectors.groupingBy(
                     m ->
-                        m.masterAddress().map(NodeAddress::toString).orElse("nobody")
+                        m.masterAddress().map(NodeAddress::toString).orElse("no master")
                             + " in epoch "
                             + m.field("config-epoch"),
                     TreeMap::new,
@@ -131,13 +141,14 @@ final class MonitorRules {
             Finding.at(
                 Rule.MONITORS_DISAGREE,
                 facts.watching().stream().map(MonitorFacts::address).toList(),
-                "disagree: "
+                "The monitors report different masters or epochs: "
                     + views.entrySet().stream()
-                        .map(v -> v.getKey() + " for " + names(v.getValue()))
+                        .map(v -> v.getKey() + " according to " + names(v.getValue()))
                         .collect(Collectors.joining("; "))
-                    + ": clients may be sent to different nodes",
-                "during a failover wait; else see that all monitors reach each other and the"
-                    + " nodes, and that none was started with an old config file"));
+                    + ". Clients may be sent to different nodes.",
+                "If a failover is in progress, wait. Otherwise check that all monitors"
+                    + " reach each other and the nodes, and that none was started with an old"
+                    + " configuration file."));
   }
 
   private static String names(List<MonitorFacts> monitors) {
@@ -153,12 +164,12 @@ final class MonitorRules {
                     Finding.at(
                         Rule.MASTER_SEEN_DOWN,
                         List.of(m.address()),
-                        "calls the master "
+                        "The monitor has marked master "
                             + m.masterAddress().map(NodeAddress::toString).orElse("?")
-                            + " down ("
+                            + " as down ("
                             + m.opinion()
-                            + ")",
-                        "if the master answers, look at network and login between the two"));
+                            + ").",
+                        "If the master is running, check the network and the monitor's credentials."));
     Stream<Finding> tilt =
         facts.watching().stream()
             .filter(MonitorFacts::tilt)
@@ -167,9 +178,9 @@ final class MonitorRules {
                     Finding.at(
                         Rule.TILT,
                         List.of(m.address()),
-                        "is in TILT: its process stalled or its clock jumped, and it judges nobody"
-                            + " for 30 s",
-                        "give it CPU; a pause of more than 2 s is not normal"));
+                        "The monitor is in TILT mode, because its process was paused or its clock"
+                            + " jumped. It detects no failures for up to 30 s.",
+                        "Check the process for CPU starvation and for pauses longer than 2 s."));
     return Stream.concat(down, tilt);
   }
 
@@ -193,13 +204,17 @@ final class MonitorRules {
                 Finding.at(
                     Rule.MONITORS_DIFFER,
                     facts.monitors(m -> true),
-                    "differ in " + String.join("; ", differing) + ": who leads decides how",
-                    "SENTINEL SET " + facts.group() + " <option> <value> on each")),
+                    "The monitors' settings differ: "
+                        + String.join("; ", differing)
+                        + ". A failover uses the settings of the monitor that leads it.",
+                    "Run SENTINEL SET " + facts.group() + " <option> <value> on each monitor.")),
         Finding.ifAny(
             facts.monitors(m -> m.number("down-after-milliseconds") < SHORTEST_DOWN_AFTER),
             Rule.DOWN_AFTER_SHORT,
-            "take a silence of less than 500 ms for death: a slow command or a pause of the master"
-                + " starts a failover",
-            "SENTINEL SET " + facts.group() + " down-after-milliseconds 2000 on each"));
+            "down-after-milliseconds is below 500. A slow command or a short pause of"
+                + " the master can start a failover.",
+            "Run SENTINEL SET "
+                + facts.group()
+                + " down-after-milliseconds 2000 on each monitor."));
   }
 }

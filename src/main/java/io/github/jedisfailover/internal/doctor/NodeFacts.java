@@ -31,6 +31,9 @@ public record NodeFacts(
   /** In the place of a password that is set. */
   public static final String SECRET = "(set)";
 
+  /** The {@link #problem} of an address whose {@code INFO} has no role. */
+  public static final String NOT_A_SERVER = "this is not a Redis server, but probably a monitor";
+
   public NodeFacts {
     config = Map.copyOf(config);
   }

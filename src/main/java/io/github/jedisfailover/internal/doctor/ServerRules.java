@@ -51,19 +51,20 @@ final class ServerRules {
         Finding.ifAny(
             facts.nodes(n -> locked && n.setting("masterauth").filter(String::isEmpty).isPresent()),
             Rule.MASTERAUTH_MISSING,
-            "have no masterauth although the group has a password: after a failover they cannot"
-                + " follow the new master",
-            "CONFIG SET masterauth (and masteruser for an ACL user) on all nodes, the master too");
+            "masterauth is not set although the group has a password. A node without it"
+                + " cannot replicate from the new master after a failover.",
+            "Set masterauth (and masteruser for an ACL user) on all nodes, including"
+                + " the master.");
     return Stream.concat(
         missing,
         Finding.ifAny(
             facts.nodes(ServerRules::open),
             Rule.OPEN_TO_ALL,
-            "let anybody in who can reach them: no password, no protected mode (before Redis 7.0"
-                + " bind ends it), and bind is not only the loopback",
-            "set requirepass (or ACL users) and masterauth; protected-mode yes alone would lock out"
-                + " replicas and clients. If a firewall lets in friends only, --ignore"
-                + " open-to-all"));
+            "Redis accepts connections from other hosts without a password. Protected"
+                + " mode is off or, before Redis 7.0, disabled by bind.",
+            "Set requirepass (or ACL users) and masterauth. Protected mode alone would"
+                + " lock out replicas and clients. If a firewall restricts access, use"
+                + " --ignore open-to-all."));
   }
 
   /** INFO cannot always show that a server at a member's former address is not that member. */
@@ -74,10 +75,10 @@ final class ServerRules {
                 n.access().open().equals(Optional.of(true))
                     && !loopbackOnly(n.setting("bind").orElse("127.0.0.1"))),
         Rule.PASSWORD_UNSET,
-        "need no password: if a server of another group gets the address of a node, the monitors"
-            + " may make it a replica, which deletes its data",
-        "use one password per group (requirepass and masterauth, or an ACL user), so that a foreign"
-            + " server rejects the monitors' commands");
+        "No password is required. If a server of another group gets the address of"
+            + " a node, the monitors may make it a replica, which deletes its data.",
+        "Use one password per group (requirepass and masterauth, or an ACL user),"
+            + " so that a foreign server rejects the monitors' commands.");
   }
 
   /** Before 7.0 the protected mode protects only those that have no {@code bind}. */
@@ -117,8 +118,10 @@ final class ServerRules {
             Finding.at(
                 Rule.SETTINGS_DIFFER,
                 told.stream().map(NodeFacts::address).toList(),
-                "differ in " + String.join("; ", differing) + ": after a failover other rules hold",
-                "CONFIG SET the same values on all nodes, then CONFIG REWRITE"));
+                "The nodes' settings differ: "
+                    + String.join("; ", differing)
+                    + ". The master's behaviour changes after a failover.",
+                "Set the same values on all nodes with CONFIG SET, then run CONFIG REWRITE."));
   }
 
   private static Map<String, List<NodeFacts>> by(
@@ -139,13 +142,14 @@ final class ServerRules {
             Finding.at(
                 Rule.VERSIONS_DIFFER,
                 facts.answering().stream().map(NodeFacts::address).toList(),
-                "run different releases ("
+                "The nodes run different releases ("
                     + versions.entrySet().stream()
                         .map(v -> v.getKey() + " on " + names(v.getValue()))
                         .collect(Collectors.joining(", "))
-                    + "): an older one cannot copy a newer one, nor Valkey a Redis 7.4 or later, once"
-                    + " that is the master",
-                "upgrade the replicas first, then switch over, then upgrade the old master"));
+                    + "). An older release may be unable to replicate from a newer master, and"
+                    + " Valkey cannot replicate from Redis 7.4 or later.",
+                "Upgrade the replicas first, then run a switchover, then upgrade the old"
+                    + " master."));
   }
 
   private static Stream<Finding> clocks(Facts facts) {
@@ -164,10 +168,10 @@ final class ServerRules {
             Finding.at(
                 Rule.CLOCKS_DIFFER,
                 told.stream().map(NodeFacts::address).toList(),
-                "have clocks that differ by at least "
+                "The nodes' clocks differ by at least "
                     + (latest - earliest)
-                    + " ms: keys expire earlier or later after a failover",
-                "run an NTP daemon on each host"));
+                    + " ms. Keys expire earlier or later after a failover.",
+                "Run an NTP daemon on each host."));
   }
 
   private static Stream<Finding> kept(Facts facts) {
@@ -180,33 +184,35 @@ final class ServerRules {
                         && n.info().fields().containsKey("config_file")
                         && n.info().field("config_file").isEmpty()),
             Rule.CONFIG_NOT_KEPT,
-            "run without a config file: after a restart they have forgotten CONFIG SET and whom"
-                + " they followed, and an old master comes back as a master",
-            "start redis-server with a config file that it may write"),
+            "Redis runs without a configuration file. A restart discards CONFIG SET and"
+                + " REPLICAOF, so a former master comes back as a master.",
+            "Start redis-server with a writable configuration file."),
         Finding.ifAny(
             facts.nodes(n -> n.config().isEmpty()),
             Rule.SETTINGS_UNSEEN,
-            "do not tell their settings: most checks were left out",
-            "log in as a user with +config|get (and +acl|getuser); where a managed service gives"
-                + " that to nobody, look there for persistence and min-replicas-to-write"));
+            "CONFIG GET was rejected, so most checks were skipped.",
+            "Authenticate as a user with +config|get and +acl|getuser. On a managed"
+                + " service, check persistence and min-replicas-to-write in the provider's"
+                + " settings."));
   }
 
   private static Stream<Finding> feeding(Facts facts) {
     return Finding.ifAny(
         facts.nodes(n -> n.setting("repl-disable-tcp-nodelay").filter("yes"::equals).isPresent()),
         Rule.REPLICAS_FED_LATE,
-        "let their replicas be up to 40 ms behind (repl-disable-tcp-nodelay yes): for so long after"
-            + " a write the master serves the reads that must see it",
-        "CONFIG SET repl-disable-tcp-nodelay no, unless the network between them is scarce");
+        "Replication is delayed by up to 40 ms (repl-disable-tcp-nodelay yes)."
+            + " During that time the master serves the reads that must see a write.",
+        "Run CONFIG SET repl-disable-tcp-nodelay no, unless bandwidth between the"
+            + " nodes is limited.");
   }
 
   private static Stream<Finding> memory(Facts facts) {
     return Finding.ifAny(
         facts.nodes(n -> n.setting("maxmemory").filter("0"::equals).isPresent()),
         Rule.MAXMEMORY_UNSET,
-        "have no maxmemory: a server that outgrows its host is killed by the system, and so is the"
-            + " replica that takes over",
-        "CONFIG SET maxmemory below the host's memory, with room for a fork");
+        "maxmemory is not set. The operating system kills a server that runs out of"
+            + " memory, and then the replica that takes over.",
+        "Set maxmemory below the host's memory, and leave room for a fork.");
   }
 
   /** Reads do not travel: the master counts only those that it serves itself. */
@@ -222,14 +228,14 @@ final class ServerRules {
             Finding.at(
                 Rule.EVICTS_WHAT_IS_READ,
                 facts.master().stream().map(NodeFacts::address).toList(),
-                "evicts what was used least ("
+                "The master evicts the least used keys ("
                     + byUse.get()
-                    + ") and does not see the reads that "
+                    + ") but does not see the reads on "
                     + facts.read().stream()
                         .map(NodeAddress::toString)
                         .collect(Collectors.joining(", "))
-                    + " serve: what is read most there may go first",
-                "have the cache read from the master (readFrom masterPreferred); all else may stay"
-                    + " with the replicas"));
+                    + ". Keys that are often read from replicas may be evicted first.",
+                "Read cache entries from the master (readFrom masterPreferred). Other reads"
+                    + " can stay on the replicas."));
   }
 }

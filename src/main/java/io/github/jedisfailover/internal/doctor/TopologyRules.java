@@ -33,16 +33,24 @@ final class TopologyRules {
                     Map.Entry::getKey,
                     TreeMap::new,
                     Collectors.mapping(Map.Entry::getValue, Collectors.toList())));
-    return reasons.entrySet().stream()
-        .map(
-            r ->
-                Finding.at(
-                    Rule.ANSWER_REFUSED,
-                    r.getValue(),
-                    "live, but answer with an error and were not checked: " + r.getKey(),
-                    "name a user and password that may ask (--user and --password-file; for"
-                        + " monitors --sentinel-user and --sentinel-password-file), nodes with"
-                        + " --nodes and monitors with --sentinels"));
+    return reasons.entrySet().stream().map(r -> refused(r.getValue(), r.getKey()));
+  }
+
+  private static Finding refused(List<NodeAddress> where, String problem) {
+    boolean wrongPort =
+        problem.equals(MonitorFacts.NOT_A_MONITOR) || problem.equals(NodeFacts.NOT_A_SERVER);
+    return Finding.at(
+        Rule.ANSWER_REFUSED,
+        where,
+        (wrongPort
+            ? "Wrong port: " + problem + "."
+            : "The check was rejected with an error: " + problem),
+        wrongPort
+            ? "Use --nodes for Redis servers (usually port 6379) and --sentinels for"
+                + " monitors (usually port 26379)."
+            : "Check the credentials and their ACL permissions: --user and"
+                + " --password-file for nodes, --sentinel-user and --sentinel-password-file"
+                + " for monitors.");
   }
 
   private static Stream<Finding> silent(Facts facts) {
@@ -55,22 +63,22 @@ final class TopologyRules {
                     : Finding.at(
                         Rule.NODE_SILENT,
                         List.of(n.address()),
-                        "does not answer: " + n.problem(),
-                        "start it or let it be reached" + facts.forgetting()));
+                        "The node is unreachable (" + n.problem() + ").",
+                        "Start the server, or check the network." + facts.forgetting()));
   }
 
   private static Finding unreachable(Facts facts, NodeFacts node) {
     return Finding.at(
         Rule.ADDRESS_UNREACHABLE,
         List.of(node.address()),
-        "is announced and alive for others, but cannot be reached from here ("
+        "The node's announced address is unreachable from this host ("
             + node.problem()
-            + ")"
-            + alias(facts, node).map(a -> "; it is the node that answers at " + a).orElse("")
-            + ": clients here cannot follow a failover to it",
-        "set replica-announce-ip and replica-announce-port (of a monitor: sentinel announce-ip and"
-            + " announce-port) to what all can dial, or give clients an addressMap (and this"
-            + " program --address-map). If it died just now, look again in a moment");
+            + "), although other hosts reach it."
+            + alias(facts, node).map(a -> " The same node responds at " + a + ".").orElse("")
+            + " Clients on this host cannot use it after a failover.",
+        "Set replica-announce-ip and replica-announce-port to an address that all"
+            + " hosts can reach, or give clients an addressMap and this program"
+            + " --address-map. If the node has just failed, check again in a moment.");
   }
 
   /** A monitor, its master or a replica of it says that it is there. */
@@ -111,13 +119,13 @@ final class TopologyRules {
           Finding.at(
               Rule.NO_MASTER,
               facts.nodes().stream().map(NodeFacts::address).toList(),
-              "no node that answers says that it is a master: clients here cannot write",
-              facts.lacksMajority()
-                  ? "too few monitors are left to agree on another one. Start them again; or decide"
-                      + " for them: jedis-failover settle shows what each node holds"
-                  : "if monitors are at work wait for their failover; if it is only out of reach"
-                      + " from here, mend that; else promote a replica: command promote or, with"
-                      + " monitors, settle"));
+              "No reachable node is a master. Clients on this host cannot write.",
+              facts.lacksVotes()
+                  ? "Too few monitors can vote for a failover. Start the missing monitors, or"
+                      + " choose the master with jedis-failover settle."
+                  : "If the master is running, fix the network path to it. If a failover is in"
+                      + " progress, wait. Otherwise choose a master with jedis-failover settle, or"
+                      + " with promote if the group has no monitors."));
     }
     if (masters.size() == 1) {
       return Stream.empty();
@@ -126,12 +134,12 @@ final class TopologyRules {
         Finding.at(
             Rule.SEVERAL_MASTERS,
             masters.stream().map(NodeFacts::address).toList(),
-            "say that they are masters"
-                + facts.master().map(m -> "; the group's is " + m.address()).orElse("")
-                + ": what is written to another one is lost when it is demoted",
-            "monitors demote one that came back within seconds: look again. Else jedis-failover"
-                + " settle shows what each holds, and makes one of them the master; where nobody"
-                + " monitors them REPLICAOF <host> <port> on the others"));
+            "Several nodes are masters (split brain)."
+                + facts.master().map(m -> " The group's master is " + m.address() + ".").orElse("")
+                + " Writes to any other master are lost when it is demoted.",
+            "Check again: monitors demote a former master within seconds. If both"
+                + " remain, choose one with jedis-failover settle. Without monitors, run"
+                + " REPLICAOF <host> <port> on the others."));
   }
 
   /** One that refuses to answer may be the master. */
@@ -150,8 +158,8 @@ final class TopologyRules {
           Finding.at(
               Rule.NO_REPLICA,
               List.of(master.get().address()),
-              "has no replica: when it dies there is nobody to take over",
-              "start a second server with replicaof <host> <port> of this one"));
+              "The master has no replica, so no failover is possible.",
+              "Start a second server with replicaof set to this master."));
     }
     boolean noCandidate =
         !replicas.isEmpty()
@@ -161,8 +169,8 @@ final class TopologyRules {
             Finding.at(
                 Rule.NO_CANDIDATE,
                 replicas.stream().map(NodeFacts::address).toList(),
-                "all have replica-priority 0: none may be promoted, no failover can happen",
-                "CONFIG SET replica-priority 100 on those that may become the master"))
+                "All replicas have replica-priority 0, so no failover is possible.",
+                "Run CONFIG SET replica-priority 100 on the replicas that may be promoted."))
         : Stream.empty();
   }
 
@@ -180,13 +188,14 @@ final class TopologyRules {
             ? Finding.at(
                 Rule.UNMONITORED,
                 where,
-                "is watched by no monitor: when it dies nobody promotes a replica",
-                "run three monitors (or Sentinels) on three hosts, or be ready to promote by hand;"
-                    + " where a managed service does that, --ignore unmonitored")
+                "No monitor watches the master, so there is no automatic failover.",
+                "Run three monitors or Redis Sentinels on three hosts, or be prepared to"
+                    + " promote a replica manually. If a managed service handles failover, use"
+                    + " --ignore unmonitored.")
             : Finding.at(
                 Rule.MONITORS_UNSEEN,
                 where,
-                "has monitors (" + watchers + ") that were not checked",
-                "name them with --sentinels"));
+                "The master has monitors (" + watchers + ") that were not checked.",
+                "Give the address of a monitor with --sentinels."));
   }
 }

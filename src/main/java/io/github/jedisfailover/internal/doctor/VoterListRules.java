@@ -54,12 +54,13 @@ final class VoterListRules {
     return Finding.at(
         Rule.MONITOR_LISTS_DIFFER,
         List.of(one.address(), other.address()),
-        "have different lists of monitors, "
+        "The monitors have different lists of monitors: ["
             + String.join(", ", list(one, facts))
-            + " and "
+            + "] and ["
             + String.join(", ", list(other, facts))
-            + ": each list has a majority of its own, and two masters can be elected",
-        "give all applications the same voters and restart them one by one; Redis Sentinels find"
-            + " each other where all reach the master");
+            + "]. Each list can form its own majority and elect a master (split brain).",
+        "Configure the same monitors in all applications and restart them one at a"
+            + " time. Redis Sentinels discover each other if all of them reach the"
+            + " master.");
   }
 }

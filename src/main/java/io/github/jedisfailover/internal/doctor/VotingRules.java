@@ -16,7 +16,9 @@ final class VotingRules {
     if (facts.watching().isEmpty()) {
       return Stream.empty();
     }
-    return Stream.of(number(facts), quorum(facts), withheld(facts), hosts(facts)).flatMap(s -> s);
+    return Stream.of(
+            number(facts), quorum(facts), withheld(facts), stateMissing(facts), hosts(facts))
+        .flatMap(s -> s);
   }
 
   private static Stream<Finding> number(Facts facts) {
@@ -27,16 +29,18 @@ final class VotingRules {
               Rule.TOO_FEW_MONITORS,
               facts.monitors(m -> true),
               voters == 1
-                  ? "is the only monitor: without it there is no failover"
-                  : "are only two monitors: without one of them no majority can elect a leader",
-              "run three, on three hosts"));
+                  ? "The group has only one monitor. If it fails, no failover is possible."
+                  : "The group has only two monitors. If one fails, no failover is possible.",
+              "Run three monitors on three hosts."));
     }
     return Finding.ifAny(
         facts.monitors(m -> m.monitors() < voters),
         Rule.MONITOR_UNKNOWN_TO_OTHERS,
-        "know fewer than the " + voters + " monitors that others know: they count another majority",
-        "see that all monitors reach the master, where they meet, and that voters are configured"
-            + " alike");
+        "Fewer monitors are known here than the "
+            + voters
+            + " that others know, so the monitors calculate different majorities.",
+        "Configure the same list of monitors everywhere. Check that Redis Sentinels"
+            + " reach the master, through which they discover each other.");
   }
 
   private static Stream<Finding> quorum(Facts facts) {
@@ -52,35 +56,36 @@ final class VotingRules {
           Finding.at(
               Rule.QUORUM_UNREACHABLE,
               failing.stream().map(MonitorFacts::address).toList(),
-              "cannot carry out a failover: quorum "
+              "No failover is possible with a quorum of "
                   + first.field("quorum")
-                  + ", "
+                  + " and "
                   + voters
-                  + " monitors"
+                  + " known monitors"
                   + (first.quorumCheck().startsWith("NOQUORUM")
-                      ? " (" + first.quorumCheck() + ")"
-                      : ""),
+                      ? " (" + first.quorumCheck() + ")."
+                      : "."),
               first.number("quorum") > voters
                   ? set(facts, majority)
-                  : "start the monitors that are missing, and see that all reach each other. If the"
-                      + " master dies before that: jedis-failover settle"));
+                  : "Start the missing monitors and check that all monitors reach each other."
+                      + " If the master fails before that, choose a new one with jedis-failover"
+                      + " settle."));
     }
     return Stream.concat(
         Finding.ifAny(
             facts.monitors(m -> voters >= ENOUGH && m.number("quorum") == voters),
             Rule.QUORUM_NEEDS_ALL,
-            "have a quorum of all "
+            "The quorum requires all "
                 + voters
-                + " monitors: when one is lost, with the master's host"
-                + " perhaps, there is no failover",
+                + " monitors. If one fails, for example with the master's host, no failover"
+                + " is possible.",
             set(facts, majority)),
         Finding.ifAny(
             facts.monitors(m -> m.number("quorum") >= 0 && m.number("quorum") < majority),
             Rule.QUORUM_BELOW_MAJORITY,
-            "have a quorum below the majority of "
+            "The quorum is below the majority of "
                 + majority
-                + ": a few monitors with a bad network"
-                + " start failovers of a healthy master",
+                + ". A minority of monitors with network problems can start a failover of a"
+                + " healthy master.",
             set(facts, majority)));
   }
 
@@ -90,20 +95,38 @@ final class VotingRules {
     if (silent.isEmpty()) {
       return Stream.empty();
     }
-    boolean lost = facts.watching().size() - silent.size() <= facts.voters() / 2;
     return Stream.of(
         Finding.at(
             Rule.VOTES_WITHHELD,
             silent.stream().map(MonitorFacts::address).toList(),
-            "cannot store votes, so none comes from there"
-                + (lost ? ", and no failover is possible: " : ": ")
-                + silent.get(0).votesWithheld(),
-            "make room on the disk of its state directory, and let it be written: the monitor votes"
-                + " again within 10 s"));
+            "A monitor that cannot store its state does not vote ("
+                + silent.get(0).votesWithheld()
+                + ")."
+                + consequence(facts),
+            "Free disk space and make the state directory writable. The monitor then"
+                + " votes again within 10 s."));
+  }
+
+  private static Stream<Finding> stateMissing(Facts facts) {
+    boolean copies = facts.watching().stream().anyMatch(m -> m.copies() > 0);
+    return Finding.ifAny(
+        facts.monitors(MonitorFacts::stateMissing),
+        Rule.VOTES_WITHHELD,
+        "A monitor without saved state (first start, or no stateDirectory) cannot"
+            + " vote until it has heard from the other monitors."
+            + consequence(facts),
+        "Start the missing monitors"
+            + (copies
+                ? ". With copies, all of them must respond once."
+                : ", or wait about 20 s after a majority of the monitors has started."));
+  }
+
+  private static String consequence(Facts facts) {
+    return facts.lacksVotes() ? " No failover is possible." : "";
   }
 
   private static String set(Facts facts, int quorum) {
-    return "SENTINEL SET " + facts.group() + " quorum " + quorum + " on each";
+    return "Run SENTINEL SET " + facts.group() + " quorum " + quorum + " on each monitor.";
   }
 
   private static Stream<Finding> hosts(Facts facts) {
@@ -124,12 +147,12 @@ final class VotingRules {
     return Finding.at(
         harmless ? Rule.MONITORS_SHARE_HOST : Rule.MONITORS_ON_ONE_HOST,
         monitors.stream().map(MonitorFacts::address).toList(),
-        "are on one host ("
+        "These monitors run on the same host ("
             + host
             + ")"
             + (harmless
-                ? ": they are lost together"
-                : ": without it no majority is left, and no failover possible"),
-        "run each monitor on a host of its own");
+                ? " and fail together."
+                : ". If that host fails, no majority is left and no failover is possible."),
+        "Run each monitor on a separate host.");
   }
 }

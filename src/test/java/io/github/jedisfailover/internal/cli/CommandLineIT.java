@@ -125,7 +125,7 @@ class CommandLineIT {
     assertThat(stranger.get("error").getAsString()).contains("NOGOODSLAVE");
     assertThat(stranger.get("status").getAsInt()).isEqualTo(Exit.REFUSED);
     assertThat(Printed.here("promote", replica, "-n", replica).ends(Exit.REFUSED).err())
-        .contains("monitors, which would undo a promotion by hand");
+        .containsIgnoringWhitespaces("monitors, which would undo a manual promotion");
     Printed.here("promote", replica, "-s", sentinel).ends(Exit.USAGE);
     Printed.here("switchover", "-n", replica).ends(Exit.USAGE);
     assertThat(Printed.here("status", "-s", sentinel, "-m", "nosuch").ends(Exit.FINDINGS).out())

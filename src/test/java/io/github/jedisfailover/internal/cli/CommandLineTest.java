@@ -21,13 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import picocli.CommandLine.ParseResult;
 
 /** What needs no server. */
 class CommandLineTest {
   private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "status", "switchover", "promote", "doctor"})
+  @ValueSource(strings = {"", "status", "switchover", "promote", "settle", "doctor"})
   void helpFitsTheTerminalAndThePageHasEveryOption(String command) throws IOException {
     Printed help = Printed.here(words(command + " --help")).ends(Exit.FINE);
     assertThat(help.out().lines()).allMatch(l -> l.length() <= Terminal.WIDTH);
@@ -44,22 +45,22 @@ class CommandLineTest {
       delimiter = '|',
       textBlock =
           """
-          ''                        | a command must be given
-          status                    | the deployment must be named: --sentinels, --nodes
+          ''                        | No command was given
+          status                    | No deployment was given. Use --sentinels, --nodes
           stauts                    | Unmatched argument at index 0: 'stauts'
           status -n a:1 --nosuch    | Unknown option: '--nosuch'
-          status -n a               | nodes: address must be host:port, was 'a'
+          status -n a:x             | nodes: address must be host:port with a numeric port, was 'a:x'
           status -n a:1 --watch=0   | --watch must be 1..3600 (seconds), was 0
           status -n a:1 --timeout 5 | --timeout must be a duration with its unit
-          status -n a:1 --user x    | password must be set when user is, was not set
-          status -u redis://a       | the URI must start with redis+failover://
+          status -n a:1 --user x    | password must be set when user is set
+          status -u http://a        | the URI must start with redis+failover://
           status -u redis+failover://a?x=1 | unknown setting 'x'
-          status -n a:1 --password-file /nosuch | --password-file must be a file that can be read
-          doctor -n a:1 --ignore x  | --ignore must be of [no-master,
+          status -n a:1 --password-file /nosuch | --password-file must be a readable file
+          doctor -n a:1 --ignore x  | --ignore must be one of [no-master,
           doctor -n a:1 --fail-on x | Invalid value for option '--fail-on'
           doctor -n a:1 --sample 61 | --sample must be 0..60 (seconds), was 61
           promote -n a:1            | Missing required parameter: 'HOST:PORT'
-          promote b:1 -s a:1        | promote is for nodes that no monitor watches
+          promote b:1 -s a:1        | promote is for groups without monitors
           switchover -n a:1         | switchover needs --sentinels
           """)
   void wrongUseIsExplained(String line, String message) {
@@ -77,6 +78,14 @@ class CommandLineTest {
 
   private static String[] words(String line) {
     return Stream.of(line.trim().split(" +")).filter(w -> !w.isEmpty()).toArray(String[]::new);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"status", "switchover", "settle", "doctor"})
+  void monitorsIsAnAliasOfSentinels(String command) {
+    ParseResult parsed =
+        CommandLineModel.program().commandLine().parseArgs(command, "--monitors", "m1:26379");
+    assertThat(parsed.subcommand().matchedOptionValue("--sentinels", "")).isEqualTo("m1:26379");
   }
 
   @Test
@@ -150,6 +159,11 @@ class CommandLineTest {
             .toList();
     assertThat(help).hasSize(6);
     assertThat(page()).containsAll(help);
+  }
+
+  @Test
+  void thePageHasTheHeadingThatOperatorsSearchFor() throws IOException {
+    assertThat(page()).contains("## Authentication and TLS").noneMatch(l -> l.matches("#+ login"));
   }
 
   @Test

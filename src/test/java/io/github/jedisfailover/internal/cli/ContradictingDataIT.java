@@ -123,7 +123,7 @@ class ContradictingDataIT {
           .as("clients wait")
           .isEmpty();
       assertThat(Printed.here("settle", "-s", voter).ends(Exit.FINE).out())
-          .contains(replica + " has all that the others have", "settle " + replica);
+          .contains(replica + " has all the data of the other", "settle " + replica);
       master.command("CONFIG", "SET", "repl-diskless-sync-delay", "0");
       Path files = servers.scratch("saved-" + masterWins);
 

@@ -46,7 +46,7 @@ class GroupChoiceIT {
   void aWrongNameIsAnsweredWithThoseThereAre() {
     RedisGroup group = watch("orders");
     assertThat(Printed.here("status", "-s", monitor, "-m", "order").ends(Exit.FINDINGS).out())
-        .contains("does not watch a group named 'order', but orders");
+        .containsIgnoringWhitespaces("does not watch a group named 'order'. It watches orders");
     for (String command : new String[] {"switchover", "settle"}) {
       assertThat(flat(Printed.here(command, "-s", monitor, "-m", "order").ends(Exit.USAGE).err()))
           .contains("must be a group that the monitors watch (orders), was 'order'");
@@ -54,7 +54,7 @@ class GroupChoiceIT {
     String uri = "redis+failover://" + group.master() + "?sentinels=" + monitor;
     assertThat(Printed.here(Map.of(ConnectionOptions.URI, uri), "status").ends(Exit.FINDINGS).out())
         .as("what a client with this URI asks for")
-        .contains("does not watch a group named 'mymaster', but orders");
+        .containsIgnoringWhitespaces("does not watch a group named 'mymaster'. It watches orders");
   }
 
   @Test
@@ -63,7 +63,8 @@ class GroupChoiceIT {
     RedisGroup carts = watch("carts");
     for (String command : new String[] {"status", "doctor", "switchover", "settle"}) {
       assertThat(flat(Printed.here(command, "-s", monitor).ends(Exit.USAGE).err()))
-          .isEqualTo("--master-name must say which group is meant: carts, orders");
+          .isEqualTo(
+              "The monitors watch several groups. Choose one with --master-name: carts, orders");
     }
     assertThat(Printed.here("status", "-s", monitor, "-m", "carts").ends(Exit.FINE).out())
         .startsWith("carts: master " + carts.master())
@@ -76,9 +77,9 @@ class GroupChoiceIT {
     watch("orders");
     assertThat(Printed.here("status", "-s", monitor).ends(Exit.FINE).out())
         .startsWith("mymaster: master " + usual.master())
-        .contains("watch other groups too, see --master-name: orders");
+        .contains("also watch these groups (see --master-name): orders");
     assertThat(Printed.here("doctor", "-s", monitor, "--sample=0").out())
-        .contains("watch other groups too, see --master-name: orders");
+        .contains("also watch these groups (see --master-name): orders");
   }
 
   private static String flat(String text) {

@@ -66,9 +66,9 @@ class SettleIT {
       Printed.here("switchover", "-s", one).ends(Exit.UNREACHABLE);
 
       assertThat(Printed.here("doctor", "-s", one, "--sample=0").out())
-          .contains("jedis-failover settle");
+          .containsIgnoringWhitespaces("jedis-failover settle");
       assertThat(Printed.here("settle", "-s", one).ends(Exit.FINE).out())
-          .contains("Only 1 of 3 monitors answer", "Nothing was changed");
+          .contains("Only 1 of 3 monitors respond", "Nothing was changed");
       RedisNode next = group.replicas().get(0);
       Printed done = Printed.here("settle", "" + next, "-s", one).ends(Exit.FINE);
       System.out.println(done.out());
@@ -103,10 +103,10 @@ class SettleIT {
       "settle", "" + restored, "-s", "" + monitors.addresses().get(0), "--save-to", missing
     };
     assertThat(Printed.here(order).ends(Exit.REFUSED).err().replaceAll("\\s+", " "))
-        .contains("nothing was changed", "NoSuchFile");
+        .contains("Nothing was changed", "NoSuchFile");
     String[] forced = Arrays.copyOf(order, order.length + 1);
     forced[order.length] = "--force";
     assertThat(Printed.here(forced).ends(Exit.FINE).out().replaceAll("\\s+", " "))
-        .contains("were not saved", "NoSuchFile");
+        .contains("was not saved", "NoSuchFile");
   }
 }

@@ -57,7 +57,8 @@ class StatusAgreementIT {
     eventually(
         () -> {
           assertLogAndHealth("1 of 3 voters of mymaster: no failover possible", SETTLE);
-          assertCommandLine("quorum-unreachable", "cannot carry out a failover", SETTLE);
+          assertCommandLine(
+              "quorum-unreachable", "No failover is possible with a quorum of 2", SETTLE);
           assertThat(ckquorum()).startsWith("NOQUORUM 1 usable").endsWith("authorize a failover");
         });
     monitors.voters().get(1).start();
@@ -92,7 +93,7 @@ class StatusAgreementIT {
 
     awaitObstacle("Clients wait because master " + master + " is down", SETTLE);
     awaitObstacle("No replica may be promoted", replica + " is empty");
-    assertThat(Printed.here("settle", "-s", voter()).out()).contains("Every node that answers");
+    assertThat(Printed.here("settle", "-s", voter()).out()).contains("Every reachable node");
     Printed.here("settle", replica.toString(), "-s", voter()).ends(Exit.FINE);
     assertThat(clients.get(0).set("after", "x")).isEqualTo("OK");
     eventually(() -> assertThat(log.with("No longer true: Clients wait")).isNotEmpty());

@@ -90,6 +90,7 @@ final class Deployment {
     String problem = "";
     boolean refuses;
     boolean tilt;
+    boolean open;
 
     Watcher(String address) {
       host = address.split(":")[0];
@@ -174,6 +175,8 @@ final class Deployment {
                     : MonitorFacts.silent(
                         NodeAddress.parse(address), w.host, w.problem, w.refuses)));
     return new Facts("mymaster", nodes, monitors)
+        .withOpenMonitors(
+            monitors.stream().filter(m -> watchers.get(m.address().toString()).open).toList())
         .watched(rate, read.stream().map(NodeAddress::parse).toList());
   }
 }

@@ -155,6 +155,14 @@ class DoctorTest {
             d -> d.server(TWO).master(),
             Rule.SEVERAL_MASTERS),
         spoil(d -> d.watcher(3).master.put("votes-withheld", "no room"), Rule.VOTES_WITHHELD),
+        spoil(d -> d.watcher(3).master.put("state-missing", "1"), Rule.VOTES_WITHHELD),
+        spoil(d -> d.watcher(3).open = true, Rule.MONITOR_PASSWORD_UNSET),
+        spoil(d -> d.watcher(3).open = true, d -> d.watcher(3).host = "127.0.0.13"),
+        spoil(d -> d.watcher(3).open = true, d -> d.watcher(3).host = "0:0:0:0:0:0:0:1"),
+        spoil(
+            d -> d.watcher(3).open = true,
+            d -> d.watcher(3).host = "fd00:0:0:0:0:0:0:1",
+            Rule.MONITOR_PASSWORD_UNSET),
         spoil(d -> d.watcher(3).master.put("parallel-syncs", "3"), Rule.MONITORS_DIFFER),
         spoil(d -> watchers(d, w -> w.master.put("quorum", "3")), Rule.QUORUM_NEEDS_ALL),
         spoil(
@@ -208,8 +216,7 @@ class DoctorTest {
         .singleElement()
         .satisfies(f -> assertThat(f.rule()).isEqualTo(Rule.ADDRESS_UNREACHABLE))
         .satisfies(f -> assertThat(f.where()).containsExactly(TWO))
-        .satisfies(
-            f -> assertThat(f.what()).contains("it is the node that answers at 192.0.2.7:7003"));
+        .satisfies(f -> assertThat(f.what()).contains("The same node responds at 192.0.2.7:7003"));
 
     NodeFacts given =
         NodeFacts.told(
@@ -242,7 +249,38 @@ class DoctorTest {
     assertThat(mending(deployment)).contains("SENTINEL RESET mymaster");
     deployment.server(MASTER).problem = "refused";
     deployment.watcher(3).problem = "refused";
-    assertThat(mending(deployment)).contains("start it").doesNotContain("RESET");
+    assertThat(mending(deployment)).contains("Start the server").doesNotContain("RESET");
+  }
+
+  /** The monitors report no obstacle until the third one has been missing for downAfter. */
+  @Test
+  void monitorsWithoutStateDoNotCountTowardsAFailover() {
+    Deployment deployment = Deployment.good();
+    deployment.watcher(3).problem = "refused";
+    peers(deployment, p -> p.put("flags", "sentinel,disconnected"));
+    assertThat(finding(deployment, Rule.MONITOR_SILENT).what()).contains("Enough other monitors");
+
+    deployment.watcher(2).master.put("state-missing", "1");
+    assertThat(finding(deployment, Rule.MONITOR_SILENT).what()).doesNotContain("Enough");
+    Finding withheld = finding(deployment, Rule.VOTES_WITHHELD);
+    assertThat(withheld.where()).containsExactly("10.0.1.2:26379");
+    assertThat(withheld.what()).contains("without saved state", "No failover is possible");
+    assertThat(withheld.mend()).contains("or wait");
+
+    watchers(deployment, w -> w.master.put("copies", "1"));
+    assertThat(finding(deployment, Rule.VOTES_WITHHELD).mend()).doesNotContain("wait");
+
+    deployment.server(MASTER).problem = "refused";
+    assertThat(finding(deployment, Rule.NO_MASTER).mend())
+        .startsWith("Too few monitors can vote")
+        .doesNotContain("wait");
+  }
+
+  private static Finding finding(Deployment deployment, Rule rule) {
+    return Doctor.examine(deployment.facts()).stream()
+        .filter(f -> f.rule() == rule)
+        .findFirst()
+        .orElseThrow();
   }
 
   private static String mending(Deployment deployment) {
@@ -258,7 +296,7 @@ class DoctorTest {
     deployment.server(ONE).info.put("master_link_down_since_seconds", "-1");
     assertThat(Doctor.examine(deployment.facts()))
         .singleElement()
-        .satisfies(f -> assertThat(f.what()).contains(MASTER + " since it was started: "));
+        .satisfies(f -> assertThat(f.what()).contains(MASTER + " since it started. "));
     assertThat(deployment.facts().lagSeconds(deployment.facts().nodes().get(1))).isEmpty();
   }
 
