@@ -38,7 +38,8 @@ final class Detection {
     g.term()
         .observe(
             silence > downAfter, unfit || loadsTooLong || refusesWritesThatAnotherWouldTake(g));
-    mark(g, m, g.term().isDown() || g.term().hasFailed() || claimsReplica);
+    boolean replaced = g.promotionSeen() && g.term().hasExited(); // The table no longer decides.
+    mark(g, m, g.term().isDown() || g.term().hasFailed() || claimsReplica || replaced);
   }
 
   /** All that it has taken was copied by then, so nothing is lost. */
