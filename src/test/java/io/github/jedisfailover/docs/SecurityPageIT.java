@@ -1,0 +1,145 @@
+package io.github.jedisfailover.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.cli.Printed;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
+
+/** The three ACL users of the security page can do their jobs, and Redis denies them nothing. */
+class SecurityPageIT {
+  private static final String PORT_PASSWORD = "monitor-port-secret";
+
+  private final RedisServers servers = RedisServers.open();
+  private RedisGroup group;
+  private LocalMonitors monitors;
+
+  @BeforeEach
+  void start() {
+    assumeFalse(servers.binary().version().toString().startsWith("6."), "the lines need Redis 7");
+    group = servers.group(2);
+    List<String> users =
+        PageCommands.blocks().stream()
+            .filter(b -> b.page().endsWith("security.md") && b.name().equals("redis"))
+            .flatMap(b -> b.text().lines())
+            .toList();
+    assertThat(users).hasSize(3);
+    for (String user : users) {
+      group
+          .nodes()
+          .forEach(node -> node.command("ACL", user.substring("ACL ".length()).split(" ")));
+    }
+    ListenerConfig port = ListenerConfig.builder().requirePass(PORT_PASSWORD).build();
+    monitors =
+        LocalMonitors.builder(servers)
+            .downAfter(Duration.ofSeconds(5))
+            .settings((config, voter) -> config.copies(1).listener(port))
+            .start();
+    FailoverConfig asMonitor =
+        FailoverConfig.builder().nodes(group.addresses()).clientConfig(user("monitor")).build();
+    monitors.voters().forEach(voter -> voter.watch(asMonitor));
+    monitors.awaitAgreement(group, group.master());
+  }
+
+  @AfterEach
+  void stop() {
+    if (monitors != null) {
+      monitors.close();
+    }
+    servers.close();
+  }
+
+  private static JedisClientConfig user(String name) {
+    return DefaultJedisClientConfig.builder().user(name).password(name + "-secret").build();
+  }
+
+  @Test
+  void theUsersWorkThroughASwitchoverAndAFailover() {
+    try (RedisFailoverClient redis =
+        RedisFailoverClient.builder()
+            .nodes(group.addresses())
+            .clientConfig(user("app"))
+            .callTimeout(Duration.ofSeconds(60))
+            .copyTimeout(Duration.ofSeconds(30))
+            .monitor(monitors.first())
+            .build()) {
+      use(redis, 1);
+      assertThat(operator("status").out()).contains("master");
+      assertThat(operator("doctor").out())
+          .contains("examined")
+          .doesNotContain("NOPERM", "settings-unseen", "failover-limited", "failover-prevented");
+      assertThat(operator("settle").out()).contains("Nothing was changed");
+
+      RedisNode first = group.master();
+      await().untilAsserted(() -> assertThat(operator("switchover").status()).isZero());
+      RedisNode second = group.awaitMasterOtherThan(first);
+      monitors.awaitAgreement(group, second);
+      use(redis, 2);
+      group.nodes().forEach(node -> assertThat(denials(node)).isEmpty());
+
+      second.kill();
+      monitors.awaitAgreement(group, group.awaitMasterOtherThan(second));
+      use(redis, 3);
+      assertThat(denials(group.master())).isEmpty();
+    }
+  }
+
+  @Test
+  void theMonitorsPortRejectsAnOperatorWithoutThePassword() {
+    Printed status = Printed.here("status", "--sentinels", monitors.addresses().get(0).toString());
+
+    assertThat(status.status()).isEqualTo(3);
+    assertThat(status.out() + status.err()).contains("NOAUTH");
+  }
+
+  private static void use(RedisFailoverClient redis, long round) {
+    assertThat(redis.durable().incr("rounds")).isEqualTo(round);
+    assertThat(redis.durable().setnx("rounds", "0")).isZero();
+    assertThat(redis.get("rounds")).isEqualTo(Long.toString(round));
+    redis.transact(t -> t.del("other"));
+  }
+
+  private Printed operator(String command) {
+    return Printed.here(
+        Map.of(
+            "JEDIS_FAILOVER_PASSWORD",
+            "operator-secret",
+            "JEDIS_FAILOVER_SENTINEL_PASSWORD",
+            PORT_PASSWORD),
+        command,
+        "--user",
+        "operator",
+        "--sentinels",
+        monitors.addresses().get(0).toString());
+  }
+
+  /** Returns each denied command as "user command", except those that the page calls optional. */
+  private static List<String> denials(RedisNode node) {
+    List<String> denied = new ArrayList<>();
+    for (Object entry : (List<?>) node.command("ACL", "LOG", "128")) {
+      List<?> fields = (List<?>) entry;
+      denied.add(
+          fields.get(fields.indexOf("username") + 1)
+              + " "
+              + fields.get(fields.indexOf("object") + 1));
+    }
+    denied.removeIf(d -> d.matches("monitor (config.[gs]et|function.kill)|\\w+ client.setinfo"));
+    return denied;
+  }
+}
