@@ -57,6 +57,7 @@
     <it.forks>4</it.forks>
     <it.apart>alone</it.apart>
     <it.named>false</it.named>
+    <lint.skip>false</lint.skip>
     <jacoco.agent/>
     <what.happens>Building. The first time Maven fetches 200 MB of libraries, which can take some minutes ...${line.separator}</what.happens>
   </properties>
@@ -639,7 +640,8 @@
           </excludes>
           <archive>
             <manifestEntries>
-              <Automatic-Module-Name>io.github.jedisfailover</Automatic-Module-Name>
+              <!-- For the module descriptor. -->
+              <Multi-Release>true</Multi-Release>
             </manifestEntries>
           </archive>
         </configuration>
@@ -708,6 +710,34 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The descriptor is compiled by itself and kept under META-INF, so that the build and the
+                 optional dependencies stay on the class path. -->
+            <id>module-descriptor</id>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <property name="descriptor" location="${project.build.outputDirectory}/META-INF/versions/17"/>
+                <path id="modules">
+                  <restrict>
+                    <path refid="maven.compile.classpath"/>
+                    <name xmlns="antlib:org.apache.tools.ant.types.resources.selectors"
+                          regex="(jedis|redis-authx|commons-pool2|resilience4j|slf4j-api|gson|json|junit|opentest4j|apiguardian|jspecify)-[\w.-]+\.jar$"/>
+                  </restrict>
+                </path>
+                <delete dir="${descriptor}"/>
+                <mkdir dir="${descriptor}"/>
+                <javac srcdir="src/main/module" destdir="${descriptor}" modulepathref="modules"
+                       release="${maven.compiler.release}" includeantruntime="false">
+                  <compilerarg value="--patch-module"/>
+                  <compilerarg value="io.github.jedisfailover=${project.build.outputDirectory}"/>
+                </javac>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <id>sentinel-launcher</id>
             <phase>package</phase>
             <goals>
@@ -762,6 +792,7 @@
                   </filterchain>
                 </loadfile>
               </target>
+              <skip>${lint.skip}</skip>
               <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
@@ -853,6 +884,7 @@
         <version>3.12.0</version>
         <configuration>
           <failOnWarnings>true</failOnWarnings>
+          <legacyMode>true</legacyMode>
           <doclint>all</doclint>
           <quiet>true</quiet>
           <notimestamp>true</notimestamp>
@@ -981,12 +1013,17 @@
       </build>
     </profile>
     <profile>
-      <!-- mvn -q -Pinstall: the library alone, into the local repository; mvn install makes all that is released. -->
+      <!-- mvn -q -Pinstall: the library, its sources and javadoc, and both programs, without tests and checks. -->
       <id>install</id>
       <build>
-        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate process-classes org.apache.maven.plugins:maven-jar-plugin:jar org.apache.maven.plugins:maven-install-plugin:install</defaultGoal>
+        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate package org.apache.maven.plugins:maven-install-plugin:install</defaultGoal>
       </build>
       <properties>
+        <maven.test.skip>true</maven.test.skip>
+        <lint.skip>true</lint.skip>
+        <pmd.skip>true</pmd.skip>
+        <mdep.skip>true</mdep.skip>
+        <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
         <jacoco.skip>true</jacoco.skip>
       </properties>

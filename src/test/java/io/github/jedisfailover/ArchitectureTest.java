@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.anyElementThat;
 import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaAccess.Predicates.target;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.equivalentTo;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
@@ -21,6 +22,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.github.jedisfailover.internal.runtime.OptionalModules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -271,7 +273,7 @@ class ArchitectureTest {
               "internal.runtime",
               "internal.testkit",
               "internal.store"),
-          row("testing.junit", ROOT, "testing"),
+          row("testing.junit", ROOT, "testing", "internal.runtime"),
           row(
               "testing.containers",
               ROOT,
@@ -568,7 +570,8 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage(INTERNAL)
-                .and(not(resideInAnyPackage(HA + ".internal.settings", HA + ".internal.jedis"))))
+                .and(not(resideInAnyPackage(HA + ".internal.settings", HA + ".internal.jedis")))
+                .and(not(equivalentTo(OptionalModules.class))))
         .check(OURS);
   }
 

@@ -69,7 +69,7 @@ class SiteIT {
     Set<String> drawn = words(Files.readString(SITE.resolve("images/rooms.svg")));
     assertThat(drawn).containsAll(words(text.substring(0, text.indexOf("```"))));
     assertThat(Files.readString(SITE.resolve("css/site.css"))).contains("images/rooms.svg");
-    assertThat(Files.readString(SITE.resolve("architecture.html"))).contains("id=\"Rooms\"");
+    assertThat(Files.readString(SITE.resolve("architecture.html"))).contains("id=\"Packages\"");
   }
 
   private static Set<String> words(String text) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.internal.runtime.OptionalModules;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -13,6 +14,10 @@ import org.springframework.core.env.ConfigurableEnvironment;
 final class HealthStatusDefaults implements EnvironmentPostProcessor {
   static final String NAME = "management.endpoint.health.status.order";
   static final String ORDER = "down,out-of-service,degraded,up,unknown";
+
+  static {
+    OptionalModules.makeReadable(); // Boot loads this class before the auto-configurations.
+  }
 
   @Override
   public void postProcessEnvironment(

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.testkit;
 
+import io.github.jedisfailover.internal.runtime.OptionalModules;
 import java.io.IOException;
 import java.nio.file.Path;
 import redis.embedded.core.ExecutableProvider;
@@ -17,6 +18,7 @@ public final class CarriedServer {
    * @throws IllegalStateException if the jar is not on the class path, or has none for this system
    */
   public static Path unpack(Path directory) {
+    OptionalModules.makeReadable();
     try {
       return ExecutableProvider.newJarResourceProvider(directory.toFile()).get().toPath();
     } catch (NoClassDefFoundError e) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.testing.junit;
 
+import io.github.jedisfailover.internal.runtime.OptionalModules;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -28,7 +29,12 @@ public @interface WithReplicatedRedis {
     /** One for all tests of the class, healed before each; data stays. */
     PER_CLASS,
     /** A new one for each test, less than a second each. */
-    PER_TEST
+    PER_TEST;
+
+    static {
+      // Java reads the default value of lifecycle() before it loads the extension.
+      OptionalModules.makeReadable();
+    }
   }
 
   /**
