@@ -81,9 +81,8 @@ public final class EmbeddedMonitor implements AutoCloseable {
     Objects.requireNonNull(metrics, "metrics");
     if (config.listen().isEmpty() && !config.listenAuto()) {
       throw new IllegalArgumentException(
-          "listen must be set to one of the voters "
-              + config.voters()
-              + ", or to auto, to start a monitor, was not set");
+          "listen must be set to start a monitor, was not set. Set it to auto or to one of the monitors "
+              + config.voters());
     }
     EmbeddedMonitor monitor = new EmbeddedMonitor(config, List.copyOf(listeners), metrics);
     try {

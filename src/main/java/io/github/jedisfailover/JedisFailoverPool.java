@@ -290,7 +290,7 @@ public final class JedisFailoverPool extends JedisPool {
       returnObject(resource);
     } catch (RuntimeException e) {
       String client = runtime.observation().figures().client();
-      log.warn("[{}] a Jedis object could not be given back", client, e);
+      log.warn("[{}] cannot return a Jedis instance to the pool", client, e);
     }
   }
 

@@ -3,8 +3,9 @@ package io.github.jedisfailover.exceptions;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * No master could be reached before the call's deadline. The command was certainly not applied: it
- * may be repeated without harm.
+ * No master could be used before the deadline. If a wrong setting makes waiting useless, such as a
+ * password, a database number or missing {@code copies}, the exception is thrown at once. The
+ * command was not applied, so it is safe to retry.
  */
 public class MasterUnavailableException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;

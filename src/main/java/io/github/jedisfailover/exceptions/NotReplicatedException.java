@@ -1,23 +1,23 @@
 package io.github.jedisfailover.exceptions;
 
 /**
- * The master has applied the command, and too few replicas had it in time: it is lost if this
- * master fails before they get it. Thrown under {@link
- * io.github.jedisfailover.config.Durability#REPLICATED} alone, and never repeated behind the
- * caller's back.
+ * The master applied the command, but too few replicas acknowledged it in time. The write is lost
+ * if the master fails before it has been replicated. Only calls with {@link
+ * io.github.jedisfailover.config.Durability#REPLICATED} throw this exception, and the client does
+ * not retry them.
  */
 public class NotReplicatedException extends OutcomeUnknownException {
   private static final long serialVersionUID = 1L;
 
-  /** How many replicas had it. */
+  /** The number of replicas that acknowledged the write. */
   private final int copies;
 
   /**
    * Creates the exception.
    *
-   * @param message command, node, copies and time
-   * @param cause the error that the master answered, or {@code null}
-   * @param copies how many replicas had it when the time was over
+   * @param message the command, the node, the number of acknowledgements and the timeout
+   * @param cause the error reply of the master, or {@code null}
+   * @param copies the number of replicas that acknowledged the write before the timeout
    * @param reply what the call would have returned, or {@code null}
    */
   public NotReplicatedException(String message, Throwable cause, int copies, Object reply) {
@@ -26,9 +26,9 @@ public class NotReplicatedException extends OutcomeUnknownException {
   }
 
   /**
-   * How many replicas had it when the time was over.
+   * Returns the number of replicas that acknowledged the write before the timeout.
    *
-   * @return fewer than the master group asks for
+   * @return a number below the monitors' {@code copies} setting
    */
   public int copies() {
     return copies;

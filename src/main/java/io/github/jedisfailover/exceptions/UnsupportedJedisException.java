@@ -24,7 +24,7 @@ public class UnsupportedJedisException extends IllegalStateException {
     super(
         "Jedis Failover needs Jedis "
             + needed
-            + " or later, on the class path is "
+            + " or later, but the class path has "
             + release(found)
             + ". "
             + remedy(needed));
@@ -33,7 +33,7 @@ public class UnsupportedJedisException extends IllegalStateException {
   }
 
   private static String release(String found) {
-    return found.equals("unknown") ? "an older one" : "Jedis " + found;
+    return found.equals("unknown") ? "an older version" : "Jedis " + found;
   }
 
   private static String remedy(String needed) {
@@ -41,9 +41,9 @@ public class UnsupportedJedisException extends IllegalStateException {
         + needed
         + "</jedis.version> in the <properties> of pom.xml (Maven) or ext['jedis.version'] = '"
         + needed
-        + "' in build.gradle (Gradle); else require redis.clients:jedis:"
+        + "' in build.gradle (Gradle). Otherwise declare a dependency on redis.clients:jedis:"
         + needed
-        + " yourself.";
+        + ".";
   }
 
   /**

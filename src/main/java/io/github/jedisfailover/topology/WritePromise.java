@@ -11,11 +11,13 @@ import java.util.Objects;
  *     holds
  */
 public record WritePromise(int copies, String obstacle) {
-  /** No guarantee: the monitors promote a replica without regard to acknowledgements. */
+  /**
+   * No guarantee: the monitors promote a replica without regard to acknowledgements. A replicated
+   * write fails at once. A source that does not know the setting yet returns another obstacle, and
+   * the write then waits.
+   */
   public static final WritePromise NONE =
-      new WritePromise(
-          0,
-          "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is 0 (Redis Sentinels and static nodes do not support 'copies')");
+      new WritePromise(0, "'copies' is not set on the monitors");
 
   /**
    * Creates a guarantee.

@@ -125,7 +125,7 @@ class BlockedCallersIT {
           .hasMessageContaining(stage.master.address().toString());
       assertThatThrownBy(() -> redis.incr("n"))
           .cause()
-          .hasMessageContaining("1 in use, 1 of them by waiting commands");
+          .hasMessageContaining("1 in use, 1 of them by blocking commands");
     }
   }
 

@@ -76,7 +76,7 @@ class CursorsIT {
       assertThatThrownBy(() -> iteration.collect(new ArrayList<>()))
           .isInstanceOf(CursorLostException.class)
           .hasMessageContaining(scanned.address().toString())
-          .hasMessageContaining("begin again");
+          .hasMessageContaining("Restart the scan");
       assertThatThrownBy(iteration::nextBatchList).isInstanceOf(CursorLostException.class);
     }
   }
@@ -124,7 +124,7 @@ class CursorsIT {
       stage.master.start();
       assertThatThrownBy(iteration::nextBatchList)
           .isInstanceOf(CursorLostException.class)
-          .hasMessageContaining("earlier start");
+          .hasMessageContaining("before a restart");
     }
   }
 

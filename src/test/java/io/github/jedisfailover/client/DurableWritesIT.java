@@ -198,7 +198,7 @@ class DurableWritesIT {
       freezeReplicas();
       assertThatThrownBy(() -> redis.durable().within(Duration.ofMillis(200)).set("k", "2"))
           .isInstanceOf(NotReplicatedException.class)
-          .hasMessageMatching("SET .* only 0 of 1 replicas had it after 1?\\d?\\d ms");
+          .hasMessageMatching("SET .* only 0 of 1 replicas acknowledged it within 1?\\d?\\d ms");
     }
   }
 
@@ -232,7 +232,7 @@ class DurableWritesIT {
       stage.source.leaseNanos = 0;
       assertThatThrownBy(() -> redis.set("k", "2"))
           .isInstanceOf(MasterUnavailableException.class)
-          .hasMessageContaining("cut off");
+          .hasMessageContaining("may be partitioned");
       assertThat(redis.get("k")).isEqualTo("1");
     }
   }
@@ -250,7 +250,7 @@ class DurableWritesIT {
           .isInstanceOfSatisfying(
               OutcomeUnknownException.class,
               e -> assertThat(e.reply()).contains(List.of("jobs", "a")))
-          .hasMessageContaining("cut off");
+          .hasMessageContaining("may be partitioned");
     }
   }
 

@@ -57,8 +57,8 @@ class FailoverIT {
       failTogether(redis);
       stage.switchToOne();
       redis.set("k", "w");
-      assertThat(lines.with("failed calls since the last such line: 1. ")).hasSize(1);
-      assertThat(lines.with("failed calls since the last such line: 3. ")).hasSize(1);
+      assertThat(lines.with("failed calls since the last report: 1. ")).hasSize(1);
+      assertThat(lines.with("failed calls since the last report: 3. ")).hasSize(1);
     }
   }
 
@@ -67,9 +67,9 @@ class FailoverIT {
     try (LogLines lines = LogLines.from(Level.WARN)) {
       try (RedisFailoverClient redis = stage.client()) {
         failTogether(redis);
-        assertThat(lines.with("failed calls since the last such line: 3. ")).isEmpty();
+        assertThat(lines.with("failed calls since the last report: 3. ")).isEmpty();
       }
-      assertThat(lines.with("failed calls since the last such line: 3. ")).hasSize(1);
+      assertThat(lines.with("failed calls since the last report: 3. ")).hasSize(1);
     }
   }
 

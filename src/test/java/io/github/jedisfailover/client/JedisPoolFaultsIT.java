@@ -57,7 +57,8 @@ class JedisPoolFaultsIT {
           .isInstanceOf(MasterUnavailableException.class)
           .hasMessageMatching(
               "Master group 'mymaster': no connection to a master within 5\\d\\d ms"
-                  + " \\([1-9]\\d* attempts; pool '.+': 0 of 8 in use, 0 idle, 0 waiting\\)")
+                  + " \\([1-9]\\d* attempts; pool '.+': 0 of 8 in use, 0 idle, 0 waiting\\)"
+                  + " \\(Connection refused\\)")
           .hasStackTraceContaining("Connection refused");
       stage.source.say(List.of(NodeView.replica(stage.one.address())));
       assertThatThrownBy(pool::getResource)
@@ -108,7 +109,7 @@ class JedisPoolFaultsIT {
     assertThatThrownBy(pool::getResource)
         .isInstanceOf(JedisException.class)
         .hasMessageMatching(
-            "Master group 'mymaster': interrupted after \\d+ ms of waiting for a Jedis object"
+            "Master group 'mymaster': interrupted after \\d+ ms of waiting for a Jedis instance"
                 + " \\(pool '.+': 0 of 1 in use, 0 idle, \\d waiting\\)");
     return Thread.currentThread().isInterrupted();
   }

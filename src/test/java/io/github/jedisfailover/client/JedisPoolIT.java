@@ -191,12 +191,12 @@ class JedisPoolIT {
           .isInstanceOf(JedisException.class)
           .isNotInstanceOf(JedisConnectionException.class)
           .hasMessageMatching(
-              "Master group 'mymaster': no Jedis object was free within [2-9]\\d\\d ms"
+              "Master group 'mymaster': no Jedis instance became free within [2-9]\\d\\d ms"
                   + " \\(pool '.+': 1 of 1 in use, 0 idle, 0 waiting\\)")
           .hasCauseInstanceOf(NoSuchElementException.class);
       pool.setBlockWhenExhausted(false);
       assertThatThrownBy(() -> pool.borrowObject(Duration.ofMinutes(1)))
-          .hasMessageContaining("no Jedis object was free")
+          .hasMessageContaining("no Jedis instance became free")
           .hasCauseInstanceOf(NoSuchElementException.class);
       pool.setMaxTotal(2);
       Jedis second = pool.getResource();

@@ -76,7 +76,7 @@ class LastWordsIT {
           () ->
               assertThatThrownBy(() -> redis.set("key", "value"))
                   .isInstanceOf(MasterUnavailableException.class)
-                  .hasMessageContaining("SET: ")
+                  .hasMessageContaining("SET was not sent: authentication failed")
                   .hasMessageContaining("WRONGPASS")
                   .hasRootCauseInstanceOf(JedisAccessControlException.class));
     }

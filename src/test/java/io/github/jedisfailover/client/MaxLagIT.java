@@ -80,7 +80,7 @@ class MaxLagIT {
         assertThatThrownBy(() -> strict.get("k"))
             .isInstanceOf(ReplicaUnavailableException.class)
             .hasMessageContaining("REPLICA;within=150ms")
-            .hasMessageContaining("no proof");
+            .hasMessageContaining("not known to have caught up");
         assertThat(redis.reading(ReadFrom.REPLICA_PREFERRED.within(BOUND)).get("k")).isEqualTo("v");
         assertThat(redis.reading(ReadFrom.REPLICA_PREFERRED.withinBytes(0)).get("k"))
             .isEqualTo("v");

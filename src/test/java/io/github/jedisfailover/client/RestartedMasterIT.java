@@ -136,7 +136,8 @@ class RestartedMasterIT {
       assertThatThrownBy(() -> redis.set("k", "v"))
           .isInstanceOf(MasterUnavailableException.class)
           .hasMessageContaining("" + stage.master.address())
-          .hasRootCauseMessage("It was started anew and is not judged yet");
+          .hasRootCauseMessage(
+              "The master has restarted, and the monitors have not checked it for data loss yet");
       assertThat(stage.master.calls("set")).isZero();
     }
   }

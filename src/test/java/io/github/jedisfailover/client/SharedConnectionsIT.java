@@ -127,7 +127,7 @@ class SharedConnectionsIT {
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
     assertThat(redis.dump())
         .contains(
-            "shared connection: 19 calls wait, 1 writes are under way", "== Shared connections");
+            "shared connection: 19 calls waiting, 1 writes in flight", "== Shared connections");
 
     stage.switchToOne();
 
@@ -230,7 +230,7 @@ class SharedConnectionsIT {
     FutureTask<Long> first = new FutureTask<>(() -> redis.incr("n"));
     Thread virtual = Threads.virtual().get().newThread(first);
     virtual.start();
-    await().until(() -> redis.dump().contains("1 writes are under way"));
+    await().until(() -> redis.dump().contains("1 writes in flight"));
     Future<Long> other = stage.callers.submit(() -> redis.strlen("k"));
     stage.callers.stayBlocked(other);
 
@@ -255,7 +255,7 @@ class SharedConnectionsIT {
     FutureTask<Long> write = new FutureTask<>(() -> session.rpush("list", "late"));
     Thread virtual = Threads.virtual().get().newThread(write);
     virtual.start();
-    await().until(() -> redis.dump().contains("1 writes are under way"));
+    await().until(() -> redis.dump().contains("1 writes in flight"));
     virtual.interrupt();
     assertThat(failures(List.of(write))).hasSize(1);
 

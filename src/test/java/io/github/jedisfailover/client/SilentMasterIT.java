@@ -63,11 +63,11 @@ class SilentMasterIT {
       redis.set("key", "written");
       stage.syncReplicas();
       stage.master.freeze();
-      awaitLine(lines, stage.master + " does not answer reads: ", () -> redis.get("key"));
+      awaitLine(lines, stage.master + " does not answer reads. ", () -> redis.get("key"));
       stage.switchToOne();
       awaitLine(
           lines,
-          stage.one + " answers reads: ",
+          stage.one + " answers reads. ",
           () -> {
             redis.set("key", "again");
             redis.get("key"); // has to see it

@@ -60,7 +60,7 @@ class SlowAndFullIT {
     try (RedisFailoverClient redis = impatient(b -> {})) {
       assertThatThrownBy(() -> redis.evalReadonly(HALF_A_SECOND, List.of("key"), List.of()))
           .isInstanceOf(JedisException.class)
-          .hasMessageContaining("no answer in time");
+          .hasMessageContaining("the read timed out");
       await().ignoreExceptions().until(() -> runs() > 0); // it is counted when it ends
       redis.set("other", "value");
       assertThat(runs()).isLessThanOrEqualTo(2);

@@ -94,7 +94,7 @@ class GuardedSentinelsIT {
 
   private static void refusedWithoutThePassword(List<Guarded> sentinels, TlsAccess tls) {
     Map<String, Object> settings = named(sentinels, tls);
-    settings.put("startTimeout", "1s");
+    settings.put("startTimeout", "30s");
     Logger logger = (Logger) LoggerFactory.getLogger("io.github.jedisfailover.internal.source");
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
@@ -104,7 +104,8 @@ class GuardedSentinelsIT {
     logger.addAppender(log);
     assertThatThrownBy(() -> RedisFailoverClient.builder().settings(settings).build())
         .isInstanceOf(MasterUnavailableException.class)
-        .hasMessageContaining("no master found within 1000 ms, no Sentinel named a node");
+        .hasMessageContaining("cannot use any of the addresses in 'sentinels'")
+        .hasMessageContaining(sentinels.get(0).announced() + ": NOAUTH");
     logger.detachAppender(log);
     logger.setLevel(before);
     logger.setAdditive(true);
@@ -113,8 +114,8 @@ class GuardedSentinelsIT {
         .anySatisfy(
             line ->
                 assertThat(line)
-                    .contains("no new word on mymaster from the voters: 0 of 3 answer")
-                    .contains(sentinels.get(0).announced() + " NOAUTH Authentication required"));
+                    .contains("cannot get the topology of 'mymaster': 0 of 3 monitors")
+                    .contains(sentinels.get(0).announced() + ": NOAUTH Authentication required"));
   }
 
   private static Map<String, Object> named(List<Guarded> sentinels, TlsAccess tls) {

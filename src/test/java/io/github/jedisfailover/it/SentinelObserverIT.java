@@ -98,10 +98,9 @@ class SentinelObserverIT {
         "",
         (group, observer) -> {
           assertThat(observer.durable(Durability.FENCED).set("k", "fenced")).isEqualTo("OK");
-          assertThatThrownBy(
-                  () -> observer.durable().within(Duration.ofSeconds(1)).set("k", "replicated"))
+          assertThatThrownBy(() -> observer.durable().set("k", "replicated"))
               .isInstanceOf(MasterUnavailableException.class)
-              .hasMessageContaining("would not be kept through a failover");
+              .hasMessageContaining("requires 'copies'");
           assertThat(group.master().command("GET", "k")).isEqualTo("fenced");
         });
   }
@@ -123,7 +122,7 @@ class SentinelObserverIT {
     NodeAddress target = group.replicas().get(0).address();
     assertThatThrownBy(() -> observer.switchover(target))
         .isInstanceOf(SwitchoverFailedException.class)
-        .hasMessageContaining("takes no target: it is a Redis Sentinel")
+        .hasMessageContaining("does not accept a target because it is a Redis Sentinel")
         .hasMessageContaining("switchover() without a target");
 
     observer.switchover();

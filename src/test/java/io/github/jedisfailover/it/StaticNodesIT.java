@@ -105,7 +105,7 @@ class StaticNodesIT {
         await("a node that is no copy serves nothing and takes nothing over")
             .atMost(PATIENCE)
             .until(() -> Stage.knows(redis.topology(), target));
-        refuses(redis, stranger, "NOGOODSLAVE " + stranger + " is no replica");
+        refuses(redis, stranger, "NOGOODSLAVE " + stranger + " is a master, not a replica");
         stranger.command("SET", "own", "data");
         redis.promote(old.address());
         await("the copy follows").atMost(PATIENCE).until(() -> target.isInSyncWith(old.address()));
@@ -123,7 +123,7 @@ class StaticNodesIT {
       try (RedisFailoverClient redis = client(group, ReadFrom.MASTER)) {
         redis.set("k", "v");
         old.command("ACL", "SETUSER", "default", "-replicaof");
-        refuses(redis, target, "ABORTED and taken back: " + old + " does not become a replica: ");
+        refuses(redis, target, "ABORTED and rolled back: " + old + " could not be demoted: ");
         assertThat(redis.set("k", "w")).isEqualTo("OK");
         group.awaitInSync(old);
         assertThat(old.command("GET", "k")).isEqualTo("w");

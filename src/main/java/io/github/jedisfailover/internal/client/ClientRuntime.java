@@ -5,10 +5,8 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.execution.CallContext;
 import io.github.jedisfailover.internal.execution.Following;
-import io.github.jedisfailover.internal.execution.LoginFailures;
 import io.github.jedisfailover.internal.execution.MasterConnectionProvider;
 import io.github.jedisfailover.internal.execution.RoutedConnections;
 import io.github.jedisfailover.internal.execution.Routes;
@@ -29,7 +27,7 @@ import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.runtime.TopologyHub;
 import io.github.jedisfailover.internal.source.BuiltInSource;
-import io.github.jedisfailover.internal.source.LastWords;
+import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -37,7 +35,6 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,11 +45,6 @@ import redis.clients.jedis.exceptions.JedisException;
 /** One client's parts, built in order and closed about in reverse order. */
 public final class ClientRuntime implements AutoCloseable {
   private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
-
-  /** A master is mostly found sooner. */
-  private static final Duration USUAL_START = Duration.ofMillis(500);
-
-  private static final Duration LOOK = Duration.ofMillis(100);
 
   private final FailoverConfig config; // what cannot change
   private final LiveSettings settings;
@@ -105,6 +97,7 @@ public final class ClientRuntime implements AutoCloseable {
     routes = new Routes(pools, config.readFrom());
     hub = new TopologyHub(this::changed);
     source = opened(choice);
+    observation.calls().explainOutagesWith(() -> Opinions.of(source).outlook().firstObstacle());
     context =
         new CallContext(
             settings::config,
@@ -155,7 +148,8 @@ public final class ClientRuntime implements AutoCloseable {
   private static void warnIfUnshared(FailoverConfig asked) {
     if (asked.sharedConnections() != SharedConnections.OFF && CommandHooks.areHidden()) {
       log.warn(
-          "[{}] sharedConnections is off: this Jedis hides which commands need their own",
+          "[{}] sharedConnections is disabled because this Jedis version does not reveal which"
+              + " commands need a dedicated connection. All calls use the pool",
           asked.clientName());
     }
   }
@@ -191,7 +185,7 @@ public final class ClientRuntime implements AutoCloseable {
     events.start(threads);
     pools.start(threads);
     source.start(hub::offer);
-    awaitMaster();
+    new Startup(config, source, hub, threads, clock).await(protocol.spentMillis());
     log.info(
         "[{}] started: group {}, master {}, reads from {}",
         config.clientName(),
@@ -199,46 +193,6 @@ public final class ClientRuntime implements AutoCloseable {
         addressOf(hub.current()).map(NodeAddress::toString).orElse("none"),
         config.readFrom());
     observation.begin();
-  }
-
-  private void awaitMaster() {
-    if (config.startTimeout().isZero() || hub.current().master().isPresent()) {
-      return;
-    }
-    try (LastWords words =
-        new LastWords(
-            config.nodes(),
-            protocol.commands(),
-            config.clientName(),
-            failure -> LoginFailures.isLasting(failure, protocol.commands()))) {
-      long start = clock.nanos();
-      boolean asked = false;
-      while (hub.current().master().isEmpty()) {
-        Duration spent = Duration.ofNanos(clock.nanos() - start);
-        Duration left = config.startTimeout().minus(spent);
-        if (left.isNegative() || left.isZero() || closed.get() || words.hopeless() != null) {
-          throw noMaster(spent, words);
-        }
-        if (!asked && spent.compareTo(USUAL_START) >= 0) {
-          asked = true;
-          threads.soon(() -> threads.start("last-words", words::askAll)); // without one it waits on
-        }
-        hub.awaitNewerThan(hub.current().version(), left.compareTo(LOOK) < 0 ? left : LOOK);
-      }
-    }
-  }
-
-  private MasterUnavailableException noMaster(Duration spent, LastWords words) {
-    String said = words.toString();
-    String text =
-        "Master group '%s': no master found within %d ms, %s%s"
-            .formatted(
-                config.masterName(),
-                words.hopeless() == null ? config.startTimeout().toMillis() : spent.toMillis(),
-                config.nodes().isEmpty() ? "no Sentinel named a node" : "asked " + config.nodes(),
-                said.isEmpty() ? "" : ". " + said);
-    log.warn("[{}] {}", config.clientName(), text);
-    return new MasterUnavailableException(text, words.failure());
   }
 
   /** Under the hub's lock: no I/O, no waiting, no thread started, nothing of the application's. */
@@ -344,7 +298,7 @@ public final class ClientRuntime implements AutoCloseable {
     try {
       part.close();
     } catch (Exception e) {
-      log.warn("[{}] closing {} failed", config.clientName(), part.getClass().getSimpleName(), e);
+      log.warn("[{}] failed to close {}", config.clientName(), part.getClass().getSimpleName(), e);
     }
   }
 

@@ -75,7 +75,7 @@ public final class LiveSettings {
       String is = String.valueOf(value.apply(after));
       config = after;
       taker.accept(after);
-      log.info("[{}] {} {} -> {}", after.clientName(), setting, was, is);
+      log.info("[{}] setting {} changed from {} to {}", after.clientName(), setting, was, is);
       events.publish(
           new FailoverEvent.SettingChanged(after.clientName(), clock.wallNow(), setting, was, is));
     } finally {

@@ -42,7 +42,7 @@ public final class MasterChange {
   public void promote(NodeAddress target, Set<PromoteOption> options) {
     if (!(source instanceof StaticSource able)) {
       throw new UnsupportedOperationException(
-          "promote needs staticNodes: with monitors or Sentinels use switchover");
+          "promote requires staticNodes. With monitors or Sentinels, use switchover");
     }
     able.promote(target, options)
         .ifPresent(
@@ -55,7 +55,7 @@ public final class MasterChange {
   public void switchover(Optional<NodeAddress> to) {
     if (!(source instanceof SwitchoverSource able)) {
       throw new UnsupportedOperationException(
-          "static nodes and a source of the application's own cannot switch");
+          "switchover requires monitors or Sentinels. With staticNodes, use promote");
     }
     long start = clock.nanos();
     Optional<NodeAddress> old = hub.current().master().map(NodeView::address);

@@ -105,13 +105,16 @@ final class Acknowledgement {
       return Doubt.unacknowledged(failure());
     }
     if (copies < wanted) {
-      String text = "applied, but only %d of %d replicas had it after %d ms";
+      String text = "applied, but only %d of %d replicas acknowledged it within %d ms";
       return new Doubt(
           text.formatted(copies, wanted, patience.serverMillis()), copies.intValue(), null);
     }
     WritePromise now = context.writes().promise();
     return now.holds() && now.copies() <= copies
         ? null
-        : new Doubt("answered, but its copies may not count: " + now.obstacle(), null);
+        : new Doubt(
+            "applied, but it might not survive a failover because "
+                + (now.holds() ? "'copies' was raised meanwhile" : now.obstacle()),
+            null);
   }
 }

@@ -61,7 +61,12 @@ final class BatchAttempt {
           connection.setBroken(); // the rest would be taken for the replies of the next borrower
         }
         attempt.failure = rounds.explained(e);
-        attempt.doubt = write == null ? null : new Doubt("answered, and nothing came after it", e);
+        attempt.doubt =
+            write == null
+                ? null
+                : new Doubt(
+                    "the master replied, but the connection failed before the write was known to be durable",
+                    e);
         if (connection.isBroken() && !(e.getCause() instanceof SocketTimeoutException)) {
           lane.pool().distrustConnectionsAsOldAs(connection);
         }
@@ -80,7 +85,7 @@ final class BatchAttempt {
   /** No memory or no thread was left, say: the caller sees it, once it is clear what was done. */
   private void end(Error thrown) {
     error = thrown;
-    failure = new JedisException("Ended by " + thrown, thrown);
+    failure = new JedisException("The pipeline was aborted by " + thrown, thrown);
   }
 
   private void exchange(

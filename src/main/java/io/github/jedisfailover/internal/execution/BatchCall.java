@@ -101,7 +101,7 @@ final class BatchCall {
         lane = rounds.next();
         obstacle = lane == null || write == null ? obstacle : write.obstacle();
         if (lane != null && obstacle != null) {
-          rounds.awaitNews(Long.MAX_VALUE);
+          rounds.awaitDurability(obstacle, Long.MAX_VALUE);
           continue;
         }
       } catch (JedisException e) { // interrupted
@@ -322,7 +322,8 @@ final class BatchCall {
     String counts =
         "Pipeline of %d commands: %d answered, %d with unknown outcome, %d certainly not applied;"
             .formatted(commands.size(), answered, unknown, notApplied);
-    String text = counts + " each response tells its own. First: " + first.getMessage();
+    String text =
+        counts + " each Response has its own outcome. First failure: " + first.getMessage();
     if (unknown > 0) {
       OutcomeUnknownException failure =
           doubt == null ? new OutcomeUnknownException(text, last) : doubt.saying(text);
@@ -353,7 +354,7 @@ final class BatchCall {
         name(command)
             + " in a pipeline on "
             + where
-            + ": not sent, since the outcome of a command before it is unknown",
+            + ": not sent, because the outcome of an earlier command is unknown",
         last);
   }
 
@@ -367,13 +368,14 @@ final class BatchCall {
     if (rounds.refusal() != null) {
       return rounds.refusal();
     }
-    String text =
-        "Master group '%s': %s in a pipeline not done within %s"
-            .formatted(context.config().masterName(), name(command), rounds.spent());
-    text += obstacle == null ? "" : ": " + obstacle;
-    return intent == CommandIntent.MASTER_ONLY || !context.routes().policy().allowsReplica()
-        ? new MasterUnavailableException(text, last)
-        : new ReplicaUnavailableException(text, last);
+    String what = name(command) + " in a pipeline";
+    if (intent == CommandIntent.MASTER_ONLY || !context.routes().policy().allowsReplica()) {
+      return new MasterUnavailableException(
+          CallMessages.withoutMaster(context, what, rounds, obstacle, last), last);
+    }
+    String text = what + " failed after " + rounds.spent() + ": no node served the read";
+    return new ReplicaUnavailableException(
+        CallMessages.group(context) + text + Causes.inParentheses(last), last);
   }
 
   private static String name(QueuedCommand<?> command) {

@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -36,6 +37,7 @@ public final class CallWatch implements AutoCloseable {
   private final WriteGap gap;
   private final FailedCalls failures;
   private final AtomicBoolean denialLogged = new AtomicBoolean();
+  private volatile Supplier<String> failoverObstacle = () -> "";
 
   /** What the rest of the client is told, in the threads of the calls: quick, without I/O. */
   public interface Listener {
@@ -73,6 +75,17 @@ public final class CallWatch implements AutoCloseable {
     this.parking = new Parking(clock, metrics::parked);
     this.gap = new WriteGap(clock, this::resumed);
     this.failures = new FailedCalls(client, clock);
+  }
+
+  /**
+   * @param obstacle what prevents a failover, or an empty text; quick and without I/O
+   */
+  public void explainOutagesWith(Supplier<String> obstacle) {
+    failoverObstacle = obstacle;
+  }
+
+  String failoverObstacle() {
+    return failoverObstacle.get();
   }
 
   private void resumed(NodeAddress from, NodeAddress to, long gapNanos) {

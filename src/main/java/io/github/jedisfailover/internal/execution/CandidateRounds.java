@@ -212,13 +212,28 @@ final class CandidateRounds {
     if (why == Trouble.FULL) {
       full(master, failure);
     } else if (LoginFailures.isLasting(failure, context.config().clientConfig())) {
-      exhausted = true;
-      Throwable said = failure;
-      while (said.getCause() != null) {
-        said = said.getCause();
-      }
-      String text = what.get() + ": " + failure.getMessage() + ": " + said.getMessage();
-      refusal = new MasterUnavailableException(text, failure);
+      refuse(
+          LoginFailures.explain(failure, master.address(), context.config().clientConfig()),
+          failure);
+    }
+  }
+
+  /** Ends the call, because a wrong setting makes every further attempt fail too. */
+  private void refuse(String reason, RuntimeException cause) {
+    exhausted = true;
+    refusal =
+        new MasterUnavailableException(CallMessages.notSent(context, what.get(), reason), cause);
+  }
+
+  /**
+   * As {@link #awaitNews}, for a write that would not be durable now. Ends the call if waiting
+   * cannot help.
+   */
+  void awaitDurability(String obstacle, long mostNanos) {
+    if (WriteGuard.isPermanent(obstacle)) {
+      refuse(obstacle, null);
+    } else {
+      awaitNews(mostNanos);
     }
   }
 
@@ -395,6 +410,6 @@ final class CandidateRounds {
 
   String spent() {
     long millis = (context.clock().nanos() - start) / 1_000_000;
-    return millis + " ms (" + attempts.made() + " attempts)";
+    return millis + " ms (" + CallMessages.attempts(attempts.made()) + ")";
   }
 }

@@ -24,7 +24,7 @@ final class CursorSteps {
     String cursor = CommandNames.exact(command, at);
     int asked = Cursors.markOf(cursor);
     if (asked != 0 && asked != mark) {
-      throw lost(command, "is not from the server that is now at " + pool.address(), null);
+      throw lost(command, "was not issued by the server that now runs at " + pool.address(), null);
     }
     CommandArguments sent =
         asked == 0 ? command : CommandNames.with(command, at, Cursors.bare(cursor));
@@ -33,6 +33,11 @@ final class CursorSteps {
 
   static CursorLostException lost(CommandArguments command, String why, Throwable cause) {
     return new CursorLostException(
-        "The cursor of " + CommandNames.name(command) + " " + why + ": begin again with 0", cause);
+        "The cursor of "
+            + CommandNames.name(command)
+            + " "
+            + why
+            + ". Restart the scan with cursor 0",
+        cause);
   }
 }

@@ -10,7 +10,8 @@ final class CutReplyException extends JedisConnectionException {
   private final transient Object reply;
 
   CutReplyException(Object reply, RuntimeException cause) {
-    super("answered, and no word came of its copies", cause);
+    super(
+        "the master replied, but it is unknown whether any replica acknowledged the write", cause);
     this.reply = reply;
   }
 

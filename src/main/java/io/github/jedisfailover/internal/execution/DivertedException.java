@@ -8,6 +8,6 @@ final class DivertedException extends RuntimeException {
   private static final long serialVersionUID = 1L;
 
   DivertedException() {
-    super("handed back by a shared connection", null, false, false);
+    super("The shared connection returned the call unsent", null, false, false);
   }
 }

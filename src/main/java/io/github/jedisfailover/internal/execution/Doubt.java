@@ -18,7 +18,8 @@ record Doubt(String why, int copies, RuntimeException cause) {
 
   /** The master has answered, but has not said how many replicas have the write. */
   static Doubt unacknowledged(RuntimeException cause) {
-    return new Doubt("answered, and no word came of its copies", cause);
+    return new Doubt(
+        "the master replied, but it is unknown whether any replica acknowledged the write", cause);
   }
 
   /**

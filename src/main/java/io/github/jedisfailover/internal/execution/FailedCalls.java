@@ -59,7 +59,7 @@ final class FailedCalls {
 
   private void tell() {
     log.warn(
-        "[{}] failed calls since the last such line: {}. The latest: {}",
+        "[{}] failed calls since the last report: {}. Latest failure: {}",
         client,
         untold,
         last.getLast().text());

@@ -64,8 +64,7 @@ final class GuardedWrite implements WriteCheck {
   void await(String what) {
     String obstacle = guard.lastingObstacle(context, promised, leftNanos, what);
     if (obstacle != null) {
-      String text = "Master group '%s': %s not begun: %s";
-      String why = text.formatted(context.config().masterName(), what, obstacle);
+      String why = CallMessages.notSent(context, what, obstacle);
       throw context.watch().refused(CallWatch.BORROW, new MasterUnavailableException(why, null));
     }
   }
@@ -200,7 +199,10 @@ final class GuardedWrite implements WriteCheck {
     if (promised == Durability.REPLICATED && !guard.copies().isAnswered()) {
       if (tried(connection) instanceof JedisDataException e
           && !FailureClassifier.isRefusal(e.getMessage())) { // else the write will be refused too
-        String text = "Copies of writes cannot be counted at " + node.address() + ": ";
+        String text =
+            "The write was not sent because durability 'replicated' requires WAIT, which failed on "
+                + node.address()
+                + ": ";
         throw new NotAppliedException(text + e.getMessage(), e);
       }
     }
@@ -222,7 +224,8 @@ final class GuardedWrite implements WriteCheck {
     Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
     none.await(false, () -> true);
     if (none.failure() instanceof JedisConnectionException e) {
-      throw new LeaseFailedException(Reason.CONNECT, "Lost before it was used", e);
+      throw new LeaseFailedException(
+          Reason.CONNECT, "The connection broke before the command was sent", e);
     }
     return none.failure();
   }

@@ -40,8 +40,8 @@ final class InfoRefusals {
     master = true;
     if (isWarningDue()) {
       log.warn(
-          "[{}] no node tells how far it is (INFO replication: {}): after each write its readers"
-              + " use the master for {} s. Give the user the right to run INFO",
+          "[{}] cannot read replication offsets (INFO replication: {}). Reads go to the master for"
+              + " {} s after each write. Grant +info to the Redis user",
           client,
           why,
           UNPROVEN_NANOS / 1_000_000_000);
@@ -52,8 +52,8 @@ final class InfoRefusals {
     replicas.put(node, clock.nanos());
     if (isWarningDue()) {
       log.warn(
-          "[{}] {} does not tell how far it is (INFO replication: {}): after each write its readers"
-              + " use other nodes for {} s. Give the user the right to run INFO",
+          "[{}] cannot read the replication offset of {} (INFO replication: {}). Reads go to other"
+              + " nodes for {} s after each write. Grant +info to the Redis user",
           client,
           node,
           why,

@@ -85,7 +85,7 @@ final class Iteration extends Connection {
     for (int attempt = 1; ; attempt++) {
       try (Connection connection = home.lane().pool().borrow()) {
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
-          throw CursorSteps.lost(command, "is from an earlier start of " + address(), null);
+          throw CursorSteps.lost(command, "was issued before a restart of " + address(), null);
         }
         return connection.executeCommand(command);
       } catch (CursorLostException e) {
@@ -95,7 +95,7 @@ final class Iteration extends Connection {
         boolean there = !home.lane().pool().isRetired() && !context.closed().getAsBoolean();
         boolean again = repeatable(command, e) && there;
         if (!again || spent >= context.config().callTimeout().toNanos()) {
-          throw CursorSteps.lost(command, "is lost with " + address(), e);
+          throw CursorSteps.lost(command, "was lost with the connection to " + address(), e);
         }
         context.trouble().accept(home.lane().pool().address());
         TopologySnapshot.Version seen = context.topology().current().version();

@@ -139,14 +139,15 @@ public final class JedisLoans {
       if (FairLoans.isExhausted(e)) {
         throw exhausted(call, e);
       }
-      throw new NotConnectedException(new JedisException("Overtaken by a switch", e));
+      throw new NotConnectedException(
+          new JedisException("The master changed while the connection was being opened", e));
     } catch (InterruptedException e) {
       refuseIfClosed(e); // closing a pool wakes its waiters by an interrupt
       Thread.currentThread().interrupt();
       throw interrupted(call, e);
     } catch (Exception e) {
       refuseIfClosed(e);
-      throw new JedisException(group() + "no Jedis object could be borrowed" + figures(""), e);
+      throw new JedisException(group() + "cannot borrow a Jedis instance" + figures(""), e);
     }
   }
 
@@ -178,7 +179,8 @@ public final class JedisLoans {
 
   private JedisException exhausted(Call call, NoSuchElementException cause) {
     return new JedisException(
-        group() + "no Jedis object was free within " + call.millis() + " ms" + figures(""), cause);
+        group() + "no Jedis instance became free within " + call.millis() + " ms" + figures(""),
+        cause);
   }
 
   private JedisException noNode(Call call, int attempts, RuntimeException last) {
@@ -189,23 +191,31 @@ public final class JedisLoans {
           .refused(
               CallWatch.BORROW,
               new ReplicaUnavailableException(
-                  group() + "no connection to a replica within " + what, last));
+                  group()
+                      + "no connection to a replica within "
+                      + what
+                      + Causes.inParentheses(last),
+                  last));
     }
     return context
         .watch()
         .refused(
             CallWatch.BORROW,
             new MasterUnavailableException(
-                group() + "no connection to a master within " + what, last));
+                group()
+                    + "no connection to a master within "
+                    + what
+                    + CallMessages.outage(context, last),
+                last));
   }
 
   private JedisException interrupted(Call call, Exception cause) {
-    String what = "interrupted after " + call.millis() + " ms of waiting for a Jedis object";
+    String what = "interrupted after " + call.millis() + " ms of waiting for a Jedis instance";
     return new JedisException(group() + what + figures(""), cause);
   }
 
   private String group() {
-    return "Master group '" + context.config().masterName() + "': ";
+    return CallMessages.group(context);
   }
 
   private String figures(String first) {

@@ -53,7 +53,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   private Jedis connect(Lane node) {
     LentJedis made = new LentJedis(node.pool());
     if (!isFit(made)) {
-      throw new JedisConnectionException(node.pool().address() + " takes no writes");
+      throw new JedisConnectionException(node.pool().address() + " does not accept writes");
     }
     return made;
   }
@@ -151,7 +151,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
         discard(jedis);
       }
     } catch (RuntimeException e) {
-      log.debug("a Jedis object is given back broken", e);
+      log.debug("a broken Jedis instance was returned to the pool", e);
       discard(jedis);
     }
   }

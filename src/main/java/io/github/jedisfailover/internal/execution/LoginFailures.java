@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import java.security.cert.CertificateException;
 import java.util.List;
 import redis.clients.jedis.DefaultRedisCredentialsProvider;
@@ -9,14 +10,19 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** Whether a node that does not let a client in will do so later, without a change of settings. */
 public final class LoginFailures {
   private static final List<String> WORDS =
-      List.of("WRONGPASS", "NOAUTH", "ERR invalid password", "ERR Client sent AUTH");
+      List.of(
+          "WRONGPASS",
+          "NOAUTH",
+          "ERR invalid password",
+          "ERR Client sent AUTH",
+          "ERR AUTH <password> called without");
 
   private LoginFailures() {}
 
-  /** Wrong credentials that stay the same, or a certificate that is not trusted. */
+  /** Wrong credentials that stay the same, an untrusted certificate, or an unknown database. */
   public static boolean isLasting(Throwable failure, JedisClientConfig login) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof CertificateException) {
+      if (cause instanceof CertificateException || isUnknownDatabase(cause)) {
         return true;
       }
       if (cause instanceof JedisDataException && isAboutCredentials(cause.getMessage())) {
@@ -24,6 +30,28 @@ public final class LoginFailures {
       }
     }
     return false;
+  }
+
+  /** Whether this is the server's reply to SELECT with a number that it does not have. */
+  public static boolean isUnknownDatabase(Throwable reply) {
+    return reply instanceof JedisDataException
+        && String.valueOf(reply.getMessage()).startsWith("ERR DB index is out of range");
+  }
+
+  /** The cause and the next step for a failure that is {@link #isLasting lasting}. */
+  public static String explain(Throwable failure, NodeAddress node, JedisClientConfig login) {
+    String reason = Causes.inParentheses(failure);
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (isUnknownDatabase(cause)) {
+        return "database %d does not exist on %s%s. Use a lower number, or raise 'databases' in the Redis configuration"
+            .formatted(login.getDatabase(), node, reason);
+      }
+      if (cause instanceof CertificateException) {
+        return "the TLS certificate of %s was rejected%s. Check the certificate and the client's trust store"
+            .formatted(node, reason);
+      }
+    }
+    return "authentication failed on " + node + reason + ". Check the user and password";
   }
 
   private static boolean isAboutCredentials(String message) {

@@ -134,8 +134,8 @@ final class MasterSilence {
     if (!told && reign.master() != null && clock.nanos() - silentSince >= NEWS_NANOS) {
       told = true;
       log.info(
-          "[{}] master {} does not answer reads: they go on at replicas, which may not have all"
-              + " that was written",
+          "[{}] master {} does not answer reads. Reads continue on replicas and may miss recent"
+              + " writes",
           client,
           reign.master());
     }
@@ -146,7 +146,7 @@ final class MasterSilence {
     if (told && reign.master() != null) {
       told = false;
       log.info(
-          "[{}] master {} answers reads: they see all that was written again",
+          "[{}] master {} answers reads. Read-your-writes consistency is restored",
           client,
           reign.master());
     }

@@ -152,12 +152,19 @@ public final class NodeSearch {
       if (rounds.refusal() != null) {
         return rounds.refusal();
       }
-      String group = "Master group '" + context.config().masterName() + "': no connection to a ";
+      String group = CallMessages.group(context) + "no connection to a ";
       String within = " within " + rounds.spent();
       return rounds.intent() == CommandIntent.MASTER_ONLY
-          ? new MasterUnavailableException(group + "master" + within, last)
+          ? new MasterUnavailableException(
+              group + "master" + within + CallMessages.outage(context, last), last)
           : new ReplicaUnavailableException(
-              group + "node for reads, policy " + context.routes().policy() + "," + within, last);
+              group
+                  + "node that read policy "
+                  + context.routes().policy()
+                  + " allows"
+                  + within
+                  + Causes.inParentheses(last),
+              last);
     }
   }
 }

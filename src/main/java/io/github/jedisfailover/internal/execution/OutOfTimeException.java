@@ -7,6 +7,6 @@ final class OutOfTimeException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;
 
   OutOfTimeException(RuntimeException timeout) {
-    super("No answer in the time that the call had left", timeout);
+    super("No reply before the call's deadline", timeout);
   }
 }

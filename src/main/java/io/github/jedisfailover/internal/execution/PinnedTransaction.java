@@ -288,7 +288,7 @@ final class PinnedTransaction extends AbstractTransaction {
       if (FailureClassifier.isRefusal(error.getMessage())) {
         connection.setBroken(); // closing it is the one DISCARD that cannot fail
         noticeTrouble();
-        throw notApplied("the node does not take it", error);
+        throw notApplied("the node refused it", error);
       }
     }
   }
@@ -296,7 +296,7 @@ final class PinnedTransaction extends AbstractTransaction {
   /** The next master may show that it will never have it. */
   private void refuseIfLost(GuardedWrite write, RuntimeException cause) {
     if (write.fate("EXEC") == Fate.LOST) {
-      throw notApplied("it was lost with its master", cause);
+      throw notApplied("its master failed before replicating it", cause);
     }
   }
 
@@ -308,7 +308,7 @@ final class PinnedTransaction extends AbstractTransaction {
       if (message.startsWith(ABORTED_BY)
           && FailureClassifier.isRefusal(message.substring(ABORTED_BY.length()))) {
         noticeTrouble();
-        throw notApplied("the node does not take it", e);
+        throw notApplied("the node refused it", e);
       }
       queueErrors.forEach(e::addSuppressed);
       throw e;

@@ -29,8 +29,7 @@ public final class ReadCounts {
   /** What reads may miss for now, for people; empty if nothing. */
   public String shortfall() {
     return masterIsSilent.getAsBoolean()
-        ? "The master does not answer reads: replicas serve them, and may lack what was written"
-            + " last."
+        ? "The master does not answer reads. Replicas serve them and may miss recent writes."
         : "";
   }
 
@@ -53,8 +52,8 @@ public final class ReadCounts {
   @Override
   public String toString() {
     long reads = all.sum();
-    return ("%d that replicas may serve; the master served %d since no replica was known to have"
-            + " what they must see (%.0f %%), %d since none answered")
+    return ("%d eligible for replicas; the master served %d because no replica was known to have"
+            + " caught up (%.0f %%) and %d because no replica answered")
         .formatted(
             reads,
             unproven.sum(),

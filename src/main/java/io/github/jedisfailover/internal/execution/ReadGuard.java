@@ -397,7 +397,8 @@ final class ReadGuard {
         answer = LentConnection.answerWithin(connection, patienceMillis(lane));
       } catch (JedisConnectionException e) {
         failed(lane, e, null);
-        throw new LeaseFailedException(Reason.CONNECT, "No answer ahead of a read", e.getCause());
+        throw new LeaseFailedException(
+            Reason.CONNECT, "The offset check before a read got no reply", e.getCause());
       }
       if (!isMaster(lane)) {
         confirm(lane, answer);

@@ -29,7 +29,7 @@ final class RepeatRehearsal {
     try {
       MethodHandles.lookup().ensureInitialized(type);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException(type + " is of another package", e);
+      throw new IllegalStateException(type + " is in another package", e);
     }
   }
 }

@@ -79,8 +79,12 @@ final class RepeatedCall<T> {
       }
       Lane lane = nextLane();
       obstacle = lane == null || write == null ? null : write.obstacle();
-      if (lane == null || obstacle != null) {
+      if (lane == null) {
         rounds.awaitNews(searchNanos());
+        continue;
+      }
+      if (obstacle != null) {
+        rounds.awaitDurability(obstacle, searchNanos());
         continue;
       }
       attemptStart = context.clock().nanos();
@@ -149,7 +153,7 @@ final class RepeatedCall<T> {
 
   private T confirmed(RuntimeException failure) {
     if (!(failure instanceof CutReplyException cut)) {
-      throw outcomeUnknown("on a lost master");
+      throw outcomeUnknown("on a master that has failed");
     }
     write.confirm(cut.reply());
     return cut.replay();
@@ -190,7 +194,7 @@ final class RepeatedCall<T> {
       maybeApplied |= effect != SideEffect.READ;
       reason = effect == SideEffect.READ ? "read" : "opted-in";
       if (effect == SideEffect.NEVER && Cursors.index(command.getArguments()) > 0) {
-        String lost = "is lost with " + lane.pool().address();
+        String lost = "was lost with the connection to " + lane.pool().address();
         throw CursorSteps.lost(command.getArguments(), lost, failure);
       }
       if (!context.retry().repeats().contains(effect)) {
@@ -224,7 +228,9 @@ final class RepeatedCall<T> {
 
   private Lane nextLane() {
     if (context.closed().getAsBoolean()) {
-      throw maybeApplied ? outcomeUnknown("when closed") : RoutingExecutor.closedClient(context);
+      throw maybeApplied
+          ? outcomeUnknown("while the client was closing")
+          : RoutingExecutor.closedClient(context);
     }
     if (rounds.isOver()) {
       throw givenUp();
@@ -240,13 +246,14 @@ final class RepeatedCall<T> {
     if (rounds.refusal() != null) {
       return refused(rounds.refusal());
     }
-    String what = CommandNames.name(command.getArguments()) + " not done within " + rounds.spent();
-    String group = "Master group '" + context.config().masterName() + "': ";
+    String name = CommandNames.name(command.getArguments());
     ReadFrom policy = context.routes().policy();
     if (rounds.intent() == CommandIntent.MASTER_ONLY || !policy.allowsReplica()) {
-      return refused(new MasterUnavailableException(group + what + ", " + master(), last));
+      String text = CallMessages.withoutMaster(context, name, rounds, obstacle, last);
+      return refused(new MasterUnavailableException(text, last));
     }
-    return refused(new ReplicaUnavailableException(group + what + whyNoNode(policy), last));
+    String text = CallMessages.group(context) + name + " failed after " + rounds.spent();
+    return refused(new ReplicaUnavailableException(text + whyNoNode(policy), last));
   }
 
   private JedisException refused(JedisException failure) {
@@ -255,11 +262,18 @@ final class RepeatedCall<T> {
 
   private String whyNoNode(ReadFrom policy) {
     if (rounds.mayStillRun()) {
-      return ": no answer in time, and no other node is tried, since it may go on where it was";
+      return ": the read timed out. It is not retried on another node because it may still be running";
     }
     int left = rounds.round().candidates(rounds.intent());
-    String unproven = ", and those that were not tried have no proof to be fresh enough";
-    String nodes = ", read policy " + policy + " left " + left + " nodes";
+    String unproven = ". Nodes that are not known to have caught up were skipped";
+    String nodes =
+        ": no node served the read"
+            + Causes.inParentheses(last)
+            + ". Read policy "
+            + policy
+            + " allows "
+            + left
+            + (left == 1 ? " node" : " nodes");
     return rounds.guard() == null ? nodes : nodes + unproven;
   }
 
@@ -276,11 +290,5 @@ final class RepeatedCall<T> {
         .unknown(
             category(),
             new OutcomeUnknownException(name + " " + where + ": " + what, cause, value));
-  }
-
-  private String master() {
-    Lane master = rounds.round().master();
-    String known = master == null ? "no master known" : "master " + master.pool().address();
-    return obstacle == null ? known : known + ": " + obstacle;
   }
 }

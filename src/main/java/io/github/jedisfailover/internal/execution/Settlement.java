@@ -66,7 +66,7 @@ record Settlement(
         if (next.filter(said -> said.kind() != Progress.Kind.MASTER).isEmpty()) {
           return fate;
         }
-        throw new JedisConnectionException(node + " is no master any more");
+        throw new JedisConnectionException(node + " is no longer the master");
       } catch (JedisDataException e) {
         if (!FailureClassifier.isRefusal(e.getMessage())) {
           return Fate.UNKNOWN;

@@ -239,7 +239,11 @@ final class SharedAttempt<T> {
   private RuntimeException full() {
     return new LeaseFailedException(
         LeaseFailedException.Reason.EXHAUSTED,
-        "No turn on the shared connection to " + lane.pool().address() + " (" + shared + ")",
+        "No free capacity on the shared connection to "
+            + lane.pool().address()
+            + " ("
+            + shared
+            + ")",
         null);
   }
 

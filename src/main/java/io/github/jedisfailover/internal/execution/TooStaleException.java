@@ -8,7 +8,7 @@ final class TooStaleException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;
 
   TooStaleException(NodeAddress node) {
-    super("Replica " + node + " is not proven to be fresh enough");
+    super("Replica " + node + " is not known to have caught up");
   }
 
   /** One per read while replicas are behind: where it was made says nothing. */

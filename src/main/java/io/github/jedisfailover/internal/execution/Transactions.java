@@ -12,7 +12,7 @@ import redis.clients.jedis.Connection;
 
 /** Opens transactions, and repeats those that were given as a function. Thread-safe. */
 public final class Transactions {
-  private static final String CHANGED = "a watched key was changed by somebody else";
+  private static final String CHANGED = "a watched key was changed by another client";
 
   private final CommandClassifier classifier;
   private final CallContext context;

@@ -174,7 +174,7 @@ public final class Views {
                       new MasterUnavailableException(
                           "Master group '"
                               + context.config().masterName()
-                              + "': the node tells no position of a master",
+                              + "': cannot read the master's replication offset",
                           null)));
     }
   }

@@ -25,12 +25,16 @@ public final class WriteGuard {
   private static final long NO_LEASE = MasterLease.NONE.leftNanos();
 
   private static final String NOT_FENCED =
-      "durability must not be fenced where nobody can tell whether another master is appointed:"
-          + " it needs monitors, or Sentinels, that this client hears itself";
+      "durability must not be fenced without monitors or Sentinels: the client needs them to rule"
+          + " out that another master has been promoted";
 
   private static final String CUT_OFF =
-      "too few monitors have answered lately: this client may be cut off together with an old"
-          + " master";
+      "too few monitors have responded recently, so this client may be partitioned together with"
+          + " a former master";
+
+  private static final String NO_COPIES =
+      "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is not set."
+          + " Set 'copies' on all monitors. Redis Sentinels and 'staticNodes' do not support it";
 
   private final TopologySource source;
   private final MasterLease lease;
@@ -115,10 +119,17 @@ public final class WriteGuard {
     }
     WritePromise now = promised == Durability.REPLICATED ? promise() : null;
     if (now != null && !now.holds()) {
-      return "its writes would not be kept through a failover: " + now.obstacle();
+      return now.equals(WritePromise.NONE)
+          ? NO_COPIES
+          : "the write might not survive a failover because " + now.obstacle();
     }
     boolean leased = left > 0 || left == NO_LEASE;
     return leased || now != null && mayDoWithoutLease(context) ? null : CUT_OFF;
+  }
+
+  /** Whether this {@link #obstacle} remains until the configuration is changed. */
+  static boolean isPermanent(String obstacle) {
+    return NO_COPIES.equals(obstacle);
   }
 
   private boolean mayDoWithoutLease(CallContext context) {
@@ -168,6 +179,7 @@ public final class WriteGuard {
     long start = context.clock().nanos();
     try (Parking.Visit parked = context.watch().parking().visit(what, start)) {
       while (obstacle != null
+          && !isPermanent(obstacle)
           && leftNanos.getAsLong() > 0
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
@@ -196,9 +208,9 @@ public final class WriteGuard {
       boolean known = awaitNone(context, obstacle, leftNanos, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
-          : new Doubt("answered, but " + CUT_OFF, null);
+          : new Doubt("the master replied, but " + CUT_OFF, null);
     } catch (JedisException interrupted) {
-      return new Doubt("answered, but " + CUT_OFF, interrupted);
+      return new Doubt("the master replied, but " + CUT_OFF, interrupted);
     }
   }
 }

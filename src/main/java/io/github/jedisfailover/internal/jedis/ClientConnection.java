@@ -46,7 +46,8 @@ final class ClientConnection extends Connection {
   ClientConnection(UnifiedJedis client) {
     super(
         () -> {
-          throw new IllegalStateException("the client connects");
+          throw new IllegalStateException(
+              "this connection has no socket: the failover client opens the connections");
         });
     this.client = client;
   }
@@ -72,7 +73,8 @@ final class ClientConnection extends Connection {
       provider.setAccessible(true);
       return (ConnectionProvider) provider.get(client);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this release of Jedis hides a client's connections", e);
+      throw new IllegalStateException(
+          "cannot access the connection provider with this Jedis version", e);
     }
   }
 

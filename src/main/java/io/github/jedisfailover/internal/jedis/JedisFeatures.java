@@ -55,7 +55,7 @@ public final class JedisFeatures {
       return client;
     } catch (ReflectiveOperationException e) {
       throw new IllegalArgumentException(
-          type.getName() + " cannot be made over a provider of connections; JedisPooled can", e);
+          type.getName() + " cannot be created from a ConnectionProvider. Use JedisPooled", e);
     }
   }
 

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
@@ -41,6 +42,7 @@ final class SeedScan implements Runnable {
   private final MonotonicClock clock;
   private final String masterName;
   private final SeedNames names;
+  private final JedisClientConfig config;
   private final BriefTalks talks;
   private final OtherVoters voters;
   private final Found found;
@@ -59,6 +61,7 @@ final class SeedScan implements Runnable {
     this.clock = clock;
     this.masterName = masterName;
     this.names = names;
+    this.config = config;
     this.talks = new BriefTalks(config);
     this.voters = voters;
     this.found = found;
@@ -73,42 +76,56 @@ final class SeedScan implements Runnable {
   public void run() {
     while (!closed) {
       List<NodeAddress> seeds = names.lookUp();
-      BootRule.Decision decision = BootRule.decide(askAll(seeds));
+      Map<NodeAddress, String> failures = new ConcurrentHashMap<>();
+      Map<NodeAddress, InfoReport> answers = askAll(seeds, failures);
+      BootRule.Decision decision = BootRule.decide(answers);
       if (decision.master() == null) {
         decision = voters.decide(masterName, decision);
       }
       if (decision.master() != null) {
         NodeAddress master = names.among(seeds, decision.master()); // replicas may have named it
         log.info(
-            "[{}] master of {} is {}: {}", threads.owner(), masterName, master, decision.reason());
+            "[{}] the master of '{}' is {}: {}",
+            threads.owner(),
+            masterName,
+            master,
+            decision.reason());
         found.accept(master, seeds, decision.certain());
         return;
       }
-      warn(decision.reason(), seeds);
+      warn(
+          answers.isEmpty() ? "none of the nodes can be used" : decision.reason(), seeds, failures);
       if (closed || !DaemonThreads.pause(RETRY_MILLIS)) {
         return;
       }
     }
   }
 
-  private void warn(String reason, List<NodeAddress> seeds) {
+  private void warn(String reason, List<NodeAddress> seeds, Map<NodeAddress, String> failures) {
     if (warnings.due(clock.millis())) {
       log.warn(
-          "[{}] the master of {} is not known yet: {} (asked {})",
+          "[{}] cannot find the master of '{}' yet: {} (nodes: {})",
           threads.owner(),
           masterName,
           reason,
-          seeds);
+          seeds.stream()
+              .map(
+                  seed ->
+                      failures.containsKey(seed)
+                          ? seed + ": " + failures.get(seed)
+                          : seed.toString())
+              .collect(Collectors.joining("; ")));
     }
   }
 
   /** In parallel, with a bounded number of threads and a bounded wait. */
-  private Map<NodeAddress, InfoReport> askAll(List<NodeAddress> seeds) {
+  private Map<NodeAddress, InfoReport> askAll(
+      List<NodeAddress> seeds, Map<NodeAddress, String> failures) {
     Queue<NodeAddress> todo = new ConcurrentLinkedQueue<>(seeds);
     Map<NodeAddress, InfoReport> answers = new ConcurrentHashMap<>();
     CountDownLatch asked = new CountDownLatch(seeds.size());
     for (int i = 0; i < Math.min(WORKERS, seeds.size()); i++) {
-      threads.start("seed-" + masterName + "-" + i, () -> work(todo, answers, asked));
+      threads.start("seed-" + masterName + "-" + i, () -> work(todo, answers, failures, asked));
     }
     try {
       asked.await((seeds.size() / WORKERS + 1) * 3L * NODE_MILLIS, TimeUnit.MILLISECONDS);
@@ -119,10 +136,13 @@ final class SeedScan implements Runnable {
   }
 
   private void work(
-      Queue<NodeAddress> todo, Map<NodeAddress, InfoReport> answers, CountDownLatch asked) {
+      Queue<NodeAddress> todo,
+      Map<NodeAddress, InfoReport> answers,
+      Map<NodeAddress, String> failures,
+      CountDownLatch asked) {
     NodeAddress seed = todo.poll();
     while (seed != null) {
-      InfoReport report = ask(seed);
+      InfoReport report = ask(seed, failures);
       if (report != null) {
         answers.put(seed, report);
       }
@@ -131,11 +151,13 @@ final class SeedScan implements Runnable {
     }
   }
 
-  private InfoReport ask(NodeAddress seed) {
+  private InfoReport ask(NodeAddress seed, Map<NodeAddress, String> failures) {
     try {
-      return talks.ask(seed, c -> InfoParser.parse(Connections.ask(c, Command.INFO)));
+      return talks.ask(
+          seed, c -> InfoParser.parse(Connections.requireNode(Connections.ask(c, Command.INFO))));
     } catch (JedisException e) {
       log.debug("[{}] node {}: {}", threads.owner(), seed, Connections.reason(e));
+      failures.put(seed, Connections.reason(e, config));
       return null;
     }
   }

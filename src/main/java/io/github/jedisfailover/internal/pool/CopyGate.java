@@ -21,7 +21,8 @@ final class CopyGate {
     String process = made.server().process("");
     boolean hadCopy = !process.isEmpty() && process.equals(holder);
     if (!made.server().hasCopy(hadCopy)) {
-      throw new JedisConnectionException("It is no replica with a copy of its master's data now");
+      throw new JedisConnectionException(
+          "The node is not a replica that has synchronized with its master");
     }
     holder = process;
   }

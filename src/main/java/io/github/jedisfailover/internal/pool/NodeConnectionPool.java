@@ -72,7 +72,7 @@ final class NodeConnectionPool extends ConnectionPool {
     try {
       returnObject(connection);
     } catch (RuntimeException e) {
-      log.debug("[{}] a connection could not be given back", owner, e);
+      log.debug("[{}] cannot return a connection to the pool", owner, e);
     }
   }
 

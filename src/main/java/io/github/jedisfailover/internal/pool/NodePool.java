@@ -313,7 +313,9 @@ public final class NodePool {
 
   private LeaseFailedException retired(Exception cause) {
     return new LeaseFailedException(
-        LeaseFailedException.Reason.RETIRED, "Pool of " + this + " is retired", cause);
+        LeaseFailedException.Reason.RETIRED,
+        "Pool of " + this + " was closed because the topology changed or the client was closed",
+        cause);
   }
 
   JedisException explained(Exception e) {
@@ -336,7 +338,7 @@ public final class NodePool {
               + pool.getNumActive()
               + " in use, "
               + held.get()
-              + " of them by waiting commands and subscriptions)",
+              + " of them by blocking commands and subscriptions)",
           e);
     }
     return new LeaseFailedException(

@@ -47,7 +47,7 @@ final class NodeSocket extends DefaultJedisSocketFactory {
     if (used || live.isRetired()) {
       throw new LeaseFailedException(
           LeaseFailedException.Reason.RETIRED,
-          "Connection to " + getHostAndPort() + " was closed and is not opened again",
+          "Connection to " + getHostAndPort() + " was closed and cannot be reopened",
           null);
     }
     used = true;
@@ -56,7 +56,7 @@ final class NodeSocket extends DefaultJedisSocketFactory {
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
       closeQuietly(made);
-      throw new JedisConnectionException("Connection to " + getHostAndPort() + " was cut");
+      throw new JedisConnectionException("Connection to " + getHostAndPort() + " was aborted");
     }
     live.reached(made.getRemoteSocketAddress());
     outer = made;
@@ -68,7 +68,7 @@ final class NodeSocket extends DefaultJedisSocketFactory {
       return TlsLayer.over(plain, getSocketHostAndPort(), config);
     } catch (IOException | GeneralSecurityException e) {
       closeQuietly(plain);
-      throw new JedisConnectionException("No TLS with " + getHostAndPort(), e);
+      throw new JedisConnectionException("TLS handshake with " + getHostAndPort() + " failed", e);
     }
   }
 

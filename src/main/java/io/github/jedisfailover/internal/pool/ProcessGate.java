@@ -48,6 +48,7 @@ final class ProcessGate {
       }
       refusing = word; // not for ever: news that came meanwhile are another word
     }
-    throw new JedisConnectionException("It was started anew and is not judged yet");
+    throw new JedisConnectionException(
+        "The master has restarted, and the monitors have not checked it for data loss yet");
   }
 }

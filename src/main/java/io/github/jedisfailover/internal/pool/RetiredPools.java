@@ -84,11 +84,11 @@ final class RetiredPools {
     try {
       int open = pool.close();
       if (open > 0) {
-        log.debug("[{}] {} retired, {} connections cut", client, pool, open);
+        log.debug("[{}] pool of {} retired, {} connections closed", client, pool, open);
         onCut.accept(pool, open);
       }
     } catch (RuntimeException e) {
-      log.warn("[{}] closing the pool of {} failed", client, pool, e);
+      log.warn("[{}] failed to close the pool of {}", client, pool, e);
     }
   }
 

@@ -77,7 +77,7 @@ public final class Sharing {
 
   @Override
   public String toString() {
-    return "%d calls in %d batches; %d more might have shared, and took the pool"
+    return "%d calls in %d batches; %d more were eligible but used the pool"
         .formatted(calls.sum(), batches.sum(), pooled.sum());
   }
 }

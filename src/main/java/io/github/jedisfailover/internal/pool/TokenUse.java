@@ -48,8 +48,8 @@ public final class TokenUse {
     }
     if (ended) {
       log.warn(
-          "a token manager that ended with its last client is used again, and renews no tokens:"
-              + " start it before the first client, or make a new one");
+          "an AuthXManager that was stopped with its last client is being reused and will not"
+              + " renew tokens. Start it before the first client, or create a new one");
     }
     tokens.start();
   }

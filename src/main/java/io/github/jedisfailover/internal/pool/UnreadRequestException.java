@@ -7,6 +7,6 @@ public final class UnreadRequestException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;
 
   public UnreadRequestException(Throwable cause) {
-    super("The server ended before it had read this", cause);
+    super("The server exited before it read the command", cause);
   }
 }

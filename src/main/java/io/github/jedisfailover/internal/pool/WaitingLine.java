@@ -107,7 +107,8 @@ final class WaitingLine {
   }
 
   private static NoSuchElementException noPlace(Duration maxWait) {
-    return new NoSuchElementException("no place within " + maxWait.toMillis() + " ms");
+    return new NoSuchElementException(
+        "no connection became free within " + maxWait.toMillis() + " ms");
   }
 
   private boolean mayOvertake() {

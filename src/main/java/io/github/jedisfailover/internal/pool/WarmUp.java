@@ -58,7 +58,7 @@ final class WarmUp {
         pool.letOneIn();
         left.countDown();
       } catch (Exception e) {
-        log.debug("no connection to {} ahead of its callers", pool, e);
+        log.debug("cannot warm up a connection to {}", pool, e);
         end(); // they find out for themselves, and tell the source
         return;
       }

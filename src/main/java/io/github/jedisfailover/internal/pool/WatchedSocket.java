@@ -226,7 +226,9 @@ final class WatchedSocket extends Socket {
         try {
           onSilence.run();
         } catch (RuntimeException e) {
-          throw new IOException("given up after a silence", e); // TLS lets only this pass
+          throw new IOException(
+              "the connection was abandoned because the server did not respond",
+              e); // TLS lets only this pass
         }
       }
     }

@@ -79,13 +79,13 @@ final class ProbeLink implements Runnable {
       failures = 0;
       progress.ifPresentOrElse(
           said -> probes.told(reign, node, askedNanos, said),
-          () -> warn("it does not tell its replication id"));
+          () -> warn("the reply has no replication ID"));
     } catch (JedisDataException e) {
       failed();
       warn(e.getMessage());
     } catch (JedisException e) {
       failed();
-      log.debug("[{}] {} did not tell its offset", client, node, e);
+      log.debug("[{}] cannot read the replication offset of {}", client, node, e);
     } catch (RuntimeException e) {
       // of the application's mapper or credentials: this node must be asked again all the same
       failed();
@@ -111,7 +111,7 @@ final class ProbeLink implements Runnable {
   private void warn(String why) {
     if (warnings.due(clock.millis())) {
       log.warn(
-          "[{}] reads with a bound and sessions leave {} out: INFO replication: {}",
+          "[{}] sessions and reads with a maximum lag skip {} (INFO replication: {})",
           client,
           node,
           why);

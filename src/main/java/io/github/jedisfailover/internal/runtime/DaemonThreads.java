@@ -18,7 +18,7 @@ public final class DaemonThreads implements AutoCloseable {
 
   /** Starts threads for those who must not wait for the system. */
   private static final SharedThread STARTER =
-      new SharedThread("starter", n -> log.error("{} threads were not started, a defect", n));
+      new SharedThread("starter", n -> log.error("internal error: {} threads were not started", n));
 
   private final String owner;
   private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
@@ -79,11 +79,11 @@ public final class DaemonThreads implements AutoCloseable {
         boolean interrupted = Thread.interrupted(); // first: closing interrupts once it is closed
         over = closed || !interrupted;
         if (!over && warnings.due()) {
-          log.warn("[{}] thread {} was interrupted by foreign code and goes on", owner, role);
+          log.warn("[{}] thread {} was interrupted by other code and continues", owner, role);
         }
       } catch (RuntimeException | Error e) { // no memory, no thread, a class that is missing
         if (warnings.due()) {
-          log.error("[{}] thread {} failed and goes on", owner, role, e);
+          log.error("[{}] thread {} failed and is restarted", owner, role, e);
         }
         pause(RETRY_MILLIS);
         Thread.interrupted();
@@ -119,7 +119,7 @@ public final class DaemonThreads implements AutoCloseable {
           try {
             starts.run();
           } catch (IllegalStateException e) {
-            log.debug("[{}] closed while a thread was started", owner);
+            log.debug("[{}] closed while a thread was starting", owner);
           }
         });
   }
@@ -145,7 +145,7 @@ public final class DaemonThreads implements AutoCloseable {
     try {
       body.run();
     } catch (RuntimeException | Error e) {
-      log.error("[{}] thread {} ended by a defect", owner, role, e);
+      log.error("[{}] thread {} exited because of an internal error", owner, role, e);
     } finally {
       threads.remove(Thread.currentThread());
     }
@@ -181,7 +181,7 @@ public final class DaemonThreads implements AutoCloseable {
     try {
       thread.join(JOIN_MILLIS);
       if (thread.isAlive()) {
-        log.warn("[{}] {} did not end within {} ms", owner, thread.getName(), JOIN_MILLIS);
+        log.warn("[{}] thread {} did not stop within {} ms", owner, thread.getName(), JOIN_MILLIS);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

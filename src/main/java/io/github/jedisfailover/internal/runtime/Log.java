@@ -19,7 +19,7 @@ public final class Log {
 
   static final SharedThread WRITER =
       new SharedThread(
-          "log", lines -> log.warn("{} log lines dropped: the log was too slow", lines));
+          "log", lines -> log.warn("{} log lines dropped: the log appender was too slow", lines));
 
   private final Logger logger;
 

@@ -280,7 +280,7 @@ final class Multiplexer implements Carrier {
     boolean readsOnly = !writing.get() && queue.writesUnderWay() == 0;
     queue.divertReads();
     if (readsOnly) {
-      throw new JedisException("Given up for a large reply");
+      throw new JedisException("The shared connection was abandoned because of a large reply");
     }
   }
 

@@ -195,6 +195,6 @@ public final class SharedConnection {
 
   @Override
   public String toString() {
-    return queue.waiting() + " calls wait, " + queue.writesUnderWay() + " writes are under way";
+    return queue.waiting() + " calls waiting, " + queue.writesUnderWay() + " writes in flight";
   }
 }

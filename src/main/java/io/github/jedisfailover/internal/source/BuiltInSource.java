@@ -26,6 +26,11 @@ public interface BuiltInSource extends TopologySource {
    */
   default void awaitProcess() {}
 
+  /** The monitors that this source queries instead of running one. */
+  default RemoteMonitors monitors() {
+    return RemoteMonitors.NONE;
+  }
+
   /** The nodes to begin from were given anew. Never blocks. Nothing to those who ask voters. */
   default void nodes(List<NodeAddress> nodes) {}
 }

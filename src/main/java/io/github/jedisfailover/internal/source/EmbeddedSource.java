@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.source;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.connection.VoterLogin;
+import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.monitor.MonitorRuntime;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.lease.LeaseVoter;
+import io.github.jedisfailover.internal.source.lease.PromiseRule;
 import io.github.jedisfailover.internal.source.lease.RemoteVoter;
 import io.github.jedisfailover.internal.source.lease.VoterLease;
 import io.github.jedisfailover.topology.MasterLease;
@@ -69,7 +71,11 @@ public final class EmbeddedSource implements SwitchoverSource {
 
   @Override
   public WritePromise writePromise() {
-    return runtime.writePromise(group.masterName());
+    return PromiseRule.ofOwnVoter(
+        runtime
+            .glimpse()
+            .flatMap(view -> view.master(group.masterName()))
+            .map(CoreView.Master::promise));
   }
 
   @Override

@@ -1,111 +1,112 @@
 package io.github.jedisfailover.internal.source;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.connection.TlsProbe;
+import io.github.jedisfailover.internal.runtime.ClosableGate;
+import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.source.ServerDiagnosis.State;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import redis.clients.jedis.Connection;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
 import redis.clients.jedis.JedisClientConfig;
-import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.exceptions.JedisDataException;
-import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * What each node says to this client while no master is found: "no master" alone helps nobody.
- * Thread-safe.
+ * Checks each node and remote monitor once a second while a starting client waits for its master,
+ * so that the exception can name the cause. Each server has its own thread, because a server that
+ * hangs must not delay the others. Thread-safe.
  */
 public final class LastWords implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 1_000;
+  private static final long PERIOD_MILLIS = 1_000;
 
-  private final List<NodeAddress> nodes;
-  private final Predicate<Throwable> lasting;
-  private final BriefTalks talks;
-  private final Map<NodeAddress, Word> words = new ConcurrentHashMap<>();
+  private final FailoverConfig config;
+  private final RemoteMonitors remote;
+  private final Function<NodeAddress, String> trouble;
+  private final ServerCheck nodeCheck;
+  private final ServerCheck monitorCheck;
+  private final Map<NodeAddress, ServerDiagnosis> nodes = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, ServerDiagnosis> monitors = new ConcurrentHashMap<>();
+  private final ClosableGate gate = new ClosableGate();
 
   /**
-   * @param failure {@code null} if it let the client in
-   */
-  private record Word(String text, JedisException failure) {}
-
-  /**
-   * @param lasting whether waiting heals no such failure
+   * Opens no connection.
+   *
+   * @param permanent whether a connection failure persists with the given settings
    */
   public LastWords(
-      List<NodeAddress> nodes,
-      JedisClientConfig login,
-      String client,
-      Predicate<Throwable> lasting) {
-    this.nodes = List.copyOf(nodes);
-    this.lasting = lasting;
-    this.talks = new BriefTalks(new LinkConfig(login, client, PATIENCE_MILLIS, PATIENCE_MILLIS));
+      FailoverConfig config,
+      TopologySource source,
+      BiPredicate<Throwable, JedisClientConfig> permanent) {
+    this.config = config;
+    this.remote = source instanceof BuiltInSource ours ? ours.monitors() : RemoteMonitors.NONE;
+    this.trouble = source instanceof BuiltInSource ours ? ours::trouble : master -> "";
+    this.nodeCheck = check(config.clientConfig(), permanent);
+    this.monitorCheck = check(remote.login(), permanent);
   }
 
-  /** One after the other; a name that nobody knows may take a while. */
-  public void askAll() {
-    nodes.forEach(node -> words.put(node, ask(node)));
+  private ServerCheck check(
+      JedisClientConfig login, BiPredicate<Throwable, JedisClientConfig> permanent) {
+    return new ServerCheck(login, config.clientName(), failure -> permanent.test(failure, login));
   }
 
-  private Word ask(NodeAddress node) {
-    try {
-      return new Word(talks.ask(node, LastWords::ofItself), null);
-    } catch (JedisException e) {
-      return new Word(Connections.reason(e), e);
+  /** Whether the client uses TLS and the node does not. */
+  public static boolean lacksTls(NodeAddress node, JedisClientConfig login) {
+    return TlsProbe.serverLacksTls(node, login);
+  }
+
+  /** Starts the checks, which run until this object is closed. */
+  public void start(DaemonThreads threads) {
+    Function<NodeAddress, ServerDiagnosis> ofMonitor =
+        monitor -> monitorCheck.monitor(monitor, config.masterName(), trouble);
+    for (NodeAddress node : config.nodes()) {
+      threads.start("check-" + node, () -> watch(node, nodeCheck, nodeCheck::node, nodes));
+    }
+    for (NodeAddress monitor : remote.addresses()) {
+      threads.start("check-" + monitor, () -> watch(monitor, monitorCheck, ofMonitor, monitors));
     }
   }
 
-  private static String ofItself(Connection connection) {
+  private void watch(
+      NodeAddress server,
+      ServerCheck check,
+      Function<NodeAddress, ServerDiagnosis> query,
+      Map<NodeAddress, ServerDiagnosis> results) {
     try {
-      connection.sendCommand(Command.INFO);
-      NodeInfo info = NodeInfo.parse(Connections.text(connection.getOne()));
-      if (info.field("redis_mode").equals("cluster")) {
-        return "a node of a cluster, which is not supported";
-      }
-      return info.masterAddress().map(m -> "a replica of " + m).orElse("a " + info.field("role"));
-    } catch (JedisDataException e) {
-      return e.getMessage();
+      boolean responded = false; // A server logs each plaintext probe of its TLS port.
+      do {
+        Optional<ServerDiagnosis> noTls = responded ? Optional.empty() : check.missingTls(server);
+        ServerDiagnosis result = noTls.orElseGet(() -> query.apply(server));
+        results.put(server, result);
+        responded = noTls.isEmpty() && result.state() != State.UNREACHABLE;
+      } while (gate.pause(PERIOD_MILLIS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) { // The application's address mapper or credentials provider.
+      results.put(server, new ServerDiagnosis(server, State.UNREACHABLE, e.toString()));
     }
   }
 
-  /**
-   * The failure of each node, if waiting heals none of them.
-   *
-   * @return {@code null} as long as there is hope
-   */
-  public JedisException hopeless() {
-    boolean all =
-        words.size() == nodes.size()
-            && !nodes.isEmpty()
-            && words.values().stream()
-                .allMatch(w -> w.failure() != null && lasting.test(w.failure()));
-    return all ? failure() : null;
+  /** What the latest checks have found. */
+  public StartupDiagnosis diagnosis() {
+    return new StartupDiagnosis(
+        remote, latest(remote.addresses(), monitors), latest(config.nodes(), nodes));
   }
 
-  /** The first that there was; {@code null} if there is none. */
-  public JedisException failure() {
-    return nodes.stream()
-        .map(words::get)
-        .filter(w -> w != null && w.failure() != null)
-        .map(Word::failure)
-        .findFirst()
-        .orElse(null);
-  }
-
-  @Override
-  public String toString() {
-    return nodes.stream()
-        .filter(words::containsKey)
-        .map(node -> node + ": " + words.get(node).text())
-        .collect(Collectors.joining("; "));
+  private static List<ServerDiagnosis> latest(
+      List<NodeAddress> servers, Map<NodeAddress, ServerDiagnosis> results) {
+    return servers.stream()
+        .map(s -> results.getOrDefault(s, new ServerDiagnosis(s, State.UNREACHABLE, "no reply")))
+        .toList();
   }
 
   @Override
   public void close() {
-    talks.close();
+    gate.close();
+    nodeCheck.close();
+    monitorCheck.close();
   }
 }

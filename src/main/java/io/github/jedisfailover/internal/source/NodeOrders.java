@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.connection.OwnRole;
 import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Connection;
@@ -33,21 +34,25 @@ public final class NodeOrders {
 
   /** Empty if it does not answer, or only with an error. */
   public Optional<NodeWord> ask(NodeAddress node) {
-    return ask(node, false);
+    return ask(node, false, reason -> {});
   }
 
   /**
    * @param alone whether there is no other node: then one that tells nobody anything before the
    *     login is the master
+   * @param failure receives the reason if the result is empty
    */
-  public Optional<NodeWord> ask(NodeAddress node, boolean alone) {
+  public Optional<NodeWord> ask(NodeAddress node, boolean alone, Consumer<String> failure) {
     try {
-      return Optional.of(NodeWord.parse(talks.ask(node, c -> ofItself(c))));
+      return Optional.of(
+          NodeWord.parse(Connections.requireNode(talks.ask(node, c -> ofItself(c)))));
     } catch (JedisException e) {
-      log.debug("{} says nothing of itself: {}", node, e.getMessage());
-      return alone && LateLogin.isAwaited(user, e)
-          ? Optional.of(NodeWord.parse("role:master\r\n"))
-          : Optional.empty();
+      log.debug("cannot query {}: {}", node, e.getMessage());
+      if (alone && LateLogin.isAwaited(user, e)) {
+        return Optional.of(NodeWord.parse("role:master\r\n"));
+      }
+      failure.accept(Connections.reason(e, user));
+      return Optional.empty();
     }
   }
 
@@ -56,7 +61,7 @@ public final class NodeOrders {
     try {
       return Optional.of(NodeInfo.parse(talks.ask(node, c -> ofItself(c, "replication"))));
     } catch (JedisException e) {
-      log.debug("{} says nothing of its role: {}", node, e.getMessage());
+      log.debug("cannot query the role of {}: {}", node, e.getMessage());
       return Optional.empty();
     }
   }
@@ -100,7 +105,7 @@ public final class NodeOrders {
       send(connection, Command.CONFIG, "REWRITE");
       return true;
     } catch (JedisDataException e) {
-      log.debug("{} does not rewrite its config file: {}", node, e.getMessage());
+      log.debug("CONFIG REWRITE failed on {}: {}", node, e.getMessage());
       return false;
     }
   }
@@ -117,7 +122,7 @@ public final class NodeOrders {
     try {
       order(node, Command.CLIENT, "UNPAUSE");
     } catch (JedisException e) {
-      log.debug("{} does not end its pause now: {}", node, e.getMessage());
+      log.debug("CLIENT UNPAUSE failed on {}: {}", node, e.getMessage());
     }
   }
 

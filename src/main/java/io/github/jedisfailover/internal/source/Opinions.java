@@ -40,9 +40,7 @@ public record Opinions(
 
   /** What is known of any source, also one of the application's own. */
   public static Opinions of(Object source) {
-    return source instanceof BuiltInSource ours
-        ? ours.opinions()
-        : none("a source of the application's own");
+    return source instanceof BuiltInSource ours ? ours.opinions() : none("a custom TopologySource");
   }
 
   /**
@@ -57,6 +55,11 @@ public record Opinions(
     public Outlook {
       obstacles = List.copyOf(obstacles);
       limits = List.copyOf(limits);
+    }
+
+    /** What prevents a failover, without the advice; empty if nothing is known to prevent one. */
+    public String firstObstacle() {
+      return obstacles.isEmpty() ? "" : Remarks.what(obstacles.get(0));
     }
 
     /** Adds a remark for each of these other masters that no remark reports yet. */

@@ -72,7 +72,7 @@ final class Conversation {
       }
       channels.renewal().forEach(made::send);
     } catch (JedisConnectionException e) {
-      log.debug("a subscription broke again", e); // its reader finds that out too
+      log.debug("a subscription was interrupted again", e); // its reader finds that out too
     } finally {
       lock.unlock();
     }

@@ -21,7 +21,7 @@ final class Heartbeat {
   /** After each silence; throws if the node is none to listen to any more. */
   void silence(PubSubLink link, boolean routed) {
     if (!routed) {
-      throw new JedisConnectionException("the node is not one to subscribe to any more");
+      throw new JedisConnectionException("the node is no longer eligible for subscriptions");
     }
     if (asked) {
       throw new JedisConnectionException("no answer to PING");

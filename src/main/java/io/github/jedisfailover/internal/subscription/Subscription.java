@@ -181,7 +181,7 @@ public final class Subscription extends Connection {
     attempts = 0;
     Duration gap = Duration.ofNanos(context.clock().nanos() - gapSince);
     log.info(
-        "[{}] subscription goes on at {}, gap at most {} ms",
+        "[{}] subscription resumed on {}. Messages of up to {} ms may have been missed",
         context.config().clientName(),
         lane.pool().address(),
         gap.toMillis());

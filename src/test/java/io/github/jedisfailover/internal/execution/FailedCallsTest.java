@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class FailedCallsTest {
-  private static final String TOLD = "[c] failed calls since the last such line: ";
+  private static final String TOLD = "[c] failed calls since the last report: ";
 
   private final FailedCalls calls = new FailedCalls("c", MonotonicClock.SYSTEM);
 
@@ -24,11 +24,11 @@ class FailedCallsTest {
     try (LogLines lines = LogLines.from(Level.WARN)) {
       calls.tellRest();
       fail("INCR a", "INCR b", "INCR c", "INCR d");
-      assertThat(lines.with(TOLD)).containsExactly(TOLD + "1. The latest: INCR a");
+      assertThat(lines.with(TOLD)).containsExactly(TOLD + "1. Latest failure: INCR a");
       calls.tellRest();
       calls.tellRest();
       assertThat(lines.with(TOLD))
-          .containsExactly(TOLD + "1. The latest: INCR a", TOLD + "3. The latest: INCR d");
+          .containsExactly(TOLD + "1. Latest failure: INCR a", TOLD + "3. Latest failure: INCR d");
     }
   }
 

@@ -20,11 +20,11 @@ class TokenUseTest {
       TokenUse.begin(tokens);
       TokenUse.end(tokens);
       TokenUse.begin(tokens);
-      assertThat(lines.with("a token manager")).isEmpty();
+      assertThat(lines.with("an AuthXManager")).isEmpty();
       TokenUse.end(tokens);
       TokenUse.end(tokens);
       TokenUse.begin(tokens);
-      assertThat(lines.with("a token manager")).hasSize(1);
+      assertThat(lines.with("an AuthXManager")).hasSize(1);
     } finally {
       TokenUse.end(tokens);
     }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -13,15 +14,32 @@ import java.util.concurrent.TimeUnit;
  * <p>The promise depends on the voters' settings and not on their health. It therefore stays as it
  * was while no voter answers, or while a restarted voter has not heard the others yet.
  */
-final class PromiseRule {
+public final class PromiseRule {
   /** Before any voter has answered. */
   static final WritePromise UNHEARD =
-      new WritePromise(0, "no monitor has said yet how many copies it counts");
+      new WritePromise(0, "no monitor has reported its 'copies' setting yet");
+
+  /** Some voters have no {@code copies}, but the setting may be on its way to all of them. */
+  static final WritePromise INCOMPLETE =
+      new WritePromise(0, "'copies' is not set on at least one monitor");
 
   /** The obstacle that a voter of any release reports until it has heard a majority. */
   private static final String STARTING = "most voters have not told yet what they count";
 
   private PromiseRule() {}
+
+  /**
+   * The promise of the voter in this JVM, in words for its client.
+   *
+   * @param own empty until the voter's view contains the group
+   */
+  public static WritePromise ofOwnVoter(Optional<WritePromise> own) {
+    WritePromise promise = own.orElse(UNHEARD);
+    return promise.obstacle().equals(STARTING)
+        ? new WritePromise(
+            promise.copies(), "most monitors have not reported their 'copies' setting yet")
+        : promise;
+  }
 
   /** Whether an answer replaces the voter's previous one. */
   static boolean isNews(VoterWord word) {

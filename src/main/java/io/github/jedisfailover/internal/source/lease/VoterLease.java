@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -48,6 +50,10 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private TopologySnapshot newest = TopologySnapshot.UNKNOWN;
   private NodeAddress master; // null between two of them
   private long switches;
+
+  /** The voters whose current answer has no {@code copies}. */
+  private final Set<LeaseVoter> withoutCopies = ConcurrentHashMap.newKeySet();
+
   private volatile long usedAt = LeaseRule.NEVER;
   private volatile long until = LeaseRule.NEVER;
   private volatile WritePromise promise = PromiseRule.UNHEARD;
@@ -84,9 +90,15 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     return neededForReplicated;
   }
 
-  /** What the voters said last. They are asked for as long as {@link #leftNanos} is. */
+  /**
+   * What the voters said last. They are asked for as long as {@link #leftNanos} is. {@link
+   * WritePromise#NONE} only if all of them say so: {@code copies} is set on one after the other.
+   */
   public WritePromise promise() {
-    return promise;
+    WritePromise now = promise;
+    boolean incomplete =
+        now.copies() == 0 && now.equals(WritePromise.NONE) && withoutCopies.size() < voters.size();
+    return incomplete ? PromiseRule.INCOMPLETE : now;
   }
 
   private void use(long now) {
@@ -172,6 +184,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   /** Waits until somebody wants to know of a master; empty once closed. */
   private Optional<Subject> next(LeaseVoter voter) throws InterruptedException {
     if (!isUsed(now())) {
+      withoutCopies.remove(voter); // It may be reconfigured before it is asked again.
       voter.release();
     }
     return gate.take(() -> master != null && isUsed(now()), () -> new Subject(master, switches));
@@ -180,12 +193,19 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   /** Returns after how much silence this voter calls a master down, as far as it has told. */
   private long ask(LeaseVoter voter, NodeAddress about) {
     long askedAt = now();
+    boolean noCopies = false;
     try {
       Optional<VoterWord> word = voter.ask(about);
       long answeredAt = now();
       word.ifPresent(w -> gate.change(() -> note(voter, w, askedAt, answeredAt)));
+      noCopies = word.filter(w -> w.promise().equals(WritePromise.NONE)).isPresent();
     } catch (JedisException | IllegalArgumentException e) {
-      log.debug("[{}] a voter grants no lease: {}", threads.owner(), e.getMessage());
+      log.debug("[{}] cannot renew the lease with a monitor: {}", threads.owner(), e.getMessage());
+    }
+    if (noCopies) {
+      withoutCopies.add(voter);
+    } else {
+      withoutCopies.remove(voter);
     }
     return gate.call(
         () -> heard.containsKey(voter) ? heard.get(voter).word().downAfterMillis() : 0);

@@ -132,7 +132,8 @@ final class MasterVerification implements VoterEvents.Watcher {
     } else if (succession.isProven(holding.current().orElseThrow().belief(), found.belief())) {
       conclude(found, Optional.of(true));
     } else {
-      log.debug("[{}] {} is not proven to follow {}", owner, found.master(), held.get());
+      log.debug(
+          "[{}] {} is not known to be the successor of {}", owner, found.master(), held.get());
     }
   }
 
@@ -172,7 +173,7 @@ final class MasterVerification implements VoterEvents.Watcher {
     }
     try {
       RoleCheck.Role role = roles.of(node);
-      log.debug("[{}] {} says it is {}", owner, node, role);
+      log.debug("[{}] {} has the role {}", owner, node, role);
       return role == RoleCheck.Role.UNREACHABLE
           ? Optional.of(holding.isVerified(node))
           : Optional.of(role == RoleCheck.Role.MASTER);

@@ -39,10 +39,11 @@ final class ObserverOpinions {
       Optional<VoterAnswer> answer = told == null ? Optional.empty() : told.word().answer();
       answer
           .filter(a -> believed.filter(m -> !m.equals(a.master())).isPresent())
-          .map(a -> "the master is " + a.master() + ", epoch " + a.configEpoch())
-          .ifPresent(says -> dissents.add(new Opinions.Dissent("voter " + voter, says)));
+          .map(a -> "reports the master " + a.master() + ", epoch " + a.configEpoch())
+          .ifPresent(says -> dissents.add(new Opinions.Dissent("monitor " + voter, says)));
     }
-    return new Opinions("an observer of voters", 0, seen, dissents, outlook());
+    return new Opinions(
+        "remote monitors (this client is an observer)", 0, seen, dissents, outlook());
   }
 
   /** They find out the same, not all at the same time: the one that has found most counts. */
@@ -58,13 +59,13 @@ final class ObserverOpinions {
 
   private Opinions.Voter voter(NodeAddress voter, Told told) {
     if (told == null) {
-      return new Opinions.Voter(voter, false, true, true, "not asked yet");
+      return new Opinions.Voter(voter, false, true, true, "not queried yet");
     }
     boolean silent = told.word().silent();
     String what = silent ? "did not answer " : "answered ";
     String says = what + (clock.millis() - told.atMillis()) + " ms ago";
     if (told.word().answer().filter(VoterAnswer::masterDown).isPresent()) {
-      says += ", finds the master down";
+      says += ", considers the master down";
     }
     if (!told.word().reason().isEmpty()) {
       says += ": " + told.word().reason();

@@ -156,14 +156,16 @@ final class ObserverRounds {
 
   private void warnUnknown(List<VoterAnswer> answers) {
     if (warnings.due(clock.millis())) {
+      String reasons = polls.reasons();
       log.warn(
-          "[{}] no new word on {} from the voters: {} of {} answer, epoch {} is known; {}",
+          "[{}] cannot get the topology of '{}': {} of {} monitors report a master ({})",
           group.clientName(),
           group.masterName(),
           answers.size(),
           voters,
-          holding.configEpoch(),
-          polls.reasons());
+          reasons.isEmpty()
+              ? "they disagree, or their epoch is older than " + holding.configEpoch()
+              : reasons);
     }
   }
 }

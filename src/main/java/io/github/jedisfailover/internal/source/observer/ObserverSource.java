@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.runtime.Entropy;
 import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.Opinions;
+import io.github.jedisfailover.internal.source.RemoteMonitors;
 import io.github.jedisfailover.internal.source.SwitchoverSource;
 import io.github.jedisfailover.internal.source.lease.VoterLease;
 import io.github.jedisfailover.topology.MasterLease;
@@ -39,11 +40,13 @@ public final class ObserverSource implements SwitchoverSource {
   private final ObserverRounds rounds;
   private final ObserverOpinions opinions;
   private final VoterLease lease;
+  private final RemoteMonitors monitors;
   private final List<VoterEvents> events = new ArrayList<>();
 
   public ObserverSource(FailoverConfig group, Voters asked, MonotonicClock clock) {
     List<NodeAddress> voters = Entropy.shuffled(asked.addresses());
     VoterAccess access = asked.access(group.masterName());
+    monitors = new RemoteMonitors(asked.addresses(), asked.login(), asked.embedded());
     threads = new DaemonThreads(group.clientName());
     silence = new LastSilence(clock);
     roles = new RoleCheck(group.clientConfig(), silence);
@@ -89,7 +92,7 @@ public final class ObserverSource implements SwitchoverSource {
         try {
           rounds.run(task.get());
         } catch (RuntimeException | Error e) { // no memory is left, say
-          log.error("[{}] a look at the voters failed, this is a defect", threads.owner(), e);
+          log.error("[{}] internal error while querying the monitors", threads.owner(), e);
           rounds.rest(false);
         }
         task = agenda.await();
@@ -107,6 +110,11 @@ public final class ObserverSource implements SwitchoverSource {
   @Override
   public String trouble(NodeAddress master) {
     return silence.told(master);
+  }
+
+  @Override
+  public RemoteMonitors monitors() {
+    return monitors;
   }
 
   @Override

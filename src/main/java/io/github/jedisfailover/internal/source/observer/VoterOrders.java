@@ -60,7 +60,7 @@ final class VoterOrders {
         reason = voter + ": " + e.getMessage();
       }
     }
-    return Optional.of("ERR no voter can do it now, the last was " + reason);
+    return Optional.of("ERR no monitor can run the switchover now. Last failure: " + reason);
   }
 
   private Optional<String> order(
@@ -76,10 +76,10 @@ final class VoterOrders {
     return to.isEmpty()
         ? failover(connection, voter)
         : Optional.of(
-            "ERR voter "
+            "ERR monitor "
                 + voter
-                + " takes no target: it is a Redis Sentinel or an older monitor, which promotes"
-                + " the replica that it finds best; call switchover() without a target");
+                + " does not accept a target because it is a Redis Sentinel or an older monitor,"
+                + " which chooses the replica itself. Call switchover() without a target");
   }
 
   /** From Valkey 9 on a Sentinel can have writes wait until the replica has all of them. */
@@ -101,7 +101,11 @@ final class VoterOrders {
     } catch (JedisDataException e) {
       return Optional.of(String.valueOf(e.getMessage()));
     } catch (JedisException e) {
-      return Optional.of("ERR voter " + voter + " gave no answer: " + e.getMessage());
+      return Optional.of(
+          "ERR monitor "
+              + voter
+              + " did not reply, so the switchover may have started: "
+              + e.getMessage());
     }
   }
 

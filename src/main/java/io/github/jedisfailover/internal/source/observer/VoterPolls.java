@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
+import io.github.jedisfailover.internal.connection.Connections;
 import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -7,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -17,6 +19,7 @@ final class VoterPolls {
   private static final Log log = Log.of(VoterPolls.class);
 
   private final String owner;
+  private final JedisClientConfig login;
   private final List<Voter> voters = new ArrayList<>();
   private final Consumer<Word> onWord;
   private int turn;
@@ -27,6 +30,7 @@ final class VoterPolls {
    */
   VoterPolls(String owner, List<NodeAddress> order, VoterAccess access, Consumer<Word> onWord) {
     this.owner = owner;
+    this.login = access.login();
     this.onWord = onWord;
     order.forEach(v -> voters.add(new Voter(new VoterClient(v, access))));
   }
@@ -91,9 +95,12 @@ final class VoterPolls {
       voter.silent = false;
       voter.reason = answer.isPresent() ? "" : voter.client.refusal();
     } catch (JedisException | IllegalArgumentException e) {
-      log.debug("[{}] voter {}: {}", owner, voter.client.voter(), e.getMessage());
+      log.debug("[{}] monitor {}: {}", owner, voter.client.voter(), e.getMessage());
       voter.silent = true;
-      voter.reason = String.valueOf(e.getMessage());
+      voter.reason =
+          e instanceof JedisException failure
+              ? Connections.reason(failure, login)
+              : String.valueOf(e.getMessage());
     }
     onWord.accept(word(voter, answer));
     return answer;
@@ -107,7 +114,7 @@ final class VoterPolls {
   String reasons() {
     return voters.stream()
         .filter(v -> !v.reason.isEmpty())
-        .map(v -> v.client.voter() + " " + v.reason)
+        .map(v -> v.client.voter() + ": " + v.reason)
         .collect(Collectors.joining("; "));
   }
 

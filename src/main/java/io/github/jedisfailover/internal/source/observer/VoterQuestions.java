@@ -55,9 +55,9 @@ final class VoterQuestions {
   static String refusal(List<Object> replies) {
     return replies.stream()
         .filter(JedisDataException.class::isInstance)
-        .map(e -> ((JedisDataException) e).getMessage())
+        .map(e -> Connections.reason((JedisDataException) e))
         .findFirst()
-        .orElse("a switch is under way");
+        .orElse("a failover is in progress");
   }
 
   private static VoterAnswer answer(NodeAddress current, InstanceFields master, Object replicas) {

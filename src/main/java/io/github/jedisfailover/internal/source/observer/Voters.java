@@ -12,17 +12,24 @@ import redis.clients.jedis.JedisClientConfig;
  *
  * @param addresses as all clients of the group list them
  * @param login credentials, TLS and address mapping; time-outs and protocol are our own
+ * @param embedded whether they were configured as {@code monitors} and not as {@code sentinels}
  */
-public record Voters(List<NodeAddress> addresses, JedisClientConfig login) {
+public record Voters(List<NodeAddress> addresses, JedisClientConfig login, boolean embedded) {
   public Voters {
     addresses = List.copyOf(addresses);
+  }
+
+  /** Redis Sentinels. */
+  public Voters(List<NodeAddress> addresses, JedisClientConfig login) {
+    this(addresses, login, false);
   }
 
   /**
    * @param mapper where announced addresses are dialled; {@code null} for themselves
    */
   public static Voters of(MonitorConfig config, HostAndPortMapper mapper) {
-    return new Voters(config.voters(), VoterLogin.of(config).hostAndPortMapper(mapper).build());
+    return new Voters(
+        config.voters(), VoterLogin.of(config).hostAndPortMapper(mapper).build(), true);
   }
 
   VoterAccess access(String masterName) {

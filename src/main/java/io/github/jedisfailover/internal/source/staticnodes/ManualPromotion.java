@@ -77,7 +77,7 @@ final class ManualPromotion {
   }
 
   private void overruled(String doubt) {
-    log.warn("[promote] {} is promoted by force although: {}", target, doubt);
+    log.warn("[promote] forcing the promotion of {} despite a failed check: {}", target, doubt);
   }
 
   /** Whether the old master lived, and has to be a replica from now on. */
@@ -91,7 +91,7 @@ final class ManualPromotion {
       orders.promote(target);
       return Optional.empty();
     } catch (JedisDataException e) {
-      return Optional.of("ABORTED " + target + " does not become a master: " + e.getMessage());
+      return Optional.of("ABORTED " + target + " could not be promoted: " + e.getMessage());
     } catch (JedisException e) {
       Optional<NodeWord> word = orders.ask(target);
       if (word.filter(NodeWord::master).isPresent()) {
@@ -101,8 +101,8 @@ final class ManualPromotion {
           "ABORTED "
               + target
               + (word.isPresent()
-                  ? " does not become a master: "
-                  : " was told to become a master and is silent since, it may be a second one: ")
+                  ? " could not be promoted: "
+                  : " has not responded since REPLICAOF NO ONE and may be a second master: ")
               + e.getMessage());
     }
   }
@@ -133,7 +133,8 @@ final class ManualPromotion {
       orders.replicaOf(old, target);
       if (pause.isOver()) {
         log.warn(
-            "[promote] {} became a replica after its pause: writes of the last moment are lost",
+            "[promote] {} was demoted after its write pause had ended. Writes that it accepted in"
+                + " between are lost",
             old);
       }
       return Optional.empty();
@@ -144,10 +145,10 @@ final class ManualPromotion {
       }
       if (word.isPresent() && !forced) {
         handedOver = false;
-        return takenBack(old + " does not become a replica: " + e.getMessage());
+        return takenBack(old + " could not be demoted: " + e.getMessage());
       }
       log.warn(
-          "[promote] {} is no replica yet and is told again: what is written there until then is"
+          "[promote] cannot demote {} yet, retrying. Writes that it accepts until then will be"
               + " lost: {}",
           old,
           e.getMessage());
@@ -159,10 +160,15 @@ final class ManualPromotion {
   private Optional<String> takenBack(String why) {
     try {
       orders.replicaOf(target, known.master());
-      return Optional.of("ABORTED and taken back: " + why);
+      return Optional.of("ABORTED and rolled back: " + why);
     } catch (JedisException e) {
       return Optional.of(
-          "ABORTED " + why + "; " + target + " may be a second master, it is not taken back: " + e);
+          "ABORTED "
+              + why
+              + "; "
+              + target
+              + " may be a second master because the rollback failed: "
+              + e);
     }
   }
 }

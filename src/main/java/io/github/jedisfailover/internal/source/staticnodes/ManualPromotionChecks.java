@@ -22,7 +22,7 @@ final class ManualPromotionChecks {
       return Optional.of("ERR " + target + " is the master already");
     }
     if (word.master()) {
-      return Optional.of("NOGOODSLAVE " + target + " is no replica: it says that it is a master");
+      return Optional.of("NOGOODSLAVE " + target + " is a master, not a replica");
     }
     return Optional.empty();
   }
@@ -49,14 +49,19 @@ final class ManualPromotionChecks {
   private static Optional<String> ofItsData(
       NodeAddress target, NodeWord word, StaticRule.Known known) {
     if (word.info().syncing() || word.info().data().loading()) {
-      return Optional.of("NOGOODSLAVE " + target + " has not all its data yet: it still loads it");
+      return Optional.of("NOGOODSLAVE " + target + " is still loading its data");
     }
     if (known.master() == null) {
-      return Optional.of("NOGOODSLAVE no master is known that " + target + " could be a copy of");
+      return Optional.of(
+          "NOGOODSLAVE no master is known, so the data of " + target + " cannot be verified");
     }
     return known.history().equals(word.history())
         ? Optional.empty()
-        : Optional.of("NOGOODSLAVE " + target + " is no copy of the master " + known.master());
+        : Optional.of(
+            "NOGOODSLAVE "
+                + target
+                + " does not have the replication ID of the master "
+                + known.master());
   }
 
   /** Somebody else promoted it, and this client does not follow it yet. */
@@ -64,7 +69,7 @@ final class ManualPromotionChecks {
       NodeAddress node, NodeWord says, NodeWord word, StaticRule.Known known) {
     String history = known.master() == null ? word.history() : known.history();
     return says.descendsFrom(history)
-        ? Optional.of("ERR " + node + " is a master that goes on from the same data")
+        ? Optional.of("ERR " + node + " has already been promoted from the same master")
         : Optional.empty();
   }
 

@@ -159,12 +159,12 @@ final class StaticBoard {
       NodeAddress copied = word.info().masterAddress();
       if (node.equals(known.master())) {
         if (!word.master()) {
-          dissents.add(new Opinions.Dissent(node.toString(), "says it is a replica"));
+          dissents.add(new Opinions.Dissent(node.toString(), "reports that it is a replica"));
         }
       } else if (word.master()) {
-        dissents.add(new Opinions.Dissent(node.toString(), "says it is a master"));
+        dissents.add(new Opinions.Dissent(node.toString(), "reports that it is a master"));
       } else if (copied != null && !copied.equals(known.master())) {
-        dissents.add(new Opinions.Dissent(node.toString(), "copies " + copied));
+        dissents.add(new Opinions.Dissent(node.toString(), "replicates from " + copied));
       }
     }
     return dissents;

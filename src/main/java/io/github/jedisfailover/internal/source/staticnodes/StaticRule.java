@@ -108,11 +108,16 @@ final class StaticRule {
 
   /** What people should look at; empty if nothing. */
   static String trouble(Map<NodeAddress, NodeWord> answers, Known known) {
+    if (known.master() == null && answers.isEmpty()) {
+      return "no master is known: none of the nodes can be used";
+    }
     if (known.master() == null) {
       BootRule.Decision decision = decide(answers);
       return decision.master() == null
           ? "no master is known: " + decision.reason()
-          : "no master is known: " + decision.master() + " should be it, and does not say so";
+          : "no master is known: the replicas replicate from "
+              + decision.master()
+              + ", which is unreachable or not a master";
     }
     List<NodeAddress> others =
         answers.keySet().stream()
@@ -121,7 +126,11 @@ final class StaticRule {
             .toList();
     return others.isEmpty()
         ? ""
-        : "the master is " + known.master() + ", but there are others that say so too: " + others;
+        : "the master is "
+            + known.master()
+            + ", but other nodes are masters too: "
+            + others
+            + ". Make them replicas with REPLICAOF";
   }
 
   /**

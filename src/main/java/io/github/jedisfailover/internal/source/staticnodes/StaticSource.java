@@ -15,10 +15,14 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -39,6 +43,7 @@ public final class StaticSource implements BuiltInSource {
   private final StaticBoard board;
   private final Set<NodeAddress> watched = new HashSet<>();
   private volatile Consumer<TopologySnapshot> sink = snapshot -> {};
+  private final Map<NodeAddress, String> failures = new ConcurrentHashMap<>(); // of the last query
   private final WarnPace refusals = new WarnPace();
   private String trouble = "";
   private long pokes;
@@ -90,16 +95,19 @@ public final class StaticSource implements BuiltInSource {
       gate.call(() -> board.wantedMaster(node)).ifPresent(master -> obey(node, master));
       gate.call(this::newTrouble).ifPresent(this::tell);
     } catch (RuntimeException e) {
-      log.error("[{}] a look at {} failed, this is a defect", threads.owner(), node, e);
+      log.error("[{}] internal error while checking {}", threads.owner(), node, e);
     }
   }
 
   /** The application's mapper and credentials take part: a node for which they fail is silent. */
   private Optional<NodeWord> said(NodeAddress node) {
     try {
-      return orders.ask(node, gate.call(board::nodes).size() == 1);
+      boolean alone = gate.call(board::nodes).size() == 1;
+      Optional<NodeWord> word = orders.ask(node, alone, reason -> failures.put(node, reason));
+      word.ifPresent(w -> failures.remove(node));
+      return word;
     } catch (RuntimeException e) {
-      log.debug("[{}] {} cannot be asked", threads.owner(), node, e);
+      log.debug("[{}] cannot query {}", threads.owner(), node, e);
       return Optional.empty();
     }
   }
@@ -113,9 +121,13 @@ public final class StaticSource implements BuiltInSource {
 
   private void tell(String news) {
     if (news.isEmpty()) {
-      log.info("[{}] there is one master again", threads.owner());
+      log.info("[{}] exactly one node is the master again", threads.owner());
     } else {
-      log.warn("[{}] {}", threads.owner(), news);
+      String failed =
+          gate.call(board::nodes).stream()
+              .flatMap(n -> Stream.ofNullable(failures.get(n)).map(reason -> n + ": " + reason))
+              .collect(Collectors.joining("; "));
+      log.warn("[{}] {}", threads.owner(), failed.isEmpty() ? news : news + " (" + failed + ")");
     }
   }
 
@@ -123,11 +135,15 @@ public final class StaticSource implements BuiltInSource {
   private void obey(NodeAddress node, NodeAddress master) {
     try {
       orders.replicaOf(node, master);
-      log.info("[{}] {} is told to follow {}", threads.owner(), node, master);
+      log.info("[{}] {} was configured as a replica of {}", threads.owner(), node, master);
     } catch (JedisException e) {
       if (gate.call(() -> refusals.due(clock.millis()))) {
         log.warn(
-            "[{}] {} does not follow {} yet: {}", threads.owner(), node, master, e.getMessage());
+            "[{}] cannot make {} a replica of {} yet, retrying: {}",
+            threads.owner(),
+            node,
+            master,
+            e.getMessage());
       }
     }
   }
@@ -155,7 +171,7 @@ public final class StaticSource implements BuiltInSource {
       return Optional.of("ERR the target must be one of the nodes " + nodes + ", was " + target);
     }
     if (!promoting.compareAndSet(false, true)) {
-      return Optional.of("INPROG another promotion is under way");
+      return Optional.of("INPROG another promotion is in progress");
     }
     try {
       StaticRule.Known known = gate.call(board::known);
@@ -175,7 +191,7 @@ public final class StaticSource implements BuiltInSource {
   private void take(NodeAddress target, StaticRule.Known before, boolean demote) {
     Optional<NodeWord> word = said(target);
     gate.call(() -> board.promoted(target, before, word, demote)).ifPresent(sink);
-    log.info("[{}] {} was promoted by hand", threads.owner(), target);
+    log.info("[{}] {} was promoted manually", threads.owner(), target);
     poke();
   }
 
@@ -187,7 +203,7 @@ public final class StaticSource implements BuiltInSource {
   @Override
   public Opinions opinions() {
     return new Opinions(
-        "fixed nodes, nobody votes",
+        "static nodes, without automatic failover",
         0,
         List.of(),
         gate.call(board::dissents),

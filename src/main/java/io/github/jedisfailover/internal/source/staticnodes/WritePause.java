@@ -38,11 +38,11 @@ final class WritePause {
       orders.pauseWrites(master, PAUSE_MILLIS);
     } catch (JedisException e) {
       return Optional.of(
-          "ABORTED the master " + master + " does not pause its writes: " + e.getMessage());
+          "ABORTED cannot pause writes on the master " + master + ": " + e.getMessage());
     }
     Optional<NodeWord> paused = orders.ask(master);
     if (paused.isEmpty()) {
-      return Optional.of("ABORTED the master " + master + " does not tell where it stands");
+      return Optional.of("ABORTED cannot read the replication offset of the master " + master);
     }
     long wanted = paused.get().info().offset();
     while (true) {
@@ -70,7 +70,10 @@ final class WritePause {
   }
 
   String tooLate() {
-    return master + " takes writes again, its pause of " + PAUSE_MILLIS + " ms was over too soon";
+    return master
+        + " accepts writes again because its pause of "
+        + PAUSE_MILLIS
+        + " ms ended too early";
   }
 
   /** Ends by itself if this fails. */

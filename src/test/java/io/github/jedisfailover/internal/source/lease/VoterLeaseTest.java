@@ -21,8 +21,9 @@ class VoterLeaseTest {
 
   private final Voter one = new Voter();
   private final Voter two = new Voter();
+  private final Voter three = new Voter();
   private final VoterLease lease =
-      new VoterLease("test", List.of(one, two, new Voter()), MonotonicClock.SYSTEM);
+      new VoterLease("test", List.of(one, two, three), MonotonicClock.SYSTEM);
 
   /** Patient enough to be asked once a minute. */
   private static final class Voter implements LeaseVoter {
@@ -83,6 +84,24 @@ class VoterLeaseTest {
     await("though they were to be asked in a minute").until(() -> lease.leftNanos() > 0);
     sink.accept(snapshot(1, OLD));
     assertThat(lease.leftNanos()).as("old news").isPositive();
+  }
+
+  @Test
+  void copiesIsKnownToBeMissingOnlyWhileEveryVoterSaysSo() {
+    one.names = OLD;
+    two.names = OLD;
+    Consumer<TopologySnapshot> sink = lease.before(s -> {});
+    sink.accept(snapshot(1, OLD));
+    await().until(() -> lease.leftNanos() > 0);
+    assertThat(lease.promise()).isEqualTo(PromiseRule.INCOMPLETE);
+
+    three.names = NEW;
+    sink.accept(snapshot(2, NEW));
+    await().until(() -> lease.promise().equals(WritePromise.NONE));
+
+    three.names = null;
+    sink.accept(snapshot(3, OLD));
+    await().until(() -> lease.promise().equals(PromiseRule.INCOMPLETE));
   }
 
   @Test

@@ -49,9 +49,9 @@ class ManualPromotionIT {
       Optional<String> refusal = promotion.run(List.of(old.address(), target.address()));
       assertThat(refusal)
           .contains(
-              "ABORTED and taken back: "
+              "ABORTED and rolled back: "
                   + old
-                  + " takes writes again, its pause of 1500 ms was over too soon");
+                  + " accepts writes again because its pause of 1500 ms ended too early");
       assertThat(promotion.handedOver()).isFalse();
       assertThat(old.command("SET", "k", "v")).as("the pause is over").isEqualTo("OK");
       group.awaitInSync(old);

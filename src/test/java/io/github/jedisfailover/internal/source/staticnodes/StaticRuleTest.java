@@ -62,7 +62,7 @@ class StaticRuleTest {
             "ERR the master a:1 does not answer, but its replica c:1 has a connection to it: it may"
                 + " be alive");
     assertThat(doubt(B, Map.of(B, replica("h9", 9, false))))
-        .isEqualTo("NOGOODSLAVE b:1 is no copy of the master a:1");
+        .isEqualTo("NOGOODSLAVE b:1 does not have the replication ID of the master a:1");
     assertThat(doubt(B, Map.of(B, replica("h1", 9, false), C, replica("h1", 9, false)))).isEmpty();
     assertThat(doubt(B, Map.of(A, master("h1", ""), B, replica("h1", 5, true)))).isEmpty();
   }
@@ -70,14 +70,14 @@ class StaticRuleTest {
   @Test
   void allDoubtsAreTold() {
     Map<NodeAddress, NodeWord> answers = Map.of(B, replica("h1", 5, false), C, master("h2", "h1"));
-    assertThat(doubt(B, answers)).isEqualTo("ERR c:1 is a master that goes on from the same data");
-    answers = Map.of(A, master("h1", ""), B, syncing("h1"));
     assertThat(doubt(B, answers))
-        .isEqualTo("NOGOODSLAVE b:1 has not all its data yet: it still loads it");
+        .isEqualTo("ERR c:1 has already been promoted from the same master");
+    answers = Map.of(A, master("h1", ""), B, syncing("h1"));
+    assertThat(doubt(B, answers)).isEqualTo("NOGOODSLAVE b:1 is still loading its data");
     answers = Map.of(B, replica("h1", 5, false), C, replica("h1", 9, false));
     assertThat(ManualPromotionChecks.doubts(B, answers, Known.NOTHING))
         .containsExactly(
-            "NOGOODSLAVE no master is known that b:1 could be a copy of",
+            "NOGOODSLAVE no master is known, so the data of b:1 cannot be verified",
             "NOGOODSLAVE c:1 is ahead of b:1 by 4 bytes of the replication stream");
   }
 
@@ -86,11 +86,13 @@ class StaticRuleTest {
     assertThat(StaticRule.trouble(Map.of(A, master("h1", ""), B, replica("h1", 5, true)), OLD))
         .isEmpty();
     assertThat(StaticRule.trouble(Map.of(A, master("h1", ""), C, master("h9", "")), OLD))
-        .isEqualTo("the master is a:1, but there are others that say so too: [c:1]");
+        .isEqualTo(
+            "the master is a:1, but other nodes are masters too: [c:1]. Make them replicas with REPLICAOF");
     assertThat(StaticRule.trouble(Map.of(), Known.NOTHING))
-        .isEqualTo("no master is known: no node answers");
+        .isEqualTo("no master is known: none of the nodes can be used");
     assertThat(StaticRule.trouble(Map.of(B, replica("h1", 5, false)), Known.NOTHING))
-        .isEqualTo("no master is known: a:1 should be it, and does not say so");
+        .isEqualTo(
+            "no master is known: the replicas replicate from a:1, which is unreachable or not a master");
   }
 
   @Test
@@ -110,7 +112,7 @@ class StaticRuleTest {
     assertThat(ManualPromotionChecks.impossible(A, Map.of(A, master("h1", "")), OLD))
         .contains("ERR a:1 is the master already");
     assertThat(ManualPromotionChecks.impossible(B, Map.of(B, master("h1", "")), OLD))
-        .contains("NOGOODSLAVE b:1 is no replica: it says that it is a master");
+        .contains("NOGOODSLAVE b:1 is a master, not a replica");
   }
 
   private static String doubt(NodeAddress target, Map<NodeAddress, NodeWord> answers) {

@@ -1,0 +1,94 @@
+package io.github.jedisfailover.internal.client;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.internal.execution.LoginFailures;
+import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.runtime.TopologyHub;
+import io.github.jedisfailover.internal.source.DatabaseCheck;
+import io.github.jedisfailover.internal.source.LastWords;
+import io.github.jedisfailover.internal.source.StartupDiagnosis;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import io.github.jedisfailover.topology.TopologySource;
+import java.time.Duration;
+import java.util.Optional;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Waits until a new client has a usable master, or throws an exception that names the cause. */
+final class Startup {
+  private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
+
+  /** A master is usually found sooner, so a healthy start does not run the diagnosis. */
+  private static final long USUAL_MILLIS = 500;
+
+  private static final long POLL_MILLIS = 100;
+
+  private final FailoverConfig config;
+  private final TopologySource source;
+  private final TopologyHub hub;
+  private final DaemonThreads threads;
+  private final MonotonicClock clock;
+
+  Startup(
+      FailoverConfig config,
+      TopologySource source,
+      TopologyHub hub,
+      DaemonThreads threads,
+      MonotonicClock clock) {
+    this.config = config;
+    this.source = source;
+    this.hub = hub;
+    this.threads = threads;
+    this.clock = clock;
+  }
+
+  /**
+   * Returns at once if {@code startTimeout} is zero.
+   *
+   * @param spentMillis how much of {@code startTimeout} has been used already
+   */
+  void await(long spentMillis) {
+    if (config.startTimeout().isZero()) {
+      return;
+    }
+    NodeAddress master = master(config.startTimeout().toMillis() - spentMillis);
+    Optional<JedisException> failure =
+        DatabaseCheck.failure(master, config).filter(LoginFailures::isUnknownDatabase);
+    if (failure.isPresent()) {
+      throw failed(
+          LoginFailures.explain(failure.get(), master, config.clientConfig()), failure.get());
+    }
+  }
+
+  private NodeAddress master(long limitMillis) {
+    long start = clock.millis();
+    boolean diagnosing = false;
+    try (LastWords servers = new LastWords(config, source, LoginFailures::isLasting)) {
+      TopologySnapshot now = hub.current();
+      while (now.master().isEmpty()) {
+        long spent = clock.millis() - start;
+        StartupDiagnosis diagnosis = servers.diagnosis();
+        if (spent >= limitMillis || diagnosis.isPermanent()) {
+          throw failed(diagnosis.message(config.startTimeout().toMillis()), diagnosis.cause());
+        }
+        if (!diagnosing && spent >= Math.min(USUAL_MILLIS, limitMillis / 2)) {
+          diagnosing = true;
+          threads.soon(() -> servers.start(threads)); // If no thread is left, the wait continues.
+        }
+        long pause = Math.min(POLL_MILLIS, limitMillis - spent);
+        hub.awaitNewerThan(now.version(), Duration.ofMillis(pause));
+        now = hub.current();
+      }
+      return now.master().orElseThrow().address();
+    }
+  }
+
+  private MasterUnavailableException failed(String reason, JedisException cause) {
+    String text = "Master group '" + config.masterName() + "': " + reason;
+    log.warn("[{}] {}", config.clientName(), text);
+    return new MasterUnavailableException(text, cause);
+  }
+}

@@ -1,0 +1,49 @@
+package io.github.jedisfailover.internal.execution;
+
+/** Builds the messages of calls that fail without having been applied. */
+final class CallMessages {
+  private CallMessages() {}
+
+  static String group(CallContext context) {
+    return "Master group '" + context.config().masterName() + "': ";
+  }
+
+  static String attempts(int made) {
+    return made + (made == 1 ? " attempt" : " attempts");
+  }
+
+  /** For a call that a setting or the state of the monitors has kept from being sent. */
+  static String notSent(CallContext context, String what, String reason) {
+    String subject =
+        what.equals(CallWatch.BORROW) ? "cannot borrow a connection" : what + " was not sent";
+    return group(context) + subject + ": " + reason;
+  }
+
+  /**
+   * For a call that needed the master and has used up its time or its attempts.
+   *
+   * @param obstacle why a write would not have been durable; {@code null} if it would
+   * @param last the failure of the last attempt; {@code null} if there was none
+   */
+  static String withoutMaster(
+      CallContext context,
+      String what,
+      CandidateRounds rounds,
+      String obstacle,
+      RuntimeException last) {
+    Lane master = rounds.round().master();
+    String reason =
+        master == null
+            ? "no master is available"
+            : "master " + master.pool().address() + " is unavailable";
+    String text =
+        group(context) + what + " failed after " + rounds.spent() + " and was not applied: ";
+    return text + (obstacle == null ? reason + outage(context, last) : obstacle);
+  }
+
+  /** The last failure, followed by what prevents a failover if that is known. */
+  static String outage(CallContext context, RuntimeException last) {
+    String obstacle = context.watch().failoverObstacle();
+    return Causes.inParentheses(last) + (obstacle.isEmpty() ? "" : ". " + obstacle);
+  }
+}
