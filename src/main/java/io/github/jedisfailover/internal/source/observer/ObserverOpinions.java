@@ -65,7 +65,7 @@ final class ObserverOpinions {
     String what = silent ? "did not answer " : "answered ";
     String says = what + (clock.millis() - told.atMillis()) + " ms ago";
     if (told.word().answer().filter(VoterAnswer::masterDown).isPresent()) {
-      says += ", considers the master down";
+      says += ", reports the master as down";
     }
     if (!told.word().reason().isEmpty()) {
       says += ": " + told.word().reason();

@@ -159,10 +159,10 @@ final class StaticBoard {
       NodeAddress copied = word.info().masterAddress();
       if (node.equals(known.master())) {
         if (!word.master()) {
-          dissents.add(new Opinions.Dissent(node.toString(), "reports that it is a replica"));
+          dissents.add(new Opinions.Dissent(node.toString(), "reports the role replica"));
         }
       } else if (word.master()) {
-        dissents.add(new Opinions.Dissent(node.toString(), "reports that it is a master"));
+        dissents.add(new Opinions.Dissent(node.toString(), "reports the role master"));
       } else if (copied != null && !copied.equals(known.master())) {
         dissents.add(new Opinions.Dissent(node.toString(), "replicates from " + copied));
       }
