@@ -87,7 +87,7 @@ class HardenedServersIT {
     try (servers;
         LocalMonitors monitors = monitors(group, config -> {});
         RedisFailoverClient client = client(group, monitors)) {
-      awaitReason(client, "do not know SLAVEOF", "can neither be promoted");
+      awaitReason(client, "do not know SLAVEOF", "can be neither promoted");
       assertThat(client.health().status()).isEqualTo(HealthStatus.DEGRADED);
     }
   }

@@ -36,7 +36,8 @@ class OneFileIT {
       }
       assertThatThrownBy(() -> RedisFailoverClient.builder().uri(uri).build())
           .as("a fourth one")
-          .hasMessageStartingWith("listen is auto, and no voter of this host is free");
+          .hasMessageStartingWith(
+              "Cannot start the monitor: 'listen' is auto, and all monitors of this host are");
       try (var directories = Files.list(state)) {
         assertThat(directories).as("a memory for each").hasSize(3);
       }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** A replica of a group that counts copies is taken away for good. */
 class RemovedReplicaIT {
-  private static final String WARNING = "is not replaced by itself";
+  private static final String WARNING = "is not replaced automatically";
 
   @Test
   void theNextFailoverDoesNotWaitForIt() {

@@ -117,7 +117,7 @@ class ToldFaultsIT {
 
     apps.forget();
     apps.stop(2);
-    String voter = "voter " + apps.voter(2);
+    String voter = "Monitor " + apps.voter(2);
     List<String> others = APPS.subList(0, 2);
     awaitLine(others, voter + " does not answer");
     apps.start(2);

@@ -65,15 +65,18 @@ class TooFewWitnessesIT {
           lostThroughCut(
               stage,
               left -> {
-                await().atMost(DurableStage.PATIENCE).until(() -> !log.with("may be on").isEmpty());
+                await()
+                    .atMost(DurableStage.PATIENCE)
+                    .until(
+                        () -> !log.with("because acknowledged writes may exist only on").isEmpty());
                 assertThat(
                         Stage.holds(
                             Stage.DOWN_AFTER.multipliedBy(3), () -> left.role().equals("slave")))
                     .isTrue();
               });
 
-      assertThat(log.with("may be on").get(0))
-          .contains("may be on [" + away + "] alone", "start the others again", "settle");
+      assertThat(log.with("because acknowledged writes may exist only on").get(0))
+          .contains("may exist only on [" + away + "]", "start the missing nodes", "settle");
       assertThat(lost).isEmpty();
     }
   }
@@ -92,7 +95,7 @@ class TooFewWitnessesIT {
                       .until(() -> left.role().equals("master")));
 
       assertThat(lost).isNotEmpty();
-      assertThat(log.with("confirmed writes may be lost")).isNotEmpty();
+      assertThat(log.with("Acknowledged writes may be lost")).isNotEmpty();
       long bytes =
           lost.stream()
               .mapToLong(

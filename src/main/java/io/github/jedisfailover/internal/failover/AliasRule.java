@@ -64,7 +64,7 @@ final class AliasRule {
     if (node.address().equals(alias.aliasOf())) {
       return;
     }
-    s.log(alias.address() + " and " + node.address() + " are one server, named by the latter");
+    s.log("Node " + alias.address() + " is the same server as " + node.address());
     boolean stored = alias.member() || alias.named();
     alias.becomeAliasOf(node);
     if (stored) {

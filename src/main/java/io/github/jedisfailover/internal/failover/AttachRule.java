@@ -16,6 +16,9 @@ import java.util.TreeSet;
  * has voted for a later leader: whoever leads next asks a majority, and hears of it.
  */
 final class AttachRule {
+  /** Clients of every release compare the obstacle with this text, so it must not change. */
+  static final String STARTING = "most voters have not told yet what they count";
+
   private static final long RETRY = 200;
 
   /** Longest wait for voters: an order is given while what has led to it still holds. */
@@ -200,10 +203,16 @@ final class AttachRule {
       CopyNews theirs = e.getValue().copies;
       if (theirs != null && theirs.copies() != copies) {
         NodeAddress voter = e.getKey().target.address();
-        return "voter " + voter + " counts " + theirs.copies() + " copies, this one " + copies;
+        return "'copies' is "
+            + theirs.copies()
+            + " on monitor "
+            + voter
+            + " but "
+            + copies
+            + " here";
       }
       alike += theirs == null ? 0 : 1;
     }
-    return alike <= g.opinions.size() / 2 ? "most voters have not told yet what they count" : "";
+    return alike <= g.opinions.size() / 2 ? STARTING : "";
   }
 }

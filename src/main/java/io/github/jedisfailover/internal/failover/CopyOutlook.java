@@ -27,7 +27,7 @@ final class CopyOutlook {
           g.term().isObjectivelyDown() && s.now - g.term().oDownSince() >= Times.JUDGEMENT;
       if (waits && missing.size() >= copies) {
         obstacles.add(
-            "%swrites that replicas have confirmed may be on %s alone. To keep these writes, start the others again, or else %s"
+            "%sacknowledged writes may exist only on %s. To keep these writes, start the missing nodes, or else %s"
                 .formatted(ReadinessRule.CLIENTS_WAIT, missing, ReadinessRule.SETTLE));
       } else if (waits && overdue && obstacles.isEmpty()) {
         obstacles.add(
@@ -38,18 +38,24 @@ final class CopyOutlook {
     }
     String obstacle = AttachRule.obstacle(g);
     if (!obstacle.isEmpty()) {
-      limits.add("Replicated writes are refused, since " + obstacle + ". Set copies alike in all");
+      String why =
+          obstacle.equals(AttachRule.STARTING)
+              ? "most monitors have not yet reported their 'copies'"
+              : obstacle;
+      limits.add(
+          "Replicated writes are rejected, because %s. Run all monitors with the same 'copies'"
+              .formatted(why));
     }
     long fed = g.linkedReplicas().count();
     if (fed < copies) {
       limits.add(
-          "Replicated writes wait, since %d of the %d replicas that must confirm them follow %s. Start a replica"
+          "Replicated writes block, because only %d of the %d replicas that must acknowledge them replicate from %s. Start a replica"
               .formatted(fed, copies, g.master().address()));
     }
     if (missing.size() >= copies) {
       (waits ? obstacles : limits)
           .add(
-              "A master that dies now is not replaced by itself, since only %s may have some confirmed writes. Start them, or repair their replication, or if they are gone for good give SENTINEL RESET %s to each voter"
+              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, send SENTINEL RESET %s to each monitor"
                   .formatted(missing, g.name()));
     }
   }

@@ -289,9 +289,9 @@ final class Election {
     s.persist();
     String heard =
         unheard.isEmpty()
-            ? "All other voters were heard"
-            : "A majority of the voters was heard, and the others do not answer";
-    s.log(heard + ": this one votes from now on");
+            ? "it has reached all other monitors"
+            : "it has reached a majority of the monitors, and the others do not answer";
+    s.log("This monitor can vote now, because " + heard);
     return !unheard.isEmpty();
   }
 

@@ -47,7 +47,8 @@ final class HandoverRule {
     if (g.failover().handover() != null && g.failover().handover().master.equals(in.target())) {
       g.failover().handover().paused(in.refusal());
       if (!in.refusal().isEmpty()) {
-        String text = in.target().address() + " does not pause its writes: " + in.refusal();
+        String text =
+            in.target().address() + " rejected CLIENT PAUSE for the switchover: " + in.refusal();
         s.logWarning(text);
       }
     }

@@ -28,14 +28,8 @@ final class IdentityRule {
 
   private void warn(NodeAddress one, PeerNode other) {
     s.logWarning(
-        "voters "
-            + one
-            + " and "
-            + other.target.address()
-            + " have the same identity "
-            + other.id
-            + ", one of them by a copy of the other's state directory: stop that one, delete"
-            + " the directory, start it again");
+        "Monitors %s and %s have the same ID %s, because a state directory was copied. Stop the monitor that uses the copy, delete its state directory and restart it"
+            .formatted(one, other.target.address(), other.id));
   }
 
   /**

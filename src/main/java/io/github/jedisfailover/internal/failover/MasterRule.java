@@ -32,7 +32,7 @@ final class MasterRule {
     MasterTable.Decision decision = isSteady(g) ? MasterTable.Decision.UNCHANGED : decide(g);
     if (decision.row().accepts() && mayAccept(g)) {
       if (!MasterTrouble.ofRestart(g).isEmpty()) {
-        note(g, "it is used nevertheless, and its replicas are overwritten");
+        note(g, "It remains the master and overwrites its replicas (possible data loss)");
       }
       accept(g);
       decision = MasterTable.Decision.UNCHANGED;
@@ -68,13 +68,13 @@ final class MasterRule {
       s.takeTurn(g, s.now);
     }
     if (!MasterTrouble.ofRestart(g).isEmpty()) {
-      note(g, "a replica replaces it");
+      note(g, "A replica will be promoted");
     }
   }
 
   private void note(Group g, String consequence) {
-    String problem = "master " + g.master().address() + " " + MasterTrouble.ofRestart(g);
-    s.logWarning(problem + ": " + consequence);
+    String problem = "Master " + g.master().address() + " " + MasterTrouble.ofRestart(g);
+    s.logWarning(problem + ". " + consequence);
   }
 
   MasterTable.Decision decide(Group g) {

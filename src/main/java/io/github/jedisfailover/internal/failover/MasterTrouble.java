@@ -15,7 +15,7 @@ final class MasterTrouble {
     if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
       why = "does not answer";
       details.add(m.link.up() ? "" : m.link.lostBy());
-      details.add(g.term().hasExited() ? "its replicas have lost it too" : "");
+      details.add(g.term().hasExited() ? "its replicas have lost their connections too" : "");
     } else if (!ofRestart(g).isEmpty()) {
       why = ofRestart(g);
     } else if (m.isDetached() && g.failover().handover() == null) {
@@ -23,13 +23,13 @@ final class MasterTrouble {
     } else if (m.process().isRebooting() && m.loads()) {
       why = "has restarted and is loading its data";
     } else if (isUnaccepted(g)) {
-      why = "is compared with its replicas before it is used";
+      why = "is being checked for data loss";
     } else if (m.sDown() && !m.link.takesWrites()) {
-      why = "cannot save its data and refuses writes";
+      why = "cannot save its data and rejects writes";
     }
     if (g.term().isObjectivelyDown()) {
       long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
-      details.add(agreeing + " of " + s.voters(g) + " voters agree");
+      details.add(agreeing + " of " + s.voters(g) + " monitors agree");
     }
     details.removeIf(String::isEmpty);
     return why.isEmpty() || details.isEmpty() ? why : why + " (" + String.join(", ", details) + ")";

@@ -4,12 +4,12 @@ import java.util.List;
 
 /** What a failover, or a planned switch, needs a node to obey. */
 public enum Need {
-  STATE("INFO", "info", "such a node is left out of failovers"),
-  ROLE("SLAVEOF", "slaveof", "such a node can neither be promoted nor be made a replica"),
-  KEPT("CONFIG REWRITE", "config|rewrite", "such a node forgets a new role when it restarts"),
-  CLIENTS("CLIENT KILL", "client|kill", "clients that hold on to an old role are not thrown out"),
-  PAUSE("CLIENT PAUSE", "client|pause +client|unpause", "a planned switch is refused"),
-  SCRIPTS("SCRIPT KILL", "script|kill", "a script that runs too long is not ended");
+  STATE("INFO", "info", "the node is excluded from failovers"),
+  ROLE("SLAVEOF", "slaveof", "the node can be neither promoted nor made a replica"),
+  KEPT("CONFIG REWRITE", "config|rewrite", "the node loses its new role when it restarts"),
+  CLIENTS("CLIENT KILL", "client|kill", "clients are not disconnected after a role change"),
+  PAUSE("CLIENT PAUSE", "client|pause +client|unpause", "a switchover is rejected"),
+  SCRIPTS("SCRIPT KILL", "script|kill", "a long-running script cannot be stopped");
 
   private final String command;
   private final String rights;
@@ -47,24 +47,11 @@ public enum Need {
   String told(Refusal why, List<String> nodes) {
     String name = command.split(" ")[0];
     String who = (nodes.size() == 1 ? "Node " : "Nodes ") + String.join(", ", nodes);
+    boolean one = nodes.size() == 1;
     return why == Refusal.UNKNOWN
-        ? who
-            + (nodes.size() == 1 ? " does" : " do")
-            + " not know "
-            + command
-            + ": "
-            + without
-            + ". Remove the line rename-command "
-            + name
-            + " from the configuration and restart, or tell the monitors the new name"
-            + " (renameCommand, or sentinel rename-command)"
-        : who
-            + (nodes.size() == 1 ? " forbids " : " forbid ")
-            + command
-            + " to the monitors' user: "
-            + without
-            + ". ACL SETUSER <that user> +"
-            + rights
-            + " there";
+        ? "%s %s not know %s, so %s. Remove 'rename-command %s' from the Redis configuration and restart, or configure the new name on the monitors (renameCommand, or sentinel rename-command)"
+            .formatted(who, one ? "does" : "do", command, without, name)
+        : "%s %s %s to the monitors' user, so %s. Run ACL SETUSER <user> +%s there"
+            .formatted(who, one ? "denies" : "deny", command, without, rights);
   }
 }

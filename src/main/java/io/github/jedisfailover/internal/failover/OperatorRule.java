@@ -11,7 +11,7 @@ final class OperatorRule {
   static final String NO_SUCH_MASTER = "ERR No such master with that name";
   static final String NOT_SAVED = "ERR Failed to save config file. Check server logs.";
   private static final String CONFIGURED =
-      "ERR this monitor is part of an application, which configures its masters";
+      "ERR this monitor is embedded in an application, which configures its masters";
 
   private final CoreState s;
   private final GroupRule groups;
@@ -85,11 +85,11 @@ final class OperatorRule {
     if (obstacle.isPresent()) {
       refuse(ticket, obstacle.get());
     } else if (s.tilt) {
-      refuse(ticket, "TILT this monitor stood still and does nothing for now, ask another one");
+      refuse(ticket, "TILT this monitor is in TILT mode after a pause. Use another monitor");
     } else if (g.master().sDown() || !g.master().link.up()) {
-      refuse(ticket, "ERR the master cannot be reached, it will be failed over if that lasts");
+      refuse(ticket, "ERR the master is unreachable. A failover starts if it stays unreachable");
     } else if (!s.departures.handover()) {
-      refuse(ticket, "ERR without the handover a switchover could lose writes: it is switched off");
+      refuse(ticket, "ERR a switchover could lose writes, because the handover is disabled");
     } else {
       flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, to);
       g.failover().answerWhenEnded(ticket);
@@ -108,7 +108,8 @@ final class OperatorRule {
     if (g == null) {
       refuse(ticket, NO_SUCH_MASTER);
     } else if (!attaching.agrees(g, o.epoch(), o.node())) {
-      refuse(ticket, "NOATTACH this voter knows or elects another configuration");
+      refuse(
+          ticket, "NOATTACH this monitor has another configuration, or an election is in progress");
     } else {
       if (s.storing) {
         s.awaitDisk.add(ticket);
@@ -123,9 +124,11 @@ final class OperatorRule {
     } else if (g.failingOver()) {
       return Optional.of("INPROG Failover already in progress");
     } else if (!s.remembers) {
-      return Optional.of("ERR this monitor does not know its earlier votes yet, try again");
+      return Optional.of(
+          "ERR this monitor has no saved state and cannot vote yet. Try again later");
     } else if (s.diskFails) {
-      return Optional.of("ERR this monitor cannot store its votes, see its log, and ask another");
+      return Optional.of(
+          "ERR this monitor cannot save its votes. Check its log, and use another monitor");
     } else if (masters.candidate(g, to).isEmpty()) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
     }
@@ -196,7 +199,7 @@ final class OperatorRule {
   /** A process may be ended for a test; an application must not be. */
   private void simulate(long ticket, Order.SimulateFailure o) {
     if (!s.discovers) {
-      refuse(ticket, "ERR a monitor inside an application does not crash");
+      refuse(ticket, "ERR an embedded monitor cannot simulate a crash");
       return;
     }
     s.simulated = o.flags();

@@ -180,7 +180,7 @@ final class ReadinessRule {
     boolean unconfirmed = !g.term().isConfirmed() && g.master().info() != null;
     if (unconfirmed && s.now - g.term().unconfirmedSince() >= Times.JUDGEMENT) {
       return Optional.of(
-          "%s%s may have replaced the stored master %s, and no majority of the voters has confirmed it. Start the other voters, or %s"
+          "%s%s may have replaced the stored master %s, and no majority of the monitors has confirmed it. Start the other monitors, or %s"
               .formatted(CLIENTS_WAIT, ConfirmRule.rivals(g), shown(g.master()), SETTLE));
     }
     return Optional.empty();
@@ -202,8 +202,8 @@ final class ReadinessRule {
     return Optional.of(
         answering < s.majority(g) && n.info().data().some()
             ? leftAlone
-                + "no majority of the voters confirms which of the two masters is current. Start"
-                + " the other voters or, if "
+                + "no majority of the monitors confirms which of the two masters is current. Start"
+                + " the other monitors or, if "
                 + command
             : "Node %s is a second master, and writes to it are lost when it is demoted. If the monitors do not demote it within seconds and %s"
                 .formatted(shown(n), command));
@@ -250,27 +250,26 @@ final class ReadinessRule {
         ? Optional.empty()
         : Optional.of(
             "No replica may be promoted. "
-                + members.stream().map(r -> obstacle(g, r)).collect(Collectors.joining(", ")));
+                + members.stream().map(r -> obstacle(g, r)).collect(Collectors.joining(". ")));
   }
 
   private String obstacle(Group g, WatchedNode r) {
     String node = shown(r);
     if (!r.obeys()) {
-      return node + " rejects the monitors' commands: allow them";
+      return "Allow the monitors' commands on " + node + ", which rejects them";
     } else if (!r.usable() || r.info() == null) {
-      return node + " does not answer: start it";
+      return "Start " + node + ", which does not answer";
     } else if (r.info().priority() == 0) {
-      return "On " + node + " CONFIG SET replica-priority 100, then CONFIG REWRITE";
+      return "Run CONFIG SET replica-priority 100 and CONFIG REWRITE on " + node;
     } else if (!ReplicaRule.whyLeftAlone(s, g, r).isEmpty()) {
-      return node + " may belong to another group: make it a replica";
+      return "Run REPLICAOF on " + node + " unless it belongs to another group";
     } else if (r.loads()) {
-      return node + " is loading its data: wait for it";
+      return "Wait until " + node + " has loaded its data";
     } else if (r.status(g.record()).isBlank()) {
-      return node + " is empty, and a persistent group is not started empty: let it synchronize";
+      return "Let " + node + " synchronize, because it is empty and the group is persistent";
     }
-    return node
-        + (r.info().linkDownSeconds() > 0
-            ? " is stale, because its link was down while the master answered: restore replication"
-            : " has not answered INFO recently: check its load");
+    return r.info().linkDownSeconds() > 0
+        ? "Restore replication on " + node + ", which is stale because its link was down"
+        : "Check the load of " + node + ", which has not answered INFO recently";
   }
 }

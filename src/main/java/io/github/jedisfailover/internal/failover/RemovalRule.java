@@ -75,7 +75,7 @@ final class RemovalRule {
     a.open.keySet().removeAll(gone);
     s.persist();
     String text =
-        "%s of %s no longer counts here: other replicas have all that it has confirmed"
+        "Removed %s from the replicas of %s, because other replicas have all writes that were acknowledged there"
             .formatted(gone, g.name());
     s.log(text);
   }

@@ -41,7 +41,7 @@ final class RenewalRule {
     g.election.endBackoff();
     s.persist();
     s.log(
-        "master %s of %s stays: its replicas follow it again (epoch %s)"
+        "%s remains the master of %s, and its replicas replicate from it again (epoch %s)"
             .formatted(g.master().address(), g.name(), g.configEpoch()));
     hellos.sayNow(g);
   }

@@ -36,11 +36,11 @@ final class SettleRule {
     } else if (!node.link.up() || !node.isKnownProcess()) {
       return Optional.of("INPROG " + known + " has not answered this monitor yet");
     } else if (node.loads() || node.info().syncing()) {
-      return Optional.of("NOGOODSLAVE " + known + " has not all its data yet");
+      return Optional.of("NOGOODSLAVE " + known + " is still loading or synchronizing its data");
     } else if (s.tilt && node == g.master() && !node.reportsMaster()) {
       return Optional.of("INPROG this monitor is in TILT mode after a pause, and promotes no node");
     }
-    s.logWarning("An operator has decided that " + known + " is the master of " + g.name());
+    s.logWarning("An operator has chosen " + known + " as the master of " + g.name());
     flow.giveUp(g);
     election.leap(g);
     if (node == g.master()) {

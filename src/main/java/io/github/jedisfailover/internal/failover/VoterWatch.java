@@ -66,7 +66,7 @@ final class VoterWatch {
     return absent.isEmpty() || voting(g) >= needed(g)
         ? Optional.empty()
         : Optional.of(
-            "%d of %d voters of %s: no failover possible, because %d are needed (%s). Start the missing voters and check each stateDirectory or, if the master has failed, %s"
+            "%d of %d monitors of %s can vote: no failover possible, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
                 .formatted(
                     voting(g),
                     s.voters(g),
@@ -88,12 +88,12 @@ final class VoterWatch {
             .toList();
     String end =
         s.groups.values().stream().anyMatch(any -> any.settings.copies() > 0)
-            ? "because with copies all voters must answer once"
-            : "or wait %d s after a majority of the voters runs"
+            ? "because with 'copies' all monitors must answer once"
+            : "or wait %d s after a majority of the monitors has started"
                 .formatted(2 * s.period(Period.ELECTION_TIMEOUT) / 1_000);
     return Optional.of(
-        "Voter %s has no saved state and cannot vote while it waits for %s. Start the missing voters, %s"
-            .formatted(s.me, awaited.isEmpty() ? "the other voters" : awaited, end));
+        "Monitor %s has no saved state and cannot vote while it waits for %s. Start the missing monitors, %s"
+            .formatted(s.me, awaited.isEmpty() ? "the other monitors" : awaited, end));
   }
 
   private boolean isMissing(PeerNode peer) {
@@ -103,19 +103,13 @@ final class VoterWatch {
   }
 
   private void tell(Group g, PeerNode peer) {
-    String count = voting(g) + " of " + s.voters(g) + " voters can vote";
-    String voter = "voter " + peer.target.address();
+    String count = voting(g) + " of " + s.voters(g) + " monitors can vote";
+    String voter = "Monitor " + peer.target.address();
     if (peer.missed) {
       String reason = peer.link.up() ? "" : peer.link.lostBy();
       s.logWarning(
-          voter
-              + " does not answer"
-              + (reason.isEmpty() ? "" : " (" + reason + ")")
-              + ": "
-              + count
-              + ", and a failover needs "
-              + needed(g)
-              + ". Left to do: start the application again that it is a part of");
+          "%s does not answer%s: %s, and a failover needs %d. Start that monitor, or check the network"
+              .formatted(voter, reason.isEmpty() ? "" : " (" + reason + ")", count, needed(g)));
     } else {
       s.log(voter + " is back: " + count);
     }
@@ -130,11 +124,8 @@ final class VoterWatch {
     }
     if (g.strangers.put(from, s.now) == null) {
       s.logWarning(
-          from
-              + " votes on "
-              + g.name()
-              + " too and is not in the list of voters here: two lists can have two majorities,"
-              + " which elect two masters. All JVMs need the same list");
+          "Monitor %s also votes on %s but is not in this monitor's list. Different lists can elect two masters (split brain). Configure the same 'monitors' in all JVMs"
+              .formatted(from, g.name()));
     }
   }
 }

@@ -226,8 +226,9 @@ final class WitnessRule {
   void tellOfGuess(Group g) {
     String text =
         String.format(
-            "%s is promoted in %s although too few replicas answer, as whenUncertain says:"
-                + " confirmed writes may be lost. They are counted as discarded when %s is back",
+            "Promoting %s in %s although too few replicas answer, because 'whenUncertain'"
+                + " is promote. Acknowledged writes may be lost. They are counted as discarded"
+                + " when %s returns",
             g.failover().promoted().address(), g.name(), g.master().address());
     s.logWarning(text);
   }

@@ -149,7 +149,11 @@ final class ClientConnection implements Runnable {
       try {
         socket.close();
       } catch (IOException e) {
-        log.debug("[{}] client {} took no farewell: {}", threads.owner(), id(), e.getMessage());
+        log.debug(
+            "[{}] Cannot send the last reply to client {}: {}",
+            threads.owner(),
+            id(),
+            e.getMessage());
       }
     }
     close();
@@ -275,7 +279,8 @@ final class ClientConnection implements Runnable {
                     .encode(now.resp3()));
     if (!events.offer(event, clock.millis())) {
       log.warn(
-          "[{}] client {} reads too slowly, {} bytes wait: dropped",
+          "[{}] Disconnecting client {} of the monitor, because it reads too slowly ({}"
+              + " bytes are pending)",
           threads.owner(),
           id(),
           events.waitingBytes());

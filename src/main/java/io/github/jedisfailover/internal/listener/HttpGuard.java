@@ -36,8 +36,9 @@ final class HttpGuard {
     boolean http = HTTP_ONLY.contains(request.get(0).toLowerCase(Locale.ROOT));
     if (http && due()) {
       log.warn(
-          "[{}] {} speaks HTTP, maybe a web page that gives this monitor commands through a"
-              + " browser: connection ended. Protect the monitor by a password",
+          "[{}] Closed the connection of {}, which sent an HTTP request to the monitor's"
+              + " port. This may be a cross-protocol attack from a web page. Protect the port"
+              + " with a password",
           owner,
           client);
     }

@@ -50,7 +50,7 @@ public final class ListenerAccess implements AccessControl {
       }
       return new ListenerAccess(users, config, clock);
     } catch (AclRuleException | IOException e) {
-      throw new IllegalStateException("the monitor's users cannot be read: " + e.getMessage(), e);
+      throw new IllegalStateException("Cannot read the monitor's ACL users: " + e.getMessage(), e);
     }
   }
 
@@ -117,7 +117,7 @@ public final class ListenerAccess implements AccessControl {
       new ConfFile(to).write(String.join("\n", users.get().describe()) + "\n");
       return true;
     } catch (IOException e) {
-      log.warn("the users cannot be saved: {}", e.toString());
+      log.warn("Cannot save the monitor's ACL file: {}", e.toString());
       return false;
     }
   }

@@ -86,8 +86,17 @@ public final class ListenerSockets implements AutoCloseable {
       server.bind(new InetSocketAddress(InetAddress.getByName(host), port), BACKLOG);
     } catch (IOException e) {
       throw new IllegalStateException(
-          "the monitor cannot listen on " + host + ":" + port + ": " + e.getMessage(), e);
+          "Cannot start the monitor: " + problem(host + ":" + port, e), e);
     }
+  }
+
+  private static String problem(String address, IOException e) {
+    return String.valueOf(e.getMessage()).contains("in use")
+        ? address
+            + " is already in use. If another client or JVM on this host runs that monitor,"
+            + " remove 'listen' and 'stateDirectory' here, or share one EmbeddedMonitor."
+        : "it cannot listen on %s (%s). Set 'listen' or 'listener.bind' to an address of this host."
+            .formatted(address, e.getMessage());
   }
 
   public List<Door> doors() {

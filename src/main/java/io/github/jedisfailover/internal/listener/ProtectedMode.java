@@ -28,8 +28,13 @@ final class ProtectedMode {
 
   private ProtectedMode() {}
 
+  /** Whether connections from other hosts are rejected. */
+  static boolean isActive(ListenerConfig config, Users users) {
+    return config.protectedMode() && users.standard().nopass();
+  }
+
   static Optional<String> refusal(ListenerConfig config, Users users, InetAddress client) {
-    boolean open = !config.protectedMode() || !users.standard().nopass();
+    boolean open = !isActive(config, users);
     return open || LOCAL.contains(client.getHostAddress()) ? Optional.empty() : Optional.of(DENIED);
   }
 }

@@ -102,6 +102,16 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   }
 
   public void start() {
+    List<String> exposed = PortExposure.unprotected(sockets.doors(), config, access.users());
+    if (!exposed.isEmpty()) {
+      log.warn(
+          "[{}] The monitor accepts commands from other hosts without a password on {}."
+              + " Anyone who can connect can force a failover or redirect clients. Set the same"
+              + " 'listener.requirePass' ('requirepass' in sentinel.conf) on all monitors and"
+              + " clients, and remove 'nopass' from ACL users",
+          threads.owner(),
+          String.join(", ", exposed));
+    }
     int count = 0;
     for (ListenerSockets.Door door : sockets.doors()) {
       threads.start(count == 0 ? "listen" : "listen-" + count, () -> acceptAll(door));
@@ -206,7 +216,11 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     } catch (NoAnswerException e) {
       return new Served.Answer(Reply.Several.NOTHING, state, true);
     } catch (RuntimeException e) {
-      log.error("[{}] request {} failed, a defect", threads.owner(), request.get(0), e);
+      log.error(
+          "[{}] Internal error in the monitor's command {}. Please report this bug",
+          threads.owner(),
+          request.get(0),
+          e);
       return new Served.Answer(new Reply.Error("ERR internal error"), state, false);
     }
   }
@@ -231,7 +245,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
             return SentinelReplies.order(core.order(order, SWITCHOVER_LIMIT));
           } catch (TimeoutException e) {
             return new Reply.Error(
-                "ERR no end of it within " + SWITCHOVER_LIMIT.toSeconds() + " s");
+                "ERR the command did not finish within " + SWITCHOVER_LIMIT.toSeconds() + " s");
           }
         });
   }

@@ -32,7 +32,6 @@ import java.io.IOException;
 import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -96,21 +95,24 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
    */
   static ApplicationHost open(MonitorSetup setup, WatchedGroups groups) {
     List<OwnVoter> voters = OwnVoter.in(setup.config(), HostNames.SYSTEM);
-    List<String> taken = new ArrayList<>();
+    IllegalStateException taken = null;
     for (OwnVoter voter : voters) {
       try {
         return open(setup, voter, groups);
       } catch (IllegalStateException e) {
-        if (!setup.config().listenAuto() || !isTaken(e)) {
+        if (voters.size() == 1 || !isTaken(e)) {
           throw e;
         }
-        taken.add(e.getMessage());
+        taken = e;
       }
     }
     throw new IllegalStateException(
-        "listen is auto, and no voter of this host is free: "
-            + String.join("; ", taken)
-            + ". Each runs in one JVM, and in one client there");
+        "Cannot start the monitor: 'listen' is auto, and all monitors of this host are"
+            + " already in use: "
+            + voters.stream().map(OwnVoter::address).toList()
+            + ". If other clients or JVMs run them, remove 'listen' and 'stateDirectory'"
+            + " here, or share one EmbeddedMonitor.",
+        taken);
   }
 
   /** Taking is one step of the system, so of two JVMs that start together one goes on. */
@@ -195,10 +197,10 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     } catch (CancellationException e) {
       return Optional.of("ERR " + e.getMessage());
     } catch (TimeoutException e) {
-      return Optional.of("ERR no end of it within " + limit.toMillis() + " ms");
+      return Optional.of("ERR the command did not finish within " + limit.toMillis() + " ms");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      return Optional.of("ERR interrupted while it went on");
+      return Optional.of("ERR interrupted while the command was in progress");
     }
   }
 
@@ -283,13 +285,13 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     } else if (action instanceof CoreAction.Discarded d) {
       monitor.measured(FailoverMeter.WRITES_DISCARDED, d.bytes(), d.masterName());
       log.warn(
-          "[{}] {} becomes a replica: what only it had is gone, at most {} bytes of writes and of"
-              + " the monitors' own messages",
+          "[{}] Demoting former master {}: up to {} bytes of unreplicated writes and"
+              + " monitor messages are discarded (possible data loss)",
           setup.owner(),
           d.old(),
           d.bytes());
     } else {
-      log.debug("not carried out in an application: {}", action);
+      log.debug("An embedded monitor ignores the action {}", action);
     }
   }
 

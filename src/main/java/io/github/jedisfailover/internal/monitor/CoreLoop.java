@@ -117,7 +117,8 @@ final class CoreLoop implements AutoCloseable {
     CompletableFuture<CoreView> result = new CompletableFuture<>();
     boolean taken = !closed && offerPatiently(() -> complete(result));
     if (!taken) {
-      result.completeExceptionally(new IllegalStateException("the monitor is closed or stuck"));
+      result.completeExceptionally(
+          new IllegalStateException("The monitor is closed or not responding"));
     }
     return result;
   }
@@ -165,11 +166,18 @@ final class CoreLoop implements AutoCloseable {
 
   private void tick(long lateMillis) {
     if (lateMillis >= LATE_WARN_MILLIS) {
-      log.warn("[{}] monitor loop ran {} ms late: pause, or no CPU", owner, lateMillis);
+      log.warn(
+          "[{}] The monitor ran {} ms late. Check for GC pauses and CPU starvation",
+          owner,
+          lateMillis);
     }
     long lost = dropped.getAndSet(0);
     if (lost > 0) {
-      log.warn("[{}] {} inputs dropped: the monitor's queue was full", owner, lost);
+      log.warn(
+          "[{}] The monitor dropped {} inputs because its queue was full. Check for CPU"
+              + " starvation",
+          owner,
+          lost);
     }
     tell(() -> metrics.monitorDelay(lateMillis));
     guarded(() -> step(new CoreInput.Tick()));
@@ -246,7 +254,8 @@ final class CoreLoop implements AutoCloseable {
       }
       if (storeWarnings.due(clock.millis())) {
         log.warn(
-            "[{}] state could not be stored ({} times so far), votes are withheld: {}",
+            "[{}] Cannot save the monitor's state ({} failures so far): {}. The monitor"
+                + " does not vote until the state can be written",
             owner,
             storeFailures,
             e.toString());
@@ -261,7 +270,7 @@ final class CoreLoop implements AutoCloseable {
       work.run();
     } catch (RuntimeException e) {
       if (!closed) {
-        log.error("[{}] monitor step failed, this is a defect", owner, e);
+        log.error("[{}] Internal error in the monitor. Please report this bug", owner, e);
       }
     }
   }

@@ -37,7 +37,11 @@ final class DiskWatch {
       } catch (IOException e) {
         failure = e.getMessage();
         if (refusedTrial == null && !Thread.currentThread().isInterrupted()) {
-          log.warn("[{}] this voter could not vote now: {}", owner, failure);
+          log.warn(
+              "[{}] The monitor cannot vote, because a test write failed: {}. Check disk"
+                  + " space and permissions",
+              owner,
+              failure);
         }
       }
       refusedTrial = failure;

@@ -18,7 +18,7 @@ interface HostNames {
                 .flatMap(NetworkInterface::inetAddresses)
                 .toList();
           } catch (SocketException e) {
-            throw new UncheckedIOException("this host's addresses cannot be read", e);
+            throw new UncheckedIOException("Cannot read the network addresses of this host", e);
           }
         }
 

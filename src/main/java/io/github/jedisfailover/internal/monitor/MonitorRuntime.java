@@ -92,7 +92,7 @@ public final class MonitorRuntime implements AutoCloseable {
       await(startEnded);
     }
     if (phase.get() != Phase.RUNNING) {
-      throw new IllegalStateException("monitor " + setup.owner() + " is closed");
+      throw new IllegalStateException("Monitor " + setup.owner() + " is closed");
     }
   }
 
@@ -106,11 +106,12 @@ public final class MonitorRuntime implements AutoCloseable {
       running = phase.compareAndSet(Phase.STARTING, Phase.RUNNING);
       if (running) {
         log.info(
-            "[{}] monitor {} listens on {}, voters {}",
+            "[{}] Monitor {} is listening on {} (all monitors: {})",
             setup.owner(),
             opened.myId(),
             opened.me(),
             setup.config().voters());
+        warnIfStateless();
       }
     } finally {
       if (!running) {
@@ -121,6 +122,17 @@ public final class MonitorRuntime implements AutoCloseable {
     }
   }
 
+  /** A single monitor needs no state to vote: no other monitor can hold an earlier vote of it. */
+  private void warnIfStateless() {
+    if (setup.config().voters().size() > 1 && setup.config().stateDirectory().isEmpty()) {
+      log.warn(
+          "[{}] The monitor has no state directory. After a restart it has lost its votes"
+              + " and the last known master, and cannot vote until it has reached the other"
+              + " monitors. Set 'stateDirectory' to a persistent directory",
+          setup.owner());
+    }
+  }
+
   /**
    * Watches a group from now on; the first call for a name counts, later ones share it.
    *
@@ -128,12 +140,12 @@ public final class MonitorRuntime implements AutoCloseable {
    */
   public void watch(FailoverConfig group, MonitorConfig settings) {
     if (phase.get() != Phase.RUNNING) {
-      throw new IllegalStateException("monitor " + setup.owner() + " does not run");
+      throw new IllegalStateException("Monitor " + setup.owner() + " is not running");
     }
     if (groups.add(group)) {
       open.watch(group, settings);
     } else {
-      log.debug("[{}] {} is watched already", setup.owner(), group.masterName());
+      log.debug("[{}] {} is already monitored", setup.owner(), group.masterName());
     }
   }
 
@@ -215,7 +227,7 @@ public final class MonitorRuntime implements AutoCloseable {
   public Optional<String> switchover(String masterName, Optional<NodeAddress> to, Duration limit) {
     ApplicationHost running = open;
     return running == null
-        ? Optional.of("ERR the monitor does not run")
+        ? Optional.of("ERR the monitor is not running")
         : running.order(new Order.Switchover(masterName, to), limit);
   }
 
@@ -229,7 +241,7 @@ public final class MonitorRuntime implements AutoCloseable {
     }
     closeAll();
     if (before == Phase.RUNNING) {
-      log.info("[{}] monitor on {} stopped", setup.owner(), me());
+      log.info("[{}] Monitor on {} stopped", setup.owner(), me());
     }
   }
 

@@ -84,7 +84,7 @@ final class OrderDesk implements RunningCore {
   void close() {
     closed = true;
     CancellationException end =
-        new CancellationException("the monitor was closed while it went on");
+        new CancellationException("the monitor was closed while the command was in progress");
     waiting.values().forEach(asker -> asker.completeExceptionally(end));
   }
 }

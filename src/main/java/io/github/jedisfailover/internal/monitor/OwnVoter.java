@@ -49,9 +49,7 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
         .orElseThrow(
             () ->
                 new IllegalArgumentException(
-                    "listen must be set to one of the voters "
-                        + config.voters()
-                        + ", or to auto, for a monitor, was not set"));
+                    "listen must be set to auto or to one of the monitors " + config.voters()));
   }
 
   /** Several voters of one host have one configuration, but never one memory. */
@@ -72,14 +70,14 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
             .map(InetAddress::getHostAddress)
             .sorted()
             .collect(Collectors.joining(", "));
-    return "listen must be the address of this JVM's voter, was auto, and none of the voters is at"
-        + " this host. It has the addresses ["
+    return "listen must be the address of a monitor on this host. It is auto, but no"
+        + " monitor has an address of this host. The host has the addresses ["
         + own
-        + "], the voters are ["
+        + "], and the monitors are ["
         + voters
-        + "]. Correct the list; or set listen, if others reach this host by an address that it does"
-        + " not have itself, as behind NAT; or leave listen and stateDirectory out: then this JVM"
-        + " observes";
+        + "]. Correct 'monitors'. If this host is behind NAT, set 'listen' to its"
+        + " external address. To run this JVM without a monitor, remove 'listen' and"
+        + " 'stateDirectory'.";
   }
 
   private static String seen(NodeAddress voter, List<InetAddress> addresses) {
@@ -87,7 +85,7 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
       return "";
     }
     return addresses.isEmpty()
-        ? " (an unknown name)"
+        ? " (unknown host)"
         : addresses.stream()
             .map(InetAddress::getHostAddress)
             .collect(Collectors.joining(", ", " (", ")"));
@@ -111,8 +109,9 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
       return List.of(host);
     }
     log.warn(
-        "{} is a loopback address at this host, where no other voter could connect: the monitor"
-            + " listens on all interfaces. listener.bind chooses one",
+        "The monitor listens on all interfaces, because {} resolves to a loopback"
+            + " address that other monitors cannot reach. Set 'listener.bind' to choose an"
+            + " interface",
         host);
     return EVERYWHERE;
   }

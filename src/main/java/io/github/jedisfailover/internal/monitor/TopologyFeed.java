@@ -60,7 +60,7 @@ final class TopologyFeed {
     try {
       sink.accept(snapshot);
     } catch (RuntimeException e) {
-      log.error("a receiver of snapshots failed, this is a defect", e);
+      log.error("Internal error in a receiver of topology updates. Please report this bug", e);
     }
   }
 }

@@ -59,7 +59,7 @@ final class WatchedGroups implements AutoCloseable {
   Runnable subscribe(String masterName, Consumer<TopologySnapshot> sink) {
     Group group = groups.get(masterName);
     if (group == null) {
-      throw new IllegalArgumentException("master group " + masterName + " is not watched");
+      throw new IllegalArgumentException("Master group " + masterName + " is not monitored");
     }
     return group.feed().subscribe(sink);
   }

@@ -33,7 +33,7 @@ final class HostLookups {
   /** Never blocks. */
   void ask(String host) {
     if (!hosts.offer(host)) {
-      log.debug("too many names to look up, {} has to wait", host);
+      log.debug("Postponing the DNS lookup of {}, because too many lookups are pending", host);
     }
   }
 
@@ -42,7 +42,7 @@ final class HostLookups {
       while (true) {
         String host = hosts.take();
         if (now(host).isEmpty()) {
-          log.debug("no address of {}", host);
+          log.debug("Cannot resolve {}", host);
         }
       }
     } catch (InterruptedException e) {

@@ -12,14 +12,15 @@ final class Limits {
   static List<String> warnings(ProcessSettings settings) {
     List<String> warnings = new ArrayList<>();
     if (settings.flag("syslog-enabled")) {
-      warnings.add("WARNING: syslog-enabled has no effect, the log goes to logfile only");
+      warnings.add("WARNING: syslog-enabled has no effect. The log is written to logfile only");
     }
     if (List.of("systemd", "upstart").contains(settings.text("supervised").orElse("no"))) {
-      warnings.add("WARNING: supervised has no effect, nobody is told that the start is over");
+      warnings.add(
+          "WARNING: supervised has no effect. The supervisor is not notified of readiness");
     }
     if (!settings.unused().isEmpty()) {
       warnings.add(
-          "WARNING: options of other releases have no effect, their lines are kept: "
+          "WARNING: options of other Redis releases have no effect, but stay in the file: "
               + String.join(", ", settings.unused().keySet()));
     }
     return warnings;

@@ -82,7 +82,7 @@ final class ScriptRunner implements AutoCloseable {
       gate.call(() -> queue.overdue(clock.millis())).forEach(this::kill);
       gate.call(queue::takeEvents).forEach(reports);
     } catch (RuntimeException e) {
-      log.error("running scripts failed, this is a defect", e);
+      log.error("Internal error while running scripts. Please report this bug", e);
     }
   }
 

@@ -176,7 +176,7 @@ final class SentinelProcess implements SentinelHost {
     try {
       Departures departures = DepartureSwitches.without(without.orElse(""));
       if (!departures.equals(Departures.ALL)) {
-        log(Level.NOTICE, "Sentinel's own rules instead of: " + without.orElse(""));
+        log(Level.NOTICE, "Disabled deviations from Redis Sentinel: " + without.orElse(""));
       }
       return departures;
     } catch (IllegalArgumentException e) {
@@ -221,7 +221,7 @@ final class SentinelProcess implements SentinelHost {
 
   @Override
   public void crash(int status) {
-    log(Level.WARNING, "Simulated failure: the process ends with status " + status);
+    log(Level.WARNING, "Simulated failure: the process exits with status " + status);
     Log.flush(LAST_LINES_MILLIS);
     halt.accept(status);
   }

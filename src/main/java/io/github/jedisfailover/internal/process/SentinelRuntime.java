@@ -159,7 +159,9 @@ public final class SentinelRuntime implements AutoCloseable {
     try {
       monitor.core().view().get(FIRST_STEP_SECONDS, TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      process.log(CoreAction.Level.WARNING, "the first step takes long: " + e);
+      process.log(
+          CoreAction.Level.WARNING,
+          "The monitor is slow to start, and accepts clients before it is ready: " + e);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

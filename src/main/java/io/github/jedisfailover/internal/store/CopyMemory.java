@@ -52,8 +52,7 @@ final class CopyMemory implements VoteStore {
               + file
               + " cannot be read: "
               + e.getMessage()
-              + ". Restore it, or delete the"
-              + " whole directory to start without memory",
+              + ". Restore it, or delete the whole directory to start without saved state",
           e);
     }
   }

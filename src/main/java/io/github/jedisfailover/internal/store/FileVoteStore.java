@@ -54,10 +54,19 @@ final class FileVoteStore implements VoteStore {
     } catch (OverlappingFileLockException e) {
       closeQuietly(channel);
       throw new IllegalStateException(
-          "stateDirectory " + directory + " is in use by another monitor", e);
+          "Cannot start the monitor: stateDirectory "
+              + directory
+              + " is in use by another monitor. Give each monitor its own directory.",
+          e);
     } catch (IOException e) {
       closeQuietly(channel);
-      throw new IllegalStateException("stateDirectory " + directory + " cannot be used: " + e, e);
+      throw new IllegalStateException(
+          "Cannot start the monitor: stateDirectory "
+              + directory
+              + " cannot be used ("
+              + e
+              + "). Choose a directory that this process can create and write.",
+          e);
     }
   }
 
@@ -69,7 +78,7 @@ final class FileVoteStore implements VoteStore {
     try {
       if (Files.size(file) > MAX_BYTES) {
         throw new IllegalStateException(
-            "state file " + file + " is no state file: longer than " + MAX_BYTES + " bytes");
+            "state file " + file + " is invalid: it is longer than " + MAX_BYTES + " bytes");
       }
       String text = Files.readString(file, StandardCharsets.UTF_8);
       return ownOnly(StateText.decode(text));
@@ -81,7 +90,7 @@ final class FileVoteStore implements VoteStore {
               + file
               + ", "
               + e.getMessage()
-              + ". Restore it, or delete it to start without memory",
+              + ". Restore it, or delete it to start without saved state",
           e);
     }
   }
@@ -91,9 +100,9 @@ final class FileVoteStore implements VoteStore {
     Optional<String> other = mark.flatMap(m -> m.copiedFrom(state));
     if (other.isPresent()) {
       log.warn(
-          "{} is a copy of the state of {}: it is not used. This voter takes a new identity and"
-              + " gives no vote until it has heard all others. Leave stateDirectory out of machine"
-              + " images and copies",
+          "Ignoring {}, because it is a copy of the state of {}. This monitor takes a new"
+              + " ID and cannot vote until it has reached the other monitors. Exclude"
+              + " 'stateDirectory' from machine images and copies",
           file,
           other.get());
       return Optional.empty();
@@ -101,7 +110,7 @@ final class FileVoteStore implements VoteStore {
     try {
       writeMark();
     } catch (IOException e) {
-      log.debug("{} is marked when it is stored next: {}", file, e.toString());
+      log.debug("Cannot record the owner of {} until the next save: {}", file, e.toString());
     }
     return Optional.of(state);
   }

@@ -27,7 +27,8 @@ public final class FirstState {
   public static void store(Path directory) {
     try (VoteStore store = VoteStore.inDirectory(directory)) {
       if (store.load().isPresent()) {
-        throw new IllegalStateException("stateDirectory " + directory + " has a state already");
+        throw new IllegalStateException(
+            "stateDirectory " + directory + " already contains a state file");
       }
       store.save(make());
     } catch (IOException e) {

@@ -45,7 +45,9 @@ public final class ProcessMemory implements VoteStore {
       }
     } catch (IOException e) {
       log.warn(
-          "{} cannot be read, what it tells of the nodes is not known: {}", file, e.toString());
+          "Cannot read {}: {}. The monitor starts without its saved information about the nodes",
+          file,
+          e.toString());
     }
     return List.of();
   }
@@ -90,7 +92,11 @@ public final class ProcessMemory implements VoteStore {
         return; // told before
       }
       refused = true;
-      log.warn("{} cannot be written, a restart will not know the nodes: {}", file, e.toString());
+      log.warn(
+          "Cannot write {}: {}. After a restart the monitor will lack its information"
+              + " about the nodes",
+          file,
+          e.toString());
     }
   }
 

@@ -69,7 +69,7 @@ final class StateText {
     int last = lines.size() - 2;
     if (last < 1 || !lines.get(last + 1).isEmpty() || !lines.get(last).startsWith(LAST)) {
       throw new BadStateException(
-          Math.max(1, lines.size() - 1), "the last line is missing, the file is cut short");
+          Math.max(1, lines.size() - 1), "the last line is missing, so the file is truncated");
     }
     String body = text.substring(0, text.lastIndexOf(LAST));
     if (!lines.get(last).equals(LAST + checksum(body))) {

@@ -43,14 +43,14 @@ final class VoterMark {
     Optional<NodeAddress> owner = read();
     written = owner.filter(voter::equals).isPresent();
     if (owner.isPresent() && !written) {
-      return owner.map(other -> "voter " + other);
+      return owner.map(other -> "monitor " + other);
     }
     // A voter knows all the others, and never itself, as a peer.
     boolean peerOfItself =
         state.groups().stream()
             .flatMap(g -> g.peers().stream())
             .anyMatch(peer -> peer.address().equals(voter));
-    return peerOfItself ? Optional.of("another voter") : Optional.empty();
+    return peerOfItself ? Optional.of("another monitor") : Optional.empty();
   }
 
   private Optional<NodeAddress> read() {
@@ -60,7 +60,11 @@ final class VoterMark {
     try {
       return Optional.of(NodeAddress.parse(Files.readString(file, StandardCharsets.UTF_8).strip()));
     } catch (IOException | IllegalArgumentException e) {
-      log.warn("{} does not say whose state this is, it is written anew: {}", file, e.toString());
+      log.warn(
+          "Cannot read the owner of the state from {}: {}. The monitor uses the state and"
+              + " rewrites this file",
+          file,
+          e.toString());
       return Optional.empty();
     }
   }

@@ -174,7 +174,8 @@ class OperatorRuleTest {
 
   @Test
   void inAnApplicationMastersAreConfiguredAndNothingCrashes() {
-    String configured = "ERR this monitor is part of an application, which configures its masters";
+    String configured =
+        "ERR this monitor is embedded in an application, which configures its masters";
     assertThat(s.order(new Order.Monitor("m", "1.2.3.4", 1, 1))).isEqualTo(refused(configured));
     assertThat(s.order(new Order.Remove(GROUP))).isEqualTo(refused(configured));
     assertThat(s.order(new Order.SimulateFailure(3))).isInstanceOf(OrderResult.Refused.class);

@@ -76,14 +76,14 @@ class ReadinessRuleTest {
     refuses(REPLICA_2, Need.KEPT, Refusal.UNKNOWN);
     assertThat(obstacles(s)).as("the other replica can be promoted").isEmpty();
     assertThat(limits(s))
-        .contains("10.0.0.2:7000 forbids SLAVEOF", "ACL SETUSER <that user> +slaveof")
+        .contains("10.0.0.2:7000 denies SLAVEOF", "ACL SETUSER <user> +slaveof")
         .contains("10.0.0.3:7000 does not know CONFIG REWRITE", "renameCommand");
     refuses(REPLICA_2, Need.KEPT, Refusal.UNKNOWN);
     s.run(20_000);
     assertThat(logged(s, "")).as("logged once").hasSize(2);
 
     refuses(REPLICA_2, Need.ROLE, Refusal.FORBIDDEN);
-    assertThat(obstacles(s)).contains("No replica may be promoted", "forbid SLAVEOF");
+    assertThat(obstacles(s)).contains("No replica may be promoted", "deny SLAVEOF");
   }
 
   @Test
@@ -95,7 +95,7 @@ class ReadinessRuleTest {
     assertThat(readiness.besides())
         .singleElement()
         .asString()
-        .contains("a planned switch is refused", "+client|pause +client|unpause");
+        .contains("a switchover is rejected", "+client|pause +client|unpause");
   }
 
   @Test
@@ -176,7 +176,7 @@ class ReadinessRuleTest {
     fresh.hello(PEER_1, 0, MASTER, 0);
     fresh.members(PEER_1, REPLICA_1, REPLICA_2);
     assertThat(obstacles(fresh))
-        .contains("1 of 3 voters", ME + " cannot vote", PEER_2 + " does not answer");
+        .contains("1 of 3 monitors", ME + " cannot vote", PEER_2 + " does not answer");
     assertThat(limits(fresh)).contains("waits for [" + PEER_2 + "]", "wait 20 s");
 
     fresh.run(25_000);
@@ -195,7 +195,9 @@ class ReadinessRuleTest {
   void reportsThatClientsWaitIfOnlyStaleReplicasAreLeft() {
     s.linkDown.putAll(Map.of(REPLICA_1, 60L, REPLICA_2, 60L));
     s.run(11_000);
-    assertThat(obstacles(s)).contains(REPLICA_1 + " is stale").doesNotContain("Clients wait");
+    assertThat(obstacles(s))
+        .contains(REPLICA_1 + ", which is stale")
+        .doesNotContain("Clients wait");
 
     masterDies();
     s.run(30_000);
@@ -215,6 +217,6 @@ class ReadinessRuleTest {
     assertThat(logged(durable, "Clients wait"))
         .singleElement()
         .asString()
-        .contains("may be on [" + REPLICA_2 + "] alone", "settle");
+        .contains("may exist only on [" + REPLICA_2 + "]", "settle");
   }
 }

@@ -135,7 +135,7 @@ class RemovalRuleTest {
 
   private List<String> warnings() {
     return s.master().readiness().obstacles().stream()
-        .filter(remark -> remark.contains("is not replaced by itself"))
+        .filter(remark -> remark.contains("is not replaced automatically"))
         .toList();
   }
 

@@ -28,14 +28,14 @@ class VoterWatchTest {
     assertThat(warnings())
         .singleElement()
         .asString()
-        .startsWith("voter " + PEER_1 + " does not answer")
-        .contains("2 of 3 voters can vote, and a failover needs 2");
+        .startsWith("Monitor " + PEER_1 + " does not answer")
+        .contains("2 of 3 monitors can vote, and a failover needs 2");
     s.silent.add(PEER_2);
     s.run(9_000);
     assertThat(warnings())
         .last()
         .asString()
-        .startsWith("mymaster: 1 of 3 voters of mymaster: no failover possible")
+        .startsWith("mymaster: 1 of 3 monitors of mymaster can vote: no failover possible")
         .contains(PEER_1.toString(), PEER_2.toString());
     s.silent.clear();
     s.run(2_500);
@@ -43,7 +43,7 @@ class VoterWatchTest {
         .last()
         .extracting(CoreAction.Note::text)
         .asString()
-        .startsWith("mymaster: No longer true: 1 of 3 voters")
+        .startsWith("mymaster: No longer true: 1 of 3 monitors")
         .endsWith("A failover is possible");
   }
 
@@ -52,7 +52,10 @@ class VoterWatchTest {
     s.hello(STRANGER, 0, MASTER, 0);
     s.hello(STRANGER, 0, MASTER, 0);
     s.run(100);
-    assertThat(warnings()).singleElement().asString().startsWith(STRANGER + " votes on mymaster");
+    assertThat(warnings())
+        .singleElement()
+        .asString()
+        .startsWith("Monitor " + STRANGER + " also votes on mymaster");
     assertThat(s.master().strangers()).containsExactly(STRANGER);
     s.run(11_000);
     assertThat(s.master().strangers()).isEmpty();

@@ -79,7 +79,7 @@ class VotingTest {
     assertThat(s.order(new Order.Failover(Script.GROUP)))
         .isEqualTo(
             new OrderResult.Refused(
-                "ERR this monitor cannot store its votes, see its log, and ask another"));
+                "ERR this monitor cannot save its votes. Check its log, and use another monitor"));
 
     s.diskFull = false;
     s.run(5_100);

@@ -109,7 +109,7 @@ class MonitorRuntimeTest {
     nothingIsOpen();
     assertThatThrownBy(started::join)
         .hasRootCauseInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("monitor lifecycle is closed");
+        .hasMessageContaining("Monitor lifecycle is closed");
   }
 
   @Test
@@ -121,7 +121,7 @@ class MonitorRuntimeTest {
             });
     assertThatThrownBy(monitor::start).hasMessage("no core");
     nothingIsOpen();
-    assertThatThrownBy(monitor::start).hasMessage("monitor lifecycle is closed");
+    assertThatThrownBy(monitor::start).hasMessage("Monitor lifecycle is closed");
     monitor.close();
   }
 
@@ -144,13 +144,13 @@ class MonitorRuntimeTest {
     FailoverConfig group = FailoverConfig.builder().nodes("127.0.0.1:1").build();
     MonitorRuntime monitor = monitor(REAL);
     assertThatThrownBy(() -> monitor.watch(group, config))
-        .hasMessage("monitor lifecycle does not run");
+        .hasMessage("Monitor lifecycle is not running");
     monitor.start();
     monitor.start();
     monitor.watch(group, config);
     monitor.close();
     assertThatThrownBy(() -> monitor.watch(group, config))
-        .hasMessage("monitor lifecycle does not run");
+        .hasMessage("Monitor lifecycle is not running");
     nothingIsOpen();
   }
 
@@ -159,7 +159,7 @@ class MonitorRuntimeTest {
     MonitorRuntime monitor = monitor(REAL);
     monitor.close();
     monitor.close();
-    assertThatThrownBy(monitor::start).hasMessage("monitor lifecycle is closed");
+    assertThatThrownBy(monitor::start).hasMessage("Monitor lifecycle is closed");
     nothingIsOpen();
   }
 }

@@ -102,7 +102,7 @@ class OwnVoterTest {
         .hasMessageStartingWith("listen must ")
         .hasMessageContaining("the addresses [10.0.1.2, fd00:0:0:0:0:0:0:2]")
         .hasMessageContaining(
-            "the voters are [m1:26379 (10.0.1.1), 10.0.1.3:26379, m9:26379 (an unknown name)]");
+            "the monitors are [m1:26379 (10.0.1.1), 10.0.1.3:26379, m9:26379 (unknown host)]");
   }
 
   @Test

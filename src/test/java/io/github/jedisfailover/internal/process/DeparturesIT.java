@@ -93,7 +93,7 @@ class DeparturesIT {
             .atMost(LIMIT)
             .until(() -> view.current().replicas().stream().anyMatch(r -> r.fitForReads()));
         assertThatThrownBy(() -> monitor.switchover("m"))
-            .hasMessageEndingWith("could lose writes: it is switched off");
+            .hasMessageEndingWith("could lose writes, because the handover is disabled");
         assertThat(SentinelProgram.ask(voter.port(), "SENTINEL FAILOVER m")).isEqualTo("+OK\r\n");
         assertThat(group.awaitMasterOtherThan(old)).isNotEqualTo(old);
         assertThat(old.calls("client|pause")).isZero();

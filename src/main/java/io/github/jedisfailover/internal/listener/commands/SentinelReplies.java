@@ -148,7 +148,9 @@ public final class SentinelReplies {
     int needed = Math.max(master.quorum(), (master.peers().size() + 1) / 2 + 1);
     // A trial write finds a full disk before the core has to store a vote.
     if (remarks.isEmpty() && diskTrouble.isPresent() && others < needed) {
-      remarks.add("This voter is needed and cannot store votes. Make its state directory writable");
+      remarks.add(
+          "This monitor is needed for a failover but cannot save its votes. Make its"
+              + " state directory writable");
     }
     boolean possible = remarks.isEmpty();
     remarks.addAll(master.readiness().limits());

@@ -131,7 +131,11 @@ final class CommandLink implements Link, Runnable {
         dialogue.sayLastWords(connection);
       }
     } catch (JedisException e) {
-      log.debug("[{}] no last words to {}: {}", owner, target.address(), Connections.reason(e));
+      log.debug(
+          "[{}] Cannot send the final commands to {}: {}",
+          owner,
+          target.address(),
+          Connections.reason(e));
     } finally {
       Connections.close(connection);
     }
@@ -164,8 +168,8 @@ final class CommandLink implements Link, Runnable {
     boolean refused = !answer.equals("PONG") && REFUSALS.stream().anyMatch(answer::startsWith);
     if (refused && !loginRefused) {
       log.warn(
-          "[{}] {} refuses this monitor's login and counts as down until user and password are"
-              + " corrected, there or in this monitor's configuration: {}",
+          "[{}] {} rejects the monitor's credentials and counts as down: {}. Correct the"
+              + " user, password or ACL permissions",
           owner,
           target.address(),
           answer);
@@ -175,7 +179,7 @@ final class CommandLink implements Link, Runnable {
 
   private void up() {
     if (told) {
-      log.info("[{}] {} can be reached now, at attempt {}", owner, target.address(), failures + 1);
+      log.info("[{}] Connected to {} at attempt {}", owner, target.address(), failures + 1);
     }
     told = false;
     reached = true;
@@ -194,7 +198,7 @@ final class CommandLink implements Link, Runnable {
     boolean unknown = !reached && target instanceof Target.Redis; // of all others the core tells
     if (unknown && !told && !loginRefused) {
       told = true;
-      log.warn("[{}] cannot connect to {}: {}", owner, target.address(), reason);
+      log.warn("[{}] Cannot connect to {}: {}", owner, target.address(), reason);
     } else {
       log.debug("[{}] link to {} is down: {}", owner, target.address(), reason);
     }

@@ -66,7 +66,7 @@ final class HelloListener implements Runnable {
     try {
       connection = socket.connect();
     } catch (JedisException e) {
-      log.debug("[{}] no subscription at {}: {}", owner, socket, Connections.reason(e));
+      log.debug("[{}] Cannot subscribe on {}: {}", owner, socket, Connections.reason(e));
       return retryMillis;
     }
     boolean worked = false;
@@ -94,7 +94,12 @@ final class HelloListener implements Runnable {
   private void refused(JedisDataException e) {
     if (!refusalLogged) {
       refusalLogged = true;
-      log.warn("[{}] {} refuses the hello channel: {}", owner, socket, e.getMessage());
+      log.warn(
+          "[{}] Cannot subscribe to the monitors' channel on {}: {}. Grant +subscribe and"
+              + " &__sentinel__:hello to the monitors' user",
+          owner,
+          socket,
+          e.getMessage());
     }
   }
 

@@ -198,9 +198,14 @@ final class NodeDialogue implements CommandLink.Dialogue {
 
   private void tell(boolean taken, String refused) {
     if (taken) {
-      log.debug("[{}] {} has a new role; refused: {}", owner, target.address(), refused);
+      log.debug("[{}] {} changed its role but rejected: {}", owner, target.address(), refused);
     } else if (!refused.equals(refusedBefore)) {
-      log.warn("[{}] {} refuses a new role: {}", owner, target.address(), refused);
+      log.warn(
+          "[{}] Cannot change the role of {}: {}. Check the ACL permissions of the"
+              + " monitors' user, and renamed commands",
+          owner,
+          target.address(),
+          refused);
     }
     refusedBefore = taken ? "" : refused;
   }

@@ -90,7 +90,8 @@ public final class PeerLink implements CommandLink.Dialogue {
           access.command(Command.SENTINEL, ask.masterName()), "COPIES", ask.masterName());
       return Optional.of(CopyWords.news(connection.getOne()));
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} tells no copies: {}", owner, target.address(), e.getMessage());
+      log.debug(
+          "[{}] Monitor {} rejected SENTINEL COPIES: {}", owner, target.address(), e.getMessage());
       boolean begins = String.valueOf(e.getMessage()).startsWith(NO_SUCH_MASTER);
       return begins ? Optional.empty() : Optional.of(CopyNews.NONE);
     }
@@ -107,7 +108,12 @@ public final class PeerLink implements CommandLink.Dialogue {
           Integer.toString(ask.node().port()));
       return "OK".equals(Connections.text(connection.getOne()));
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} on {}: {}", owner, target.address(), ask.node(), e.getMessage());
+      log.debug(
+          "[{}] Monitor {} rejected a request about {}: {}",
+          owner,
+          target.address(),
+          ask.node(),
+          e.getMessage());
       return false;
     }
   }
@@ -119,7 +125,8 @@ public final class PeerLink implements CommandLink.Dialogue {
       Epochs.epoch(String.valueOf(connection.getOne()))
           .ifPresent(epoch -> core.accept(new CoreInput.EpochTold(target, epoch)));
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} tells no epoch: {}", owner, target.address(), e.getMessage());
+      log.debug(
+          "[{}] Monitor {} rejected SENTINEL EPOCH: {}", owner, target.address(), e.getMessage());
     }
   }
 
@@ -131,7 +138,8 @@ public final class PeerLink implements CommandLink.Dialogue {
       List<?> words = connection.getOne() instanceof List<?> reply ? reply : List.of();
       record = RecordCodec.decode(words.stream().map(Connections::text).toList());
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} has no record: {}", owner, target.address(), e.getMessage());
+      log.debug(
+          "[{}] Monitor {} rejected SENTINEL DOUBTS: {}", owner, target.address(), e.getMessage());
     }
     core.accept(new CoreInput.DoubtsTold(target, masterName, record));
   }
@@ -147,7 +155,7 @@ public final class PeerLink implements CommandLink.Dialogue {
         ask.candidate());
     boolean expected = connection.getOne() instanceof List<?> reply && fed(ask.masterName(), reply);
     if (!expected) {
-      log.debug("[{}] unreadable answer of voter {}", owner, target.address());
+      log.debug("[{}] Cannot parse the reply of monitor {}", owner, target.address());
     }
   }
 
@@ -161,7 +169,12 @@ public final class PeerLink implements CommandLink.Dialogue {
               .flatMap(instance -> instance.address().stream())
               .toList();
     } catch (JedisDataException e) {
-      log.debug("[{}] voter {} on {}: {}", owner, target.address(), masterName, e.getMessage());
+      log.debug(
+          "[{}] Monitor {} rejected a request about {}: {}",
+          owner,
+          target.address(),
+          masterName,
+          e.getMessage());
     }
     core.accept(new CoreInput.MembersTold(target, masterName, members));
   }

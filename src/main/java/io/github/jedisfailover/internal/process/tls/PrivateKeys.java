@@ -19,8 +19,8 @@ import javax.crypto.spec.PBEKeySpec;
 final class PrivateKeys {
   private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
   private static final String ACCEPTED =
-      "accepted are PEM files with PRIVATE KEY, ENCRYPTED PRIVATE KEY, RSA PRIVATE KEY or"
-          + " EC PRIVATE KEY";
+      "use a PEM file with PRIVATE KEY, ENCRYPTED PRIVATE KEY, RSA PRIVATE KEY or EC"
+          + " PRIVATE KEY";
 
   private PrivateKeys() {}
 
@@ -53,7 +53,7 @@ final class PrivateKeys {
     } catch (IllegalArgumentException e) {
       throw new TlsException("it is damaged: " + e.getMessage(), e);
     }
-    throw new TlsException("no private key in it; " + ACCEPTED);
+    throw new TlsException("the file contains no private key; " + ACCEPTED);
   }
 
   private static TlsException converted(String what) {
@@ -67,10 +67,10 @@ final class PrivateKeys {
       } catch (InvalidKeySpecException e) {
         continue; // another kind, perhaps
       } catch (NoSuchAlgorithmException e) {
-        throw new IllegalStateException("every Java 17 knows " + kind, e);
+        throw new IllegalStateException("This JVM does not support the key algorithm " + kind, e);
       }
     }
-    throw new TlsException("the key is damaged or of another kind than RSA, EC or EdDSA");
+    throw new TlsException("the key is damaged, or is not an RSA, EC or EdDSA key");
   }
 
   private static PrivateKey opened(byte[] content, Optional<String> password) throws TlsException {

@@ -108,7 +108,7 @@ public record ProcessTls(Optional<TlsSide> listener, Optional<TlsSide> links) {
         context.init(new KeyManager[] {key}, trusted, null);
         return context;
       } catch (GeneralSecurityException e) {
-        throw new IllegalStateException("every Java knows TLS", e);
+        throw new IllegalStateException("This JVM does not support TLS", e);
       }
     }
 
@@ -158,9 +158,9 @@ public record ProcessTls(Optional<TlsSide> listener, Optional<TlsSide> links) {
       }
       if (protocols.isEmpty()) {
         throw new TlsException(
-            "tls-protocols names only what this Java has switched off: "
+            "tls-protocols lists only protocols that this JVM has disabled: "
                 + asked.get()
-                + " (jdk.tls.disabledAlgorithms in java.security); usable are "
+                + " (jdk.tls.disabledAlgorithms in java.security). Supported: "
                 + usable);
       }
       return protocols;
@@ -171,7 +171,7 @@ public record ProcessTls(Optional<TlsSide> listener, Optional<TlsSide> links) {
       List<String> chosen = asked.map(list -> CipherNames.chosen(list, offered)).orElse(offered);
       if (chosen.isEmpty()) {
         throw new TlsException(
-            "Failed to configure ciphers: " + asked.orElse("") + ": usable are " + names(offered));
+            "Failed to configure ciphers: " + asked.orElse("") + ". Supported: " + names(offered));
       }
       return chosen;
     }
@@ -188,7 +188,7 @@ public record ProcessTls(Optional<TlsSide> listener, Optional<TlsSide> links) {
       List<String> chosen = Arrays.asList(asked.get().split("[: ]+"));
       if (!offered.containsAll(chosen)) {
         throw new TlsException(
-            "Failed to configure ciphersuites: " + asked.get() + ": usable are " + offered);
+            "Failed to configure ciphersuites: " + asked.get() + ". Supported: " + offered);
       }
       return chosen;
     }

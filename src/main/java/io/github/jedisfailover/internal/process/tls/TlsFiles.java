@@ -118,7 +118,7 @@ final class TlsFiles {
       throw new TlsException(name + ": it is damaged: " + e.getMessage(), e);
     }
     if (found.isEmpty()) {
-      throw new TlsException(name + ": no certificate in PEM form in it");
+      throw new TlsException(name + ": the file contains no PEM certificate");
     }
     return found;
   }
@@ -146,7 +146,7 @@ final class TlsFiles {
       throw new TlsException(
           "Failed to configure CA certificate(s) file/directory: " + e.getMessage(), e);
     } catch (IOException | GeneralSecurityException e) {
-      throw new IllegalStateException("no key store in memory", e);
+      throw new IllegalStateException("Cannot create an in-memory key store", e);
     }
   }
 

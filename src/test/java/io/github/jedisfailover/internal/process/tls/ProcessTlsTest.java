@@ -92,17 +92,17 @@ class ProcessTlsTest {
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file other.key | Failed to load private key: other.key: it does not belong to the certificate in rsa.crt
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file ec.key | Failed to load private key: ec.key: it does not belong
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file gone | Failed to load private key: gone: No such file or directory
-          tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file rsa.crt | Failed to load private key: rsa.crt: no private key in it; accepted are
+          tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file rsa.crt | Failed to load private key: rsa.crt: the file contains no private key; use a PEM file
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file locked.key | Failed to load private key: locked.key: it is encrypted and its password is not set
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file locked.key; tls-key-file-pass no | Failed to load private key: locked.key: its password is wrong, or it is damaged
           tls-port 1; tls-auth-clients no; tls-cert-file rsa.crt; tls-key-file old.key | Failed to load private key: old.key: it is encrypted in OpenSSL's old form, which Java does not read; convert it with: openssl pkcs8 -topk8
-          tls-port 1; tls-auth-clients no; tls-cert-file no.crt; tls-key-file rsa.key | Failed to load certificate: no.crt: no certificate in PEM form in it
+          tls-port 1; tls-auth-clients no; tls-cert-file no.crt; tls-key-file rsa.key | Failed to load certificate: no.crt: the file contains no PEM certificate
           tls-port 1; tls-auth-clients no; tls-cert-file bad.crt; tls-key-file rsa.key | Failed to load certificate: bad.crt: it is damaged
           OWN; tls-ca-cert-file gone | Failed to configure CA certificate(s) file/directory: gone: No such file or directory
           OWN; tls-ca-cert-dir gone | Failed to configure CA certificate(s) file/directory: gone
           OWN; tls-client-cert-file ec.crt; tls-client-key-file rsa.key | Failed to load private key: rsa.key: it does not belong to the certificate in ec.crt
           OWN; tls-protocols TLSv9 | Invalid tls-protocols specified. Use a combination of
-          OWN; tls-protocols TLSv1 | tls-protocols names only what this Java has switched off: TLSv1
+          OWN; tls-protocols TLSv1 | tls-protocols lists only protocols that this JVM has disabled: TLSv1
           OWN; tls-ciphers NOSUCH | Failed to configure ciphers: NOSUCH
           OWN; tls-ciphersuites NOSUCH | Failed to configure ciphersuites: NOSUCH
           """)
