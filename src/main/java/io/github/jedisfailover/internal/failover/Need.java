@@ -45,12 +45,11 @@ public enum Need {
    * @param nodes whose refusal it is
    */
   String told(Refusal why, List<String> nodes) {
-    String name = command.split(" ")[0];
-    String who = (nodes.size() == 1 ? "Node " : "Nodes ") + String.join(", ", nodes);
     boolean one = nodes.size() == 1;
+    String who = (one ? "Node " : "Nodes ") + String.join(", ", nodes);
     return why == Refusal.UNKNOWN
         ? "%s %s not know %s, so %s. Remove 'rename-command %s' from the Redis configuration and restart, or configure the new name on the monitors (renameCommand, or sentinel rename-command)"
-            .formatted(who, one ? "does" : "do", command, without, name)
+            .formatted(who, one ? "does" : "do", command, without, command.split(" ")[0])
         : "%s %s %s to the monitors' user, so %s. Run ACL SETUSER <user> +%s there"
             .formatted(who, one ? "denies" : "deny", command, without, rights);
   }

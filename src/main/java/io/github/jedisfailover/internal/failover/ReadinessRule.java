@@ -154,7 +154,7 @@ final class ReadinessRule {
             && g.settings.copies() == 0
             && executesAll(g.master())
             && s.remembers
-            && voters.voting(g) >= voters.needed(g);
+            && voters.available(g) >= voters.needed(g);
     boolean candidate = s.discovers && g.replicas.isEmpty();
     for (WatchedNode r : g.replicas.values()) {
       if (r.aliasOf() == null) {

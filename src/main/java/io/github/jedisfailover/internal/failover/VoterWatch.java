@@ -1,11 +1,10 @@
 package io.github.jedisfailover.internal.failover;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 
 /**
  * What is wrong with the voters themselves, told before a master dies: one is gone, too few of them
@@ -47,28 +46,39 @@ final class VoterWatch {
     return voting;
   }
 
+  /** For reports only: unlike {@link #voting}, it leaves out a disconnected monitor at once. */
+  int available(Group g) {
+    return 1 + g.opinions.size() - absent(g).size();
+  }
+
+  private List<String> absent(Group g) {
+    List<String> absent = new ArrayList<>();
+    if (!s.remembers || s.diskFails) {
+      absent.add(s.me + " cannot vote");
+    }
+    g.opinions.forEach(
+        (peer, o) -> {
+          boolean silent = o.sDown || !peer.link.up();
+          if (silent || !o.votes) {
+            absent.add(peer.target.address() + (silent ? " does not answer" : " cannot vote"));
+          }
+        });
+    return absent;
+  }
+
   int needed(Group g) {
     return Math.max(s.majority(g), g.settings.quorum());
   }
 
   /** A remark if too few voters can vote. A monitor that discovers its peers may not know all. */
   Optional<String> shortage(Group g) {
-    Set<String> absent = new TreeSet<>();
-    if (!s.remembers || s.diskFails) {
-      absent.add(s.me + " cannot vote");
-    }
-    g.opinions.forEach(
-        (peer, o) -> {
-          if (o.sDown || !o.votes) {
-            absent.add(peer.target.address() + (o.sDown ? " does not answer" : " cannot vote"));
-          }
-        });
-    return absent.isEmpty() || voting(g) >= needed(g)
+    List<String> absent = absent(g).stream().sorted().toList();
+    return absent.isEmpty() || available(g) >= needed(g)
         ? Optional.empty()
         : Optional.of(
             "%d of %d monitors of %s can vote: no failover possible, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
                 .formatted(
-                    voting(g),
+                    available(g),
                     s.voters(g),
                     g.name(),
                     needed(g),
@@ -103,7 +113,7 @@ final class VoterWatch {
   }
 
   private void tell(Group g, PeerNode peer) {
-    String count = voting(g) + " of " + s.voters(g) + " monitors can vote";
+    String count = available(g) + " of " + s.voters(g) + " monitors can vote";
     String voter = "Monitor " + peer.target.address();
     if (peer.missed) {
       String reason = peer.link.up() ? "" : peer.link.lostBy();

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.connection.LinkConfig;
 import io.github.jedisfailover.internal.failover.CopyNews;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.runtime.DaemonThreads;
@@ -25,6 +26,10 @@ public final class PeerLink implements CommandLink.Dialogue {
   private static final Log log = Log.of(PeerLink.class);
 
   private static final String NO_SUCH_MASTER = "ERR No such master";
+
+  /** A monitor that does not watch a group cannot vote on it. */
+  private static final RecordReply NOT_WATCHING =
+      new RecordReply(RecordReply.UNKNOWN_EPOCH, GroupRecord.NONE, false);
 
   private final String owner;
   private final Target.Peer target;
@@ -92,9 +97,12 @@ public final class PeerLink implements CommandLink.Dialogue {
     } catch (JedisDataException e) {
       log.debug(
           "[{}] Monitor {} rejected SENTINEL COPIES: {}", owner, target.address(), e.getMessage());
-      boolean begins = String.valueOf(e.getMessage()).startsWith(NO_SUCH_MASTER);
-      return begins ? Optional.empty() : Optional.of(CopyNews.NONE);
+      return lacksGroup(e) ? Optional.empty() : Optional.of(CopyNews.NONE);
     }
+  }
+
+  private static boolean lacksGroup(JedisDataException e) {
+    return String.valueOf(e.getMessage()).startsWith(NO_SUCH_MASTER);
   }
 
   private boolean agrees(Connection connection, CoreAction.AskAttach ask) {
@@ -132,7 +140,7 @@ public final class PeerLink implements CommandLink.Dialogue {
 
   /** Redis Sentinels and the first release do not know the command: they have no record. */
   private void askDoubts(Connection connection, String masterName) {
-    RecordReply record = RecordReply.NONE;
+    RecordReply record;
     try {
       connection.sendCommand(access.command(Command.SENTINEL, masterName), "DOUBTS", masterName);
       List<?> words = connection.getOne() instanceof List<?> reply ? reply : List.of();
@@ -140,6 +148,7 @@ public final class PeerLink implements CommandLink.Dialogue {
     } catch (JedisDataException e) {
       log.debug(
           "[{}] Monitor {} rejected SENTINEL DOUBTS: {}", owner, target.address(), e.getMessage());
+      record = lacksGroup(e) ? NOT_WATCHING : RecordReply.NONE;
     }
     core.accept(new CoreInput.DoubtsTold(target, masterName, record));
   }
