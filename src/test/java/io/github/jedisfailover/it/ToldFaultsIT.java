@@ -93,12 +93,12 @@ class ToldFaultsIT {
         .contains(master + " is the master now (epoch " + resumed.epoch() + ")")
         .contains("since " + old + " does not answer" + (frozen ? "" : " ("))
         .contains("Writes waited " + millis + " ms")
-        .contains("Left to do: start " + old + " again");
+        .contains("Restart " + old + " if it does not recover");
     assertThat(resumed.gap())
         .as("from the first call that hangs")
         .isGreaterThan(frozen ? silence() : Duration.ZERO);
     assertThat(apps.waited(app)).as("the meter").isEqualTo(resumed.gap());
-    assertThat(apps.client(app).dump()).contains("Writes waited last\n  " + millis + " ms until");
+    assertThat(apps.client(app).dump()).contains("Last write pause\n  " + millis + " ms until");
   }
 
   /** No frozen one is replaced sooner; the last PING may have been answered just before. */

@@ -14,7 +14,6 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
-import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -172,14 +171,6 @@ public final class MonitorRuntime implements AutoCloseable {
   /** Why the master cannot be used, or why the one before was replaced; for people. */
   public String trouble(String masterName) {
     return groups.trouble(masterName);
-  }
-
-  /** What the group promises of writes that replicas have confirmed. Never blocks. */
-  public WritePromise writePromise(String masterName) {
-    return glimpse()
-        .flatMap(view -> view.master(masterName))
-        .map(CoreView.Master::promise)
-        .orElse(WritePromise.NONE);
   }
 
   /** Where this voter listens; {@code null} before it runs. */
