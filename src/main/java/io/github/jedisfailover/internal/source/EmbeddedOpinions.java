@@ -150,7 +150,7 @@ final class EmbeddedOpinions {
     for (CoreView.Peer peer : group.peers()) {
       NodeAddress claim = peer.claimedMaster();
       if (claim != null && !claim.equals(current)) {
-        String says = "the master is " + claim + ", epoch " + peer.claimedEpoch();
+        String says = "reports the master " + claim + ", epoch " + peer.claimedEpoch();
         dissents.add(new Opinions.Dissent("monitor " + peer.instance().address(), says));
       }
     }

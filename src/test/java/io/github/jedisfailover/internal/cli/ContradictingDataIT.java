@@ -112,7 +112,8 @@ class ContradictingDataIT {
     replica.command("CONFIG", "SET", "replica-priority", "0");
     await("the monitors know the priority")
         .atMost(PATIENCE)
-        .until(() -> isReported("On " + replica + " CONFIG SET replica-priority"));
+        .until(
+            () -> isReported("CONFIG SET replica-priority 100 and CONFIG REWRITE on " + replica));
     master.empty();
 
     try (RedisFailoverClient client = client()) {

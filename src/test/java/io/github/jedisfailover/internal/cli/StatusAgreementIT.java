@@ -56,14 +56,14 @@ class StatusAgreementIT {
 
     eventually(
         () -> {
-          assertLogAndHealth("1 of 3 voters of mymaster: no failover possible", SETTLE);
+          assertLogAndHealth("1 of 3 monitors of mymaster can vote: no failover possible", SETTLE);
           assertCommandLine(
               "quorum-unreachable", "No failover is possible with a quorum of 2", SETTLE);
           assertThat(ckquorum()).startsWith("NOQUORUM 1 usable").endsWith("authorize a failover");
         });
     monitors.voters().get(1).start();
     monitors.voters().get(2).start();
-    awaitEnd("1 of 3 voters");
+    awaitEnd("1 of 3 monitors");
   }
 
   @Test
@@ -74,12 +74,13 @@ class StatusAgreementIT {
     missing.stop();
     watch();
 
-    awaitObstacle("0 of 3 voters of mymaster: no failover possible", "Start the missing voters");
-    eventually(() -> assertLogAndHealth("waits for [" + missing + "]", "all voters must answer"));
+    awaitObstacle(
+        "0 of 3 monitors of mymaster can vote: no failover possible", "Start the missing monitors");
+    eventually(() -> assertLogAndHealth("waits for [" + missing + "]", "all monitors must answer"));
     assertThat(log.with("A failover is possible")).isEmpty();
 
     missing.start();
-    awaitEnd("0 of 3 voters");
+    awaitEnd("0 of 3 monitors");
   }
 
   @Test
@@ -92,7 +93,7 @@ class StatusAgreementIT {
     replica.empty();
 
     awaitObstacle("Clients wait because master " + master + " is down", SETTLE);
-    awaitObstacle("No replica may be promoted", replica + " is empty");
+    awaitObstacle("No replica may be promoted", replica + " synchronize, because it is empty");
     assertThat(Printed.here("settle", "-s", voter()).out()).contains("Every reachable node");
     Printed.here("settle", replica.toString(), "-s", voter()).ends(Exit.FINE);
     assertThat(clients.get(0).set("after", "x")).isEqualTo("OK");
@@ -120,7 +121,7 @@ class StatusAgreementIT {
     replica.command("CONFIG", "SET", "masterauth", "wrong");
     master.command("CLIENT", "KILL", "TYPE", "replica");
 
-    awaitObstacle("No replica may be promoted", replica + " is stale");
+    awaitObstacle("No replica may be promoted", replica + ", which is stale");
   }
 
   @Test
@@ -130,10 +131,11 @@ class StatusAgreementIT {
     startHealthy(withCopies());
 
     missing.kill();
-    awaitObstacle("A master that dies now is not replaced by itself", "SENTINEL RESET mymaster");
+    awaitObstacle(
+        "If the master fails now, it is not replaced automatically", "SENTINEL RESET mymaster");
     master.kill();
 
-    String problem = "may be on [" + missing + "] alone";
+    String problem = "because acknowledged writes may exist only on [" + missing + "]";
     awaitObstacle(problem, SETTLE);
     eventually(() -> assertThat(log.with(problem)).as("one line of each monitor").hasSize(3));
   }

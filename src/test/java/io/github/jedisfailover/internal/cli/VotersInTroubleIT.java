@@ -55,7 +55,7 @@ class VotersInTroubleIT {
       monitors.voters().subList(1, 3).forEach(LocalVoter::stop);
       awaitToldByLogAndHealth(
           client,
-          "1 of 3 voters of mymaster: no failover possible",
+          "1 of 3 monitors of mymaster can vote: no failover possible",
           "1 of 3 monitors can vote, and a failover needs 2. No failover is possible");
       assertThat(client.health().isServing()).isTrue();
     }
@@ -69,7 +69,7 @@ class VotersInTroubleIT {
       String stranger = others.addresses().get(0).toString();
       awaitToldByLogAndHealth(
           client,
-          stranger + " votes on mymaster too and is not in the list",
+          stranger + " also votes on mymaster but is not in this monitor's list",
           "Monitor " + stranger + " is not in this JVM's list of monitors");
       String both = monitors.addresses().get(0) + "," + stranger;
       assertThat(Printed.here("doctor", "-s", both, "--sample=0", "--json").json().toString())
