@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -238,6 +239,41 @@ class AtMostOnceIT {
       stage.one.command("RPUSH", "jobs", "first");
 
       assertThat(pop.get(30, TimeUnit.SECONDS)).containsExactly("jobs", "first");
+    }
+  }
+
+  @ParameterizedTest(name = "with a message: {0}")
+  @ValueSource(booleans = {false, true})
+  void aTransactionOfScriptsAtADemotedMasterIsRetriedUnlessItPublishes(boolean publishes)
+      throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+
+      Future<Throwable> call =
+          stage.callers.submit(
+              () ->
+                  catchThrowable(
+                      () ->
+                          redis.transact(
+                              t -> {
+                                t.sendCommand(
+                                    publishes ? Protocol.Command.PUBLISH : Protocol.Command.MGET,
+                                    "ship",
+                                    "1");
+                                return t.eval("return redis.call('INCR', KEYS[1])", 1, "paid");
+                              })));
+      await().until(() -> stage.master.calls("exec") > 0);
+      stage.source.say(stage.one, stage.master);
+
+      if (publishes) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(stage.one.command("GET", "paid")).isEqualTo("1");
+      }
     }
   }
 }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import java.time.Duration;
+import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -82,7 +83,10 @@ record Guarantees(Setup setup, Phase phase) {
     return switch (setup.conditions()) {
       case CALM -> false;
       case PLANNED ->
-          holdsConnection(step) || step.form().isBoundToOneMaster() || publishesByScript(step);
+          holdsConnection(step)
+              || step.form().isBoundToOneMaster()
+              || publishesByScript(step)
+              || publishesInScriptTransaction(step);
       case TRANSIENT, FAILOVERS -> true;
     };
   }
@@ -91,6 +95,19 @@ record Guarantees(Setup setup, Phase phase) {
   private static boolean publishesByScript(Step step) {
     return step.form() == Step.Form.PIPELINE
         && step.commands().stream().anyMatch(command -> command.verb() == Verb.EVAL_PUBLISH);
+  }
+
+  /** A demoted master delivers the message, and refuses a script's writes only within EXEC. */
+  private static boolean publishesInScriptTransaction(Step step) {
+    List<Verb> verbs = step.commands().stream().map(Command::verb).toList();
+    List<Verb> writes =
+        verbs.stream()
+            .filter(v -> v.effect() != Verb.Effect.READ && v.effect() != Verb.Effect.PUBLISH)
+            .toList();
+    return step.form() == Step.Form.TRANSACTION_FUNCTION
+        && verbs.stream().anyMatch(verb -> verb.effect() == Verb.Effect.PUBLISH)
+        && !writes.isEmpty()
+        && writes.stream().allMatch(verb -> verb.name().startsWith("EVAL"));
   }
 
   /** Whether the manual names this exception, which is not an error reply, for such a step. */

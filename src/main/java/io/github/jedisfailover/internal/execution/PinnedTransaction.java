@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.lag.Fate;
@@ -9,6 +10,7 @@ import io.github.jedisfailover.internal.routing.CommandClassifier;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.DataWrites;
+import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.AbstractTransaction;
@@ -35,6 +37,8 @@ import redis.clients.jedis.exceptions.JedisNoScriptException;
 final class PinnedTransaction extends AbstractTransaction {
   private static final String ABORTED_BY = "EXECABORT Transaction discarded because of: ";
 
+  private static final String IN_PART =
+      "Transaction applied in part: a demoted master refused the writes of a script, but ran another command that must not run twice";
   private static final CommandObject<String> UNWATCH =
       new CommandObject<>(new CommandArguments(Command.UNWATCH), BuilderFactory.STRING);
 
@@ -238,6 +242,7 @@ final class PinnedTransaction extends AbstractTransaction {
       refuseIfRefused(errors);
       connection.sendCommand(Command.EXEC); // stays in the buffer until the reply is asked for
       List<?> replies = executed(errors, write);
+      refuseIfDemoted(replies);
       LentConnection.lenderOf(connection).ifPresent(node -> context.watch().wrote(node, start));
       List<Object> answers = answers(replies);
       if (write != null) {
@@ -291,6 +296,35 @@ final class PinnedTransaction extends AbstractTransaction {
         throw notApplied("the node refused it", error);
       }
     }
+  }
+
+  /**
+   * A replica queues scripts, and refuses their writes only within EXEC. It has then changed no
+   * data, but it may have delivered messages.
+   */
+  private void refuseIfDemoted(List<?> replies) {
+    JedisDataException refusal = null;
+    List<CommandArguments> executed = new ArrayList<>();
+    for (int i = 0; replies != null && i < replies.size(); i++) {
+      CommandArguments command = commands.get(i).getArguments();
+      if (replies.get(i) instanceof JedisDataException error
+          && FailureClassifier.isDemotion(error, command)) {
+        refusal = error;
+      } else {
+        executed.add(command);
+      }
+    }
+    if (refusal == null) {
+      return;
+    }
+    noticeTrouble();
+    if (executed.stream()
+        .allMatch(c -> SideEffects.of(c) == SideEffect.READ || scripts.knowsWithoutMessages(c))) {
+      throw notApplied("the node refused its writes", refusal);
+    }
+    throw context
+        .watch()
+        .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(IN_PART, refusal));
   }
 
   /** The next master may show that it will never have it. */
