@@ -6,7 +6,7 @@ public enum HealthStatus {
   UP,
   /**
    * Calls are served, but the next fault may not be survived: no fit replica, or a voter that does
-   * not answer or gives no vote.
+   * not answer or gives no vote. Also for the first 0.5 s without a master (3 s at startup).
    */
   DEGRADED,
   /** There is no master that takes writes; reads of replicas may still be served. */
