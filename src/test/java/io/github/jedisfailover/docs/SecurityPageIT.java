@@ -110,7 +110,7 @@ class SecurityPageIT {
 
   private static void use(RedisFailoverClient redis, long round) {
     assertThat(redis.durable().incr("rounds")).isEqualTo(round);
-    assertThat(redis.durable().setnx("rounds", "0")).isZero();
+    assertThat(redis.durable().del("missing")).isZero();
     assertThat(redis.get("rounds")).isEqualTo(Long.toString(round));
     redis.transact(t -> t.del("other"));
   }
