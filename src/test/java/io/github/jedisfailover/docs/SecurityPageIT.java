@@ -17,12 +17,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
-/** The three ACL users of the security page can do their jobs, and Redis denies them nothing. */
+/** The ACL users of the security page can do their jobs, and Redis denies them nothing. */
 class SecurityPageIT {
   private static final String PORT_PASSWORD = "monitor-port-secret";
 
@@ -30,8 +31,7 @@ class SecurityPageIT {
   private RedisGroup group;
   private LocalMonitors monitors;
 
-  @BeforeEach
-  void start() {
+  private void start(String monitorUser) {
     assumeFalse(servers.binary().version().toString().startsWith("6."), "the lines need Redis 7");
     group = servers.group(2);
     List<String> users =
@@ -39,7 +39,7 @@ class SecurityPageIT {
             .filter(b -> b.page().endsWith("security.md") && b.name().equals("redis"))
             .flatMap(b -> b.text().lines())
             .toList();
-    assertThat(users).hasSize(3);
+    assertThat(users).hasSize(4);
     for (String user : users) {
       group
           .nodes()
@@ -52,7 +52,7 @@ class SecurityPageIT {
             .settings((config, voter) -> config.copies(1).listener(port))
             .start();
     FailoverConfig asMonitor =
-        FailoverConfig.builder().nodes(group.addresses()).clientConfig(user("monitor")).build();
+        FailoverConfig.builder().nodes(group.addresses()).clientConfig(user(monitorUser)).build();
     monitors.voters().forEach(voter -> voter.watch(asMonitor));
     monitors.awaitAgreement(group, group.master());
   }
@@ -69,12 +69,14 @@ class SecurityPageIT {
     return DefaultJedisClientConfig.builder().user(name).password(name + "-secret").build();
   }
 
-  @Test
-  void theUsersWorkThroughASwitchoverAndAFailover() {
+  @ParameterizedTest
+  @CsvSource({"app, monitor", "app-and-monitor, app-and-monitor"})
+  void theUsersWorkThroughASwitchoverAndAFailover(String appUser, String monitorUser) {
+    start(monitorUser);
     try (RedisFailoverClient redis =
         RedisFailoverClient.builder()
             .nodes(group.addresses())
-            .clientConfig(user("app"))
+            .clientConfig(user(appUser))
             .callTimeout(Duration.ofSeconds(60))
             .copyTimeout(Duration.ofSeconds(30))
             .monitor(monitors.first())
@@ -102,6 +104,7 @@ class SecurityPageIT {
 
   @Test
   void theMonitorsPortRejectsAnOperatorWithoutThePassword() {
+    start("monitor");
     Printed status = Printed.here("status", "--sentinels", monitors.addresses().get(0).toString());
 
     assertThat(status.status()).isEqualTo(3);
@@ -139,7 +142,7 @@ class SecurityPageIT {
               + " "
               + fields.get(fields.indexOf("object") + 1));
     }
-    denied.removeIf(d -> d.matches("monitor (config.[gs]et|function.kill)|\\w+ client.setinfo"));
+    denied.removeIf(d -> d.matches(".*monitor (config.[gs]et|function.kill)|\\S+ client.setinfo"));
     return denied;
   }
 }
