@@ -276,4 +276,73 @@ class AtMostOnceIT {
       }
     }
   }
+
+  @ParameterizedTest(name = "publishes first: {0}, sent as {1}")
+  @CsvSource({
+    "true, EVAL",
+    "true, EVALSHA",
+    "true, PIPELINE",
+    "true, TRANSACTION",
+    "false, EVAL",
+    "false, EVALSHA",
+    "false, PIPELINE",
+    "false, TRANSACTION"
+  })
+  void aScriptThatADemotedMasterStoppedPublishesOnce(boolean publishesFirst, String form)
+      throws Exception {
+    String publish = "redis.call('PUBLISH', 'ship', '1') ";
+    String write = "redis.call('INCR', 'paid') ";
+    String script = publishesFirst ? publish + write : write + publish;
+    try (RedisFailoverClient redis = stage.client()) {
+      String digest = redis.scriptLoad(script);
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+
+      Future<Throwable> call =
+          stage.callers.submit(() -> catchThrowable(() -> run(redis, form, script, digest)));
+      await().until(() -> stage.master.calls("eval") + stage.master.calls("evalsha") > 0);
+      stage.source.say(stage.one, stage.master);
+
+      if (publishesFirst) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(stage.one.calls("publish")).isEqualTo(1);
+      }
+    }
+  }
+
+  private static void run(RedisFailoverClient redis, String form, String script, String digest) {
+    switch (form) {
+      case "EVAL" -> redis.eval(script);
+      case "EVALSHA" -> redis.evalsha(digest);
+      case "TRANSACTION" -> redis.transact(t -> t.eval(script));
+      default -> {
+        try (AbstractPipeline pipeline = redis.pipelined()) {
+          pipeline.evalsha(digest);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aStoredErrorTextDoesNotMakeATransactionRunAgain() {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.set("error", "READONLY You can't write against a read only replica.");
+
+      Throwable thrown =
+          catchThrowable(
+              () ->
+                  redis.transact(
+                      t -> {
+                        t.eval("return redis.call('INCR', 'paid')");
+                        return t.eval("return redis.error_reply(redis.call('GET', 'error'))");
+                      }));
+
+      assertThat(thrown).hasMessageStartingWith("READONLY");
+      assertThat(stage.master.command("GET", "paid")).isEqualTo("1");
+    }
+  }
 }

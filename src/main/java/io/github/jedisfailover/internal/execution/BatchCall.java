@@ -264,11 +264,12 @@ final class BatchCall {
     return doubtful ? BatchLedger.Reply.DOUBTFUL : said;
   }
 
-  private static BatchLedger.Reply said(QueuedCommand<?> command) {
+  private BatchLedger.Reply said(QueuedCommand<?> command) {
     if (!(command.reply() instanceof JedisDataException error)) {
       return BatchLedger.Reply.ANSWER;
     }
-    return switch (FailureClassifier.classify(error, command.command().getArguments())) {
+    return switch (FailureClassifier.classify(
+        error, scripts.withText(command.command().getArguments()))) {
       case REFUSED -> BatchLedger.Reply.REFUSAL;
       case UNKNOWN -> BatchLedger.Reply.DOUBTFUL;
       case NOT_SENT, FATAL -> BatchLedger.Reply.ANSWER;

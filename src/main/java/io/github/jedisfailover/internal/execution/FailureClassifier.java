@@ -89,7 +89,7 @@ final class FailureClassifier {
     if (failure instanceof JedisDataException) {
       String name = command == null ? "" : CommandNames.name(command);
       if (SCRIPTS.contains(name)) {
-        return isScriptRefusal(failure.getMessage(), command) ? Failure.REFUSED : Failure.FATAL;
+        return classifyScriptError(failure.getMessage(), command);
       }
       if (!isRefusal(failure.getMessage())) {
         return Failure.FATAL;
@@ -100,6 +100,14 @@ final class FailureClassifier {
       return Failure.FATAL;
     }
     return failure instanceof JedisConnectionException ? Failure.UNKNOWN : Failure.FATAL;
+  }
+
+  private static Failure classifyScriptError(String message, CommandArguments script) {
+    if (!isScriptRefusal(message, script)) {
+      return Failure.FATAL;
+    }
+    boolean atFirstWrite = message.contains("READONLY You") || message.contains("NOREPLICAS ");
+    return atFirstWrite && EarlyMessages.arePossibleIn(script) ? Failure.UNKNOWN : Failure.REFUSED;
   }
 
   private static boolean isScriptRefusal(String message, CommandArguments script) {

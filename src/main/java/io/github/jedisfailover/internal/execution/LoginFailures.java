@@ -10,12 +10,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** Whether a node that does not let a client in will do so later, without a change of settings. */
 public final class LoginFailures {
   private static final List<String> WORDS =
-      List.of(
-          "WRONGPASS",
-          "NOAUTH",
-          "ERR invalid password",
-          "ERR Client sent AUTH",
-          "ERR AUTH <password> called without");
+      List.of("WRONGPASS", "NOAUTH", "ERR invalid password", "ERR Client sent AUTH");
 
   private LoginFailures() {}
 

@@ -4,8 +4,10 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.lag.Fate;
+import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
+import io.github.jedisfailover.internal.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.routing.CommandClassifier;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
@@ -13,6 +15,7 @@ import io.github.jedisfailover.internal.routing.DataWrites;
 import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
@@ -24,6 +27,7 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.exceptions.JedisNoScriptException;
 
 /**
@@ -304,27 +308,44 @@ final class PinnedTransaction extends AbstractTransaction {
    */
   private void refuseIfDemoted(List<?> replies) {
     JedisDataException refusal = null;
-    List<CommandArguments> executed = new ArrayList<>();
     for (int i = 0; replies != null && i < replies.size(); i++) {
-      CommandArguments command = commands.get(i).getArguments();
       if (replies.get(i) instanceof JedisDataException error
-          && FailureClassifier.isDemotion(error, command)) {
+          && FailureClassifier.isDemotion(error, commands.get(i).getArguments())) {
         refusal = error;
-      } else {
-        executed.add(command);
       }
     }
     if (refusal == null) {
       return;
     }
-    noticeTrouble();
-    if (executed.stream()
-        .allMatch(c -> SideEffects.of(c) == SideEffect.READ || scripts.knowsWithoutMessages(c))) {
-      throw notApplied("the node refused its writes", refusal);
+    Optional<Progress> role = role();
+    if (role.filter(said -> said.kind() == Progress.Kind.MASTER).isPresent()) {
+      return; // A script has returned the server's sentence.
     }
-    throw context
-        .watch()
-        .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(IN_PART, refusal));
+    noticeTrouble();
+    for (int i = 0; i < replies.size(); i++) {
+      if (!hadNoEffect(commands.get(i).getArguments(), replies.get(i), role.isPresent())) {
+        throw context
+            .watch()
+            .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(IN_PART, refusal));
+      }
+    }
+    throw notApplied("the node refused its writes", refusal);
+  }
+
+  private boolean hadNoEffect(CommandArguments command, Object reply, boolean knownReplica) {
+    if (reply instanceof JedisDataException error && FailureClassifier.isDemotion(error, command)) {
+      return !EarlyMessages.arePossibleIn(scripts.withText(command));
+    }
+    return SideEffects.of(command) == SideEffect.READ
+        || knownReplica && scripts.knowsWithoutMessages(command);
+  }
+
+  private Optional<Progress> role() {
+    try {
+      return ReplicationInfo.ask(connection);
+    } catch (JedisException e) {
+      return Optional.empty();
+    }
   }
 
   /** The next master may show that it will never have it. */

@@ -24,6 +24,7 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class RepeatedCall<T> {
   private final CallContext context;
+  private final ScriptMemory scripts;
   private final SessionState session;
   private final CommandObject<T> command;
   private final CandidateRounds rounds;
@@ -43,6 +44,7 @@ final class RepeatedCall<T> {
    */
   RepeatedCall(
       CallContext context,
+      ScriptMemory scripts,
       SessionState session,
       CommandObject<T> command,
       CandidateRounds rounds,
@@ -50,6 +52,7 @@ final class RepeatedCall<T> {
       CallTrace trace,
       GuardedWrite write) {
     this.context = context;
+    this.scripts = scripts;
     this.session = session;
     this.command = command;
     this.rounds = rounds;
@@ -169,7 +172,7 @@ final class RepeatedCall<T> {
       lane.released();
       return;
     }
-    Failure kind = FailureClassifier.classify(failure, command.getArguments());
+    Failure kind = FailureClassifier.classify(failure, scripts.withText(command.getArguments()));
     if (kind == Failure.FATAL && failure instanceof JedisDataException) {
       lane.answered(); // A script's own error says nothing about the node, whatever its text.
       if (!rounds.passesToMaster(lane, failure)) {

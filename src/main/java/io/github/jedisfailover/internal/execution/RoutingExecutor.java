@@ -230,7 +230,7 @@ public final class RoutingExecutor implements CommandExecutor {
       write = writes.write(context, rounds::remainingNanos);
       rounds.ofDurableWrite();
     }
-    return new RepeatedCall<>(context, session, command, rounds, start, trace, write);
+    return new RepeatedCall<>(context, scripts, session, command, rounds, start, trace, write);
   }
 
   @Override

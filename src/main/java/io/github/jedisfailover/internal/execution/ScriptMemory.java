@@ -67,10 +67,15 @@ public final class ScriptMemory {
     return arguments.getCommand() == Command.EVALSHA_RO && text(arguments) != null;
   }
 
+  /** Turns an EVALSHA into an EVAL if its text is known. Any other command stays as it is. */
+  CommandArguments withText(CommandArguments arguments) {
+    byte[] text = arguments.getCommand() == Command.EVALSHA ? text(arguments) : null;
+    return text == null ? arguments : spelt(arguments, text);
+  }
+
   /** Whether it is a script with a known text, and neither text nor arguments name PUBLISH. */
   boolean knowsWithoutMessages(CommandArguments arguments) {
-    byte[] text = arguments.getCommand() == Command.EVALSHA ? text(arguments) : null;
-    CommandArguments withText = text == null ? arguments : spelt(arguments, text);
+    CommandArguments withText = withText(arguments);
     boolean without = withText.getCommand() == Command.EVAL;
     for (Iterator<Rawable> all = withText.iterator(); without && all.hasNext(); ) {
       String argument = new String(all.next().getRaw(), StandardCharsets.ISO_8859_1);
