@@ -30,7 +30,7 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
   private static final Pattern INDEX = Pattern.compile("[_.\\[](\\d+)[_\\]]?$");
 
   /** The test kit's image, and names that build scripts and Dockerfiles commonly use. */
-  private static final Pattern TOOLS = Pattern.compile("(?i)redis[._]image|version|home");
+  private static final Pattern TOOLS = Pattern.compile("(?i)redis[._]image|version|home|jar|opts");
 
   /** Kubernetes defines these for a Service whose name starts with {@code jedis-failover}. */
   private static final Pattern SERVICE =
@@ -50,7 +50,7 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
     return sources(environment)
         .flatMap(s -> Stream.of(s.getPropertyNames()).map(name -> new GivenProperty(name, s)))
         .filter(given -> PREFIX.matcher(given.name).find() && !given.belongsToAnotherProgram())
-        .filter(given -> !given.isUnknown() || !given.isPlaceholderIn(environment))
+        .filter(given -> !given.isSystemWide() || !given.isPlaceholderIn(environment))
         .toList();
   }
 

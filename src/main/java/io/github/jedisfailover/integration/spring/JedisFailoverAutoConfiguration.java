@@ -43,9 +43,10 @@ public final class JedisFailoverAutoConfiguration {
   JedisFailoverAutoConfiguration() {}
 
   @Bean
-  JedisFailoverProperties jedisFailoverProperties(Environment environment) {
+  JedisFailoverProperties jedisFailoverProperties(
+      Environment environment, ListableBeanFactory beans) {
     LettuceSettings.warnOfThoseIn(environment);
-    return JedisFailoverProperties.of(environment);
+    return JedisFailoverProperties.of(environment, OwnBeans.hasConnectionDetails(beans));
   }
 
   /** Closed after everything that uses it: after the web server and the connection factory. */

@@ -54,9 +54,16 @@ final class JedisFailoverProperties {
    * @throws WrongSettingException if a variable is unknown or the URI is invalid
    */
   static JedisFailoverProperties of(Environment environment) {
+    return of(environment, false);
+  }
+
+  /**
+   * @param hasDetails whether a bean supplies the addresses
+   */
+  static JedisFailoverProperties of(Environment environment, boolean hasDetails) {
     GivenProperty.rejectUnknownIn(environment);
     JedisFailoverProperties properties = new JedisFailoverProperties(Binder.get(environment));
-    properties.expandUri(environment);
+    properties.expandUri(environment, hasDetails);
     return properties;
   }
 
@@ -77,16 +84,15 @@ final class JedisFailoverProperties {
     return setting.isList() ? Bindable.listOf(type) : Bindable.of(type);
   }
 
-  private void expandUri(Environment environment) {
+  private void expandUri(Environment environment, boolean hasDetails) {
     if (!(values.all().get(SettingUri.NAME) instanceof String uri)) {
       return;
     }
     values.remove(SettingUri.NAME);
     // The command line's URI may be in the same environment, with an operator's credentials.
-    if (hasAddresses() && isCommandLineVariable(uri, environment)) {
+    if ((hasDetails || hasAddresses()) && isUriFromVariable(environment)) {
       log.warn(
-          "The environment variable JEDIS_FAILOVER_URI is ignored because jedis-failover.nodes or"
-              + " jedis-failover.sentinels is set. Remove that property to use the URI.");
+          "The environment variable JEDIS_FAILOVER_URI is ignored because the Redis addresses are configured elsewhere. Remove them to use the URI.");
       return;
     }
     try {
@@ -96,7 +102,14 @@ final class JedisFailoverProperties {
     }
   }
 
-  private static boolean isCommandLineVariable(String uri, Environment environment) {
+  /**
+   * Whether the URI comes from the variable that the command line and the application may read too.
+   */
+  static boolean isUriFromVariable(Environment environment) {
+    String uri =
+        Binder.get(environment)
+            .bind(PropertyNames.property(SettingUri.NAME), String.class)
+            .orElse("");
     return GivenProperty.in(environment).stream()
         .filter(given -> given.name().equals(COMMAND_LINE_URI))
         .anyMatch(given -> uri.equals(given.source().getProperty(COMMAND_LINE_URI)));

@@ -35,6 +35,7 @@ final class OnFailoverSettings extends AnyNestedCondition {
       MarkedProperties.refuseIn(context.getEnvironment());
       ConditionMessage.Builder message = ConditionMessage.forCondition("Jedis Failover");
       return NAMES.stream()
+          .filter(name -> !"uri".equals(name) || !isUriForOwnClient(context))
           .map(PropertyNames::property)
           .filter(name -> isSet(context.getEnvironment(), name))
           .findFirst()
@@ -45,6 +46,11 @@ final class OnFailoverSettings extends AnyNestedCondition {
                       message
                           .didNotFind("property", "properties")
                           .items(NAMES.stream().map(PropertyNames::property).toList())));
+    }
+
+    private static boolean isUriForOwnClient(ConditionContext context) {
+      return JedisFailoverProperties.isUriFromVariable(context.getEnvironment())
+          && OwnBeans.hasClient(context.getBeanFactory());
     }
 
     private static boolean isSet(Environment environment, String name) {

@@ -1,20 +1,17 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.EmbeddedMonitor;
-import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.internal.jedis.JedisVersion;
 import java.util.List;
-import java.util.stream.Stream;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
-import redis.clients.jedis.UnifiedJedis;
-import redis.clients.jedis.util.Pool;
 
 /**
  * Stops the startup if {@code jedis-failover.*} properties are set but do not activate {@link
@@ -34,14 +31,17 @@ final class UnusedSettingsAutoConfiguration {
     return beans -> check(environment, beans);
   }
 
-  private static void check(Environment environment, ListableBeanFactory beans) {
+  private static void check(Environment environment, ConfigurableListableBeanFactory beans) {
     MarkedProperties.refuseIn(environment);
     List<String> names = GivenProperty.in(environment).stream().map(GivenProperty::name).toList();
-    if (names.isEmpty()) {
+    List<String> excluded = ConditionEvaluationReport.get(beans).getExclusions();
+    if (names.isEmpty() || excluded.contains(JedisFailoverAutoConfiguration.class.getName())) {
       return;
     }
-    JedisFailoverProperties properties = JedisFailoverProperties.of(environment);
-    if (!properties.hasAddresses() && !hasOwnBean(beans)) {
+    if (OwnBeans.hasClient(beans) || OwnBeans.hasConnectionDetails(beans)) {
+      // The application may read variables of its own. Unknown properties are still rejected.
+      new JedisFailoverProperties(Binder.get(environment)).values();
+    } else if (!JedisFailoverProperties.of(environment).hasAddresses()) {
       throw new WrongSettingException(
           new IllegalArgumentException(
               "No Redis address is configured, although these properties are set: "
@@ -49,16 +49,5 @@ final class UnusedSettingsAutoConfiguration {
                   + ". Set jedis-failover.nodes, jedis-failover.sentinels or jedis-failover.uri, or"
                   + " set jedis-failover.enabled to false."));
     }
-  }
-
-  /** An application that builds its own client may read the properties itself. */
-  private static boolean hasOwnBean(ListableBeanFactory beans) {
-    return Stream.of(
-            JedisFailoverConnectionDetails.class,
-            RedisFailover.class,
-            UnifiedJedis.class,
-            Pool.class,
-            EmbeddedMonitor.class)
-        .anyMatch(type -> beans.getBeanNamesForType(type, true, false).length > 0);
   }
 }

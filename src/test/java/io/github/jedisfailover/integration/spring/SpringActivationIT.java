@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -230,5 +231,43 @@ class SpringActivationIT {
                 () -> RedisFailover.builder().nodes(redis).staticNodes().build());
     runner.run(context -> assertThat(context).hasSingleBean(RedisFailover.class));
     fails(runner.withPropertyValues("jedis-failover.node=a"), "jedis-failover.node");
+  }
+
+  @Test
+  void anOwnClientMayReadTheVariablesItself() {
+    application("JEDIS_FAILOVER_URI=" + uri(), "JEDIS_FAILOVER_HOSTS=" + redis)
+        .withBean(
+            RedisFailoverClient.class,
+            () -> RedisFailoverClient.builder().nodes(redis).staticNodes().build())
+        .run(
+            context ->
+                assertThat(context)
+                    .hasSingleBean(RedisFailoverClient.class)
+                    .doesNotHaveBean(FailoverConnectionFactory.class));
+  }
+
+  @Test
+  void theCommandLinesUriDoesNotChangeConnectionDetails() {
+    connects(
+        application("JEDIS_FAILOVER_URI=redis+failover://" + redis + "/16")
+            .withBean(JedisFailoverConnectionDetails.class, () -> () -> List.of(redis)));
+  }
+
+  @Test
+  void aKnownVariableMayServeOnlyAPlaceholder() {
+    staysInactive(
+        application("JEDIS_FAILOVER_DATABASE=1")
+            .withPropertyValues("spring.data.redis.database=${JEDIS_FAILOVER_DATABASE}"));
+  }
+
+  @Test
+  void anExcludedAutoConfigurationIsNotMissed() {
+    staysInactive(
+        application("JEDIS_FAILOVER_CALL_TIMEOUT=3s")
+            .withInitializer(
+                context ->
+                    ConditionEvaluationReport.get(context.getBeanFactory())
+                        .recordExclusions(
+                            List.of(JedisFailoverAutoConfiguration.class.getName()))));
   }
 }
