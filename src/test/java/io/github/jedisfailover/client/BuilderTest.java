@@ -59,7 +59,7 @@ class BuilderTest {
         .hasMessageStartingWith("masterName");
     assertThatThrownBy(() -> JedisFailoverPool.builder().nodes("h:1").build())
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageEndingWith("was []");
+        .hasMessageStartingWith("No failover mode is configured");
     assertThatThrownBy(
             () ->
                 JedisFailoverPool.builder()

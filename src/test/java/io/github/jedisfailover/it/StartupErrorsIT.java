@@ -36,8 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 
 /** An ordinary configuration mistake names its cause, at once if waiting cannot help. */
 class StartupErrorsIT {
@@ -258,14 +260,34 @@ class StartupErrorsIT {
     }
   }
 
+  /** The server may get its password a moment later, so the client waits. */
   @Test
   void aPasswordForAServerThatHasNone() {
-    NodeAddress node = servers.start().address();
+    RedisNode node = servers.start();
     DefaultJedisClientConfig login = DefaultJedisClientConfig.builder().password("hush").build();
+    RedisFailoverClient.Builder builder =
+        builder(Mode.STATIC_NODES, node.address()).clientConfig(login);
 
-    assertThat(startFailure(builder(Mode.STATIC_NODES, node).clientConfig(login)))
-        .contains("without any password configured", "Check the user and password")
+    assertThat(startFailure(builder.startTimeout(Duration.ofSeconds(3))))
+        .contains("within 3000 ms", "without any password configured")
         .doesNotContain("hush");
+    node.command("CONFIG", "SET", "requirepass", "hush");
+    builder.startTimeout(LONG).build().close();
+  }
+
+  @Test
+  void aSlowServerDoesNotChangeTheProtocol() {
+    RedisNode node = servers.start();
+    node.command("ZADD", "scores", "1.5", "a");
+    node.command("CLIENT", "PAUSE", "1300");
+
+    try (RedisFailoverClient redis =
+        builder(Mode.STATIC_NODES, node.address()).startTimeout(Duration.ofSeconds(4)).build()) {
+      assertThat(
+              redis.executeCommand(
+                  new CommandArguments(Protocol.Command.ZSCORE).key("scores").add("a")))
+          .isEqualTo(1.5);
+    }
   }
 
   @ParameterizedTest

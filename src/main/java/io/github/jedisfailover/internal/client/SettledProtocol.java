@@ -5,6 +5,8 @@ import io.github.jedisfailover.internal.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.LastWords;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.Connection;
@@ -25,11 +27,15 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param commands for what builds commands and reads replies: names the protocol always
  * @param connections for sockets: RESP2 that was not asked for by the user needs no handshake, so
  *     servers without {@code HELLO} work too
- * @param spentMillis how much of {@code startTimeout} the negotiation has used: half at most
+ * @param spentMillis how much of {@code startTimeout} counts as used
  */
 record SettledProtocol(
     JedisClientConfig commands, JedisClientConfig connections, long spentMillis) {
-  private static final int SHORTEST_ATTEMPT_MILLIS = 250;
+  private static final int FIRST_ATTEMPT_MILLIS = 500;
+
+  /** This much of {@code startTimeout} is left for finding the master in any case. */
+  private static final int RESERVE_MILLIS = 1_000;
+
   private static final Logger log = LoggerFactory.getLogger(SettledProtocol.class);
 
   static SettledProtocol of(FailoverConfig config, MonotonicClock clock) {
@@ -38,15 +44,15 @@ record SettledProtocol(
       return new SettledProtocol(asked, asked, 0);
     }
     long start = clock.millis();
-    long limit = (config.startTimeout().toMillis() + 1) / 2;
+    long timeout = config.startTimeout().toMillis();
     RedisProtocol spoken =
-        JedisFeatures.asksForProtocol(asked) ? learn(config, limit, clock) : RedisProtocol.RESP2;
+        JedisFeatures.asksForProtocol(asked) ? learn(config, clock) : RedisProtocol.RESP2;
     JedisClientConfig commands =
         DefaultJedisClientConfig.builder().from(asked).protocol(spoken).build();
     return new SettledProtocol(
         commands,
         spoken == RedisProtocol.RESP3 ? commands : withoutHandshake(asked),
-        Math.min(clock.millis() - start, config.startTimeout().toMillis() / 2));
+        Math.min(clock.millis() - start, timeout - Math.min(timeout / 2, RESERVE_MILLIS)));
   }
 
   private static JedisClientConfig withoutHandshake(JedisClientConfig asked) {
@@ -55,30 +61,39 @@ record SettledProtocol(
     return copy.build();
   }
 
-  /** What the first node that answers speaks; RESP2, which all speak, if none does in time. */
-  private static RedisProtocol learn(
-      FailoverConfig config, long limitMillis, MonotonicClock clock) {
+  /**
+   * What the first node that answers speaks; RESP2, which all speak, if none does in time. Each
+   * node first gets a short attempt, because a TLS handshake with a plaintext port only times out.
+   */
+  private static RedisProtocol learn(FailoverConfig config, MonotonicClock clock) {
     AuthXManager tokens = config.clientConfig().getAuthXManager();
     if (tokens != null) {
       tokens.start(); // a connection made by hand does not wait for the first token
     }
-    long deadline = clock.millis() + limitMillis;
-    JedisClientConfig limited = limited(config, limitMillis);
+    long deadline = clock.millis() + config.startTimeout().toMillis();
+    List<NodeAddress> nodes = new ArrayList<>(config.nodes());
+    int firstAttempts = nodes.size();
     boolean tlsMissing = false;
-    for (NodeAddress node : config.nodes()) {
-      if (clock.millis() >= deadline) {
-        break;
-      }
+    for (int i = 0; i < nodes.size() && clock.millis() < deadline; i++) {
+      NodeAddress node = nodes.get(i);
+      long limit =
+          i < firstAttempts ? FIRST_ATTEMPT_MILLIS : Math.max(1, deadline - clock.millis());
+      JedisClientConfig limited = limited(config.clientConfig(), (int) limit);
       if (tlsMissing && LastWords.lacksTls(node, limited)) {
         continue; // Its handshake would time out too.
       }
-      HostAndPort target = new HostAndPort(node.host(), node.port());
-      try (Connection connection = new Connection(target, limited)) {
+      long start = clock.millis();
+      try (Connection connection =
+          new Connection(new HostAndPort(node.host(), node.port()), limited)) {
         RedisProtocol spoken = connection.getRedisProtocol();
         return spoken == null ? RedisProtocol.RESP2 : spoken;
       } catch (JedisException e) {
         log.debug("[{}] protocol negotiation with {} failed", config.clientName(), node, e);
+        boolean slow = clock.millis() - start >= FIRST_ATTEMPT_MILLIS / 2;
         tlsMissing = LastWords.lacksTls(node, limited);
+        if (slow && !tlsMissing && i < firstAttempts) {
+          nodes.add(node);
+        }
       }
     }
     log.info(
@@ -87,11 +102,7 @@ record SettledProtocol(
     return RedisProtocol.RESP2;
   }
 
-  /** Gives each node a share of the time, so that one that hangs does not use all of it. */
-  private static JedisClientConfig limited(FailoverConfig config, long limitMillis) {
-    JedisClientConfig asked = config.clientConfig();
-    long share = limitMillis / Math.max(1, config.nodes().size());
-    int most = (int) Math.max(SHORTEST_ATTEMPT_MILLIS, share);
+  private static JedisClientConfig limited(JedisClientConfig asked, int most) {
     return DefaultJedisClientConfig.builder()
         .from(asked)
         .connectionTimeoutMillis(atMost(most, asked.getConnectionTimeoutMillis()))

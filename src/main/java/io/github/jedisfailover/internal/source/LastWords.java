@@ -44,13 +44,13 @@ public final class LastWords implements AutoCloseable {
     this.config = config;
     this.remote = source instanceof BuiltInSource ours ? ours.monitors() : RemoteMonitors.NONE;
     this.trouble = source instanceof BuiltInSource ours ? ours::trouble : master -> "";
-    this.nodeCheck = check(config.clientConfig(), permanent);
-    this.monitorCheck = check(remote.login(), permanent);
+    this.nodeCheck = check(config.clientConfig(), config.clientName(), permanent);
+    this.monitorCheck = check(remote.login(), "observer", permanent);
   }
 
-  private ServerCheck check(
-      JedisClientConfig login, BiPredicate<Throwable, JedisClientConfig> permanent) {
-    return new ServerCheck(login, config.clientName(), failure -> permanent.test(failure, login));
+  private static ServerCheck check(
+      JedisClientConfig login, String name, BiPredicate<Throwable, JedisClientConfig> permanent) {
+    return new ServerCheck(login, name, failure -> permanent.test(failure, login));
   }
 
   /** Whether the client uses TLS and the node does not. */
