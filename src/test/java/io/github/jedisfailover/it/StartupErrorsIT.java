@@ -239,7 +239,10 @@ class StartupErrorsIT {
 
     assertThat(Duration.ofNanos(System.nanoTime() - start))
         .isBetween(startTimeout.minusMillis(100), startTimeout.plusSeconds(3));
-    assertThat(message).contains("Read timed out").doesNotContain("TLS");
+    assertThat(message).doesNotContain("TLS");
+    for (NodeAddress node : group.addresses()) {
+      assertThat(message).containsAnyOf(node + ": no reply", node + ": Read timed out");
+    }
   }
 
   @ParameterizedTest

@@ -313,7 +313,7 @@ class RespListenerIT {
   void aTakenAddressIsNamed() {
     assertThatThrownBy(() -> new ScriptedMonitor(monitor.address.port()))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("cannot listen on " + monitor.address);
+        .hasMessageContaining(monitor.address + " is already in use");
   }
 
   @Test
