@@ -132,7 +132,7 @@ final class WaitingLine {
     long turn = FIRST_TURN_NANOS;
     while (left > turn) {
       if (places.tryAcquire(turn, TimeUnit.NANOSECONDS)) {
-        return true;
+        return keepIf(worth);
       }
       if (!worth.getAsBoolean()) {
         return false;
@@ -140,7 +140,20 @@ final class WaitingLine {
       left -= turn;
       turn *= 2;
     }
-    return places.tryAcquire(left, TimeUnit.NANOSECONDS);
+    return places.tryAcquire(left, TimeUnit.NANOSECONDS) && keepIf(worth);
+  }
+
+  /** A place may be free only because its holder has timed out. The next caller would too. */
+  private boolean keepIf(BooleanSupplier worth) {
+    boolean kept = false;
+    try {
+      kept = worth.getAsBoolean();
+      return kept;
+    } finally {
+      if (!kept) {
+        leave();
+      }
+    }
   }
 
   private Duration left(Duration maxWait, long start) {

@@ -40,6 +40,25 @@ class WaitingLineTest {
     assertThat(line.enter(Duration.ZERO)).isEqualTo(Duration.ZERO);
   }
 
+  /** The place becomes free because its holder has timed out at a frozen master. */
+  @Test
+  void aWaiterThatNoLongerNeedsItsPlacePassesItOn() throws Exception {
+    WaitingLine line = new WaitingLine(1, MonotonicClock.SYSTEM);
+    line.enter(Duration.ZERO);
+    AtomicBoolean worth = new AtomicBoolean(true);
+    threads.start(
+        "holder",
+        () -> {
+          await().pollInterval(Duration.ofMillis(1)).until(() -> line.length() == 1);
+          worth.set(false);
+          line.leave();
+        });
+
+    assertThatThrownBy(() -> line.enter(FOR_EVER, worth::get))
+        .isInstanceOf(NoSuchElementException.class);
+    line.enter(Duration.ofSeconds(10));
+  }
+
   @Test
   void aLineWithoutLimitLetsEverybodyIn() throws Exception {
     WaitingLine line = new WaitingLine(-1, MonotonicClock.SYSTEM);
