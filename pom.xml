@@ -425,6 +425,8 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-options</arg>
+            <!-- By default the JVM links each string concatenation at its first use, which delays a failover. -->
+            <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
         </configuration>
       </plugin>
