@@ -325,7 +325,6 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage(HA + "..").and(not(resideInAnyPackage(reach.toArray(String[]::new)))))
-        .allowEmptyShould(true)
         .check(OURS);
   }
 
@@ -430,7 +429,7 @@ class ArchitectureTest {
   private static void pure(String ours, List<String> packages, List<String> classes) {
     List<String> reach = new ArrayList<>(PURE_JDK);
     reach.addAll(packages);
-    reach.add(HA + "." + ours);
+    reach.add(HA + "." + ours + "..");
     DescribedPredicate<JavaClass> allowed =
         resideInAnyPackage(reach.toArray(String[]::new))
             .or(
@@ -441,10 +440,9 @@ class ArchitectureTest {
             .and(not(belongToAnyOf(UUID.class, SplittableRandom.class)));
     classes()
         .that()
-        .resideInAPackage(HA + "." + ours)
+        .resideInAPackage(HA + "." + ours + "..")
         .should()
         .onlyDependOnClassesThat(allowed)
-        .allowEmptyShould(true)
         .check(OURS);
   }
 
@@ -504,14 +502,14 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             HA + ".internal.monitor..",
-            HA + ".internal.observe",
-            HA + ".internal.pool",
-            HA + ".internal.execution",
-            HA + ".internal.shared",
-            HA + ".internal.subscription",
-            HA + ".internal.source.lease",
-            HA + ".internal.source.observer",
-            HA + ".internal.source.staticnodes")
+            HA + ".internal.observe..",
+            HA + ".internal.pool..",
+            HA + ".internal.execution..",
+            HA + ".internal.shared..",
+            HA + ".internal.subscription..",
+            HA + ".internal.source.lease..",
+            HA + ".internal.source.observer..",
+            HA + ".internal.source.staticnodes..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.slf4j..")
@@ -555,7 +553,7 @@ class ArchitectureTest {
   void picocliStaysInTheCommandLine() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(HA + ".internal.cli")
+        .resideOutsideOfPackage(HA + ".internal.cli..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")
@@ -619,7 +617,7 @@ class ArchitectureTest {
   void resilience4jStaysInsideExecution() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(HA + ".internal.execution", HA + ".internal.pool")
+        .resideOutsideOfPackages(HA + ".internal.execution..", HA + ".internal.pool..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.github.resilience4j..")

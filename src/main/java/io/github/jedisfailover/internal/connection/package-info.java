@@ -1,8 +1,6 @@
 /**
  * A connection to one server that another thread can cut: log-in, name, time-outs, TLS.
  *
- * <p>Imports {@code text}, {@code config}, {@code topology} and Jedis' {@code Connection}.
- *
  * <p><b>Why</b> apart from the monitor: observers and the command line ask servers too, and need no
  * monitor for it.
  */

@@ -2,7 +2,7 @@
  * The Sentinel state machine: {@link io.github.jedisfailover.internal.failover.SentinelCore} takes
  * inputs and the time and returns actions.
  *
- * <p>Imports {@code topology} only. No I/O, clock, thread, lock, randomness or logging.
+ * <p>No I/O, clock, thread, lock, randomness or logging.
  *
  * <p><b>Why</b> pure: a whole group of monitors runs in a simulation from one seed, and each
  * failure replays. The state is confined to the core and changed in place; copying all of it on

@@ -1,8 +1,7 @@
 /**
  * A client as an MBean of the platform's server.
  *
- * <p>Imports {@code health}, {@code metrics} and {@code topology}. It needs the module
- * java.management.
+ * <p>It needs the module java.management.
  *
  * <p><b>Why</b> the client is behind a small interface: this package neither knows how a switchover
  * is done, nor what a client is.

@@ -2,8 +2,7 @@
  * How far behind is a replica? Answers from what the nodes said of their replication, and when they
  * were asked.
  *
- * <p>Imports {@code text} and {@code topology}. No I/O, clock, thread or lock: times are readings
- * of one monotonic clock, passed in.
+ * <p>No I/O, clock, thread or lock: times are readings of one monotonic clock, passed in.
  *
  * <p><b>Why</b> proofs and not an estimate of the lag: a replica that holds every byte that the
  * master had when it was asked at a moment contains all that was written before that moment,

@@ -1,8 +1,6 @@
 /**
  * The table of all meters.
  *
- * <p>Imports {@code metrics} and {@code topology}.
- *
  * <p><b>Why</b> one table: whoever measures names a row of it, bindings register and record all
  * rows alike, and the documentation's table and the Grafana dashboard are tested against it.
  */

@@ -1,9 +1,6 @@
 /**
  * Connections: one pool per node and role, with a generation, reconciled with each new snapshot.
  *
- * <p>Imports {@code topology}, {@code config}, {@code runtime}, {@code shared}, {@code text},
- * {@code metrics}, Jedis and Commons Pool.
- *
  * <p><b>Why</b> a line before each Commons pool: that pool lets whoever comes next overtake those
  * that wait, and forgets a waiter when an object is discarded. Its own fairness setting does not
  * change that.

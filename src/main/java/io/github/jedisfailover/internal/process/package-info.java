@@ -2,10 +2,7 @@
  * The monitor as a process of its own, started as {@code redis-sentinel} is: {@code java -jar
  * jedis-failover-VERSION-sentinel.jar sentinel.conf [--option value]...}.
  *
- * <p>Imports {@code process.conf}, {@code process.tls}, {@code monitor}, {@code monitor.link},
- * {@code listener}, {@code listener.commands}, {@code listener.acl}, {@code store}, {@code
- * connection}, {@code failover}, {@code runtime}, {@code config}, {@code metrics} and {@code
- * topology}. It is in the stand-alone jar only: the library's jar leaves the package out.
+ * <p>It is in the stand-alone jar only: the library's jar leaves the package out.
  *
  * <p><b>Why</b> an SLF4J provider of our own: a Sentinel writes one file in a format that
  * operators' tools read, and reopens it for every line so that it can be rotated; a logging

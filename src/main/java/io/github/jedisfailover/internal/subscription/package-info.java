@@ -2,9 +2,6 @@
  * Keeps a subscription up through failovers: subscribes again at the next node, and says for how
  * long messages may have been missed.
  *
- * <p>Imports {@code execution}, {@code pool}, {@code routing}, {@code runtime}, {@code config},
- * {@code event} and {@code topology}.
- *
  * <p><b>Why</b> apart from {@code execution}: a call ends at its deadline, a subscription when the
  * application says so.
  */

@@ -1,8 +1,6 @@
 /**
  * What the test kit is made of and nobody needs to see: signals, directories, waiting.
  *
- * <p>Imports {@code runtime}.
- *
  * <p><b>Why</b> apart from {@code testing}: that is public API, and small.
  */
 package io.github.jedisfailover.internal.testkit;

@@ -1,8 +1,7 @@
 /**
  * Bytes to messages and back: RESP frames, INFO and hello messages, in Redis Sentinel's formats.
  *
- * <p>Imports {@code failover}, {@code text} and {@code topology}. No I/O, clock, thread, lock,
- * chance or logging.
+ * <p>No I/O, clock, thread, lock, chance or logging.
  *
  * <p><b>Why</b> pure: everything here parses what others sent, so it is tested with captured and
  * with hostile bytes alone, without a socket. Text is carried as ISO 8859-1 strings, one character

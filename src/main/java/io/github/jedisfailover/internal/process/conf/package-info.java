@@ -4,9 +4,9 @@
  * io.github.jedisfailover.internal.process.conf.ConfReader} and {@link
  * io.github.jedisfailover.internal.process.conf.ConfRewriter} are the two doors.
  *
- * <p>Imports {@code failover} and {@code topology} only. No I/O, clock, thread, lock, randomness or
- * logging: what Redis asks the system while it reads (does this script exist, which address has
- * this name) is asked through {@link io.github.jedisfailover.internal.process.conf.Surroundings}.
+ * <p>No I/O, clock, thread, lock, randomness or logging: what Redis asks the system while it reads
+ * (does this script exist, which address has this name) is asked through {@link
+ * io.github.jedisfailover.internal.process.conf.Surroundings}.
  *
  * <p>Texts here are byte strings: one {@code char} per byte, as ISO 8859-1 decodes them and as
  * {@code wire} keeps them. A file in any encoding survives a rewrite byte by byte.

@@ -3,8 +3,7 @@
  * that Redis' options give them, made into what the JVM works with. {@link
  * io.github.jedisfailover.internal.process.tls.ProcessTls} is the door.
  *
- * <p>Imports {@code process.conf}, {@code connection} and {@code runtime}. Reads files at the
- * start, and does no other I/O.
+ * <p>Reads files at the start, and does no other I/O.
  *
  * <p><b>Why</b> PEM is read here: the JVM reads certificates in PEM, but no keys, and a library for
  * four kinds of a short envelope would be the largest thing in the stand-alone jar. What is inside
