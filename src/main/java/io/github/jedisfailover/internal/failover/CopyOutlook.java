@@ -28,11 +28,11 @@ final class CopyOutlook {
       if (waits && missing.size() >= copies) {
         obstacles.add(
             "%sacknowledged writes may exist only on %s. To keep these writes, start the missing nodes, or else %s"
-                .formatted(ReadinessRule.CLIENTS_WAIT, missing, ReadinessRule.SETTLE));
+                .formatted(Readiness.CLIENTS_WAIT, missing, Readiness.SETTLE));
       } else if (waits && overdue && obstacles.isEmpty()) {
         obstacles.add(
             "%sno replica is known to have all acknowledged writes. Start the missing nodes, or %s"
-                .formatted(ReadinessRule.CLIENTS_WAIT, ReadinessRule.SETTLE));
+                .formatted(Readiness.CLIENTS_WAIT, Readiness.SETTLE));
       }
       return;
     }

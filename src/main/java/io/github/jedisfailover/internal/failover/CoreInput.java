@@ -23,7 +23,7 @@ public sealed interface CoreInput {
     }
   }
 
-  /** Time passed. Expected every {@link SentinelCore#TICK_MILLIS}, later ones are noticed. */
+  /** Time passed. Expected every {@code SentinelCore.TICK_MILLIS}, later ones are noticed. */
   record Tick() implements CoreInput {}
 
   /**

@@ -71,7 +71,7 @@ final class EvidenceRule {
 
   private void askAgain(WatchedNode r, long since) {
     boolean soon = s.now - since < SOON;
-    long period = soon ? SentinelCore.TICK_MILLIS : Times.INFO_PERIOD_AWAITED;
+    long period = soon ? Times.TICK : Times.INFO_PERIOD_AWAITED;
     if (r.infoAskedAt() < since || s.now - r.infoAskedAt() >= period) {
       s.askInfo(r);
     }

@@ -388,7 +388,7 @@ final class FailoverFlow {
       g.election.endBackoff(); // nothing was tried yet if the master fails now
     }
     s.warn(g, event, Texts.master(g));
-    HandoverRule.end(s, g, g.master().address(), event);
+    FailoverEnd.end(s, g, g.master().address(), event);
   }
 
   /**
@@ -457,7 +457,7 @@ final class FailoverFlow {
     s.warn(g, "+failover-state-reconf-slaves", Texts.master(g));
     s.runReconfigScript(g, "leader", g.master().address(), g.failover().promoted().address());
     hellos.sayNow(g);
-    HandoverRule.answer(s, g, g.failover().promoted().address(), "");
+    FailoverEnd.answer(s, g, g.failover().promoted().address(), "");
   }
 
   private void finish(Group g) {

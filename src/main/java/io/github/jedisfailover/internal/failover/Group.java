@@ -112,7 +112,7 @@ final class Group {
     failover = attempt;
   }
 
-  /** Only {@link HandoverRule#end} calls this, since it must release a paused master. */
+  /** Only {@code FailoverEnd} calls this, since it must release a paused master. */
   void discardFailover() {
     failover = FailoverAttempt.none();
   }

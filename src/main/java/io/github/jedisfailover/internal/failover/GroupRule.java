@@ -94,7 +94,7 @@ final class GroupRule {
     }
     WatchedNode m = g.master();
     s.act(new CoreAction.CutLink(m.target));
-    HandoverRule.end(s, g, m.address(), "by a reset");
+    FailoverEnd.end(s, g, m.address(), "by a reset");
     m.replaceProcess(new ServerProcess("", NEVER, false));
     g.beginTerm(g.term().afterReset(s.now), s.now);
     s.warn(g, "+reset-master", Texts.master(g));

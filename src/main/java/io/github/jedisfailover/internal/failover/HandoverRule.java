@@ -59,7 +59,7 @@ final class HandoverRule {
     Handover h = g.failover().handover();
     WatchedNode next = g.failover().promoted();
     boolean there = h.caughtUp(next);
-    if (!there && h.offset != NEVER && s.now - next.infoAskedAt() >= SentinelCore.TICK_MILLIS) {
+    if (!there && h.offset != NEVER && s.now - next.infoAskedAt() >= Times.TICK) {
       s.askInfo(next);
     }
     return there;
@@ -140,27 +140,5 @@ final class HandoverRule {
               : new CoreAction.DismissClients(old.target));
     }
     return true;
-  }
-
-  /**
-   * Ends the failover, however it went: nobody waits for it any more, and no write does.
-   *
-   * @param master the master from now on
-   * @param why for an operator whose command has not had its effect
-   */
-  static void end(CoreState s, Group g, NodeAddress master, String why) {
-    Handover h = g.failover().handover();
-    answer(s, g, master, why);
-    if (h != null && !h.steppedDown && h.refusal.isEmpty()) {
-      s.act(new CoreAction.ResumeWrites(h.master));
-    }
-    g.discardFailover();
-  }
-
-  static void answer(CoreState s, Group g, NodeAddress master, String why) {
-    boolean done =
-        g.failover().wanted.map(master::equals).orElse(!master.equals(g.master().address()));
-    OrderResult result = done ? new OrderResult.Done() : new OrderResult.Refused("ABORTED " + why);
-    g.failover().takeTicket().ifPresent(t -> s.act(new CoreAction.AnswerOperator(t, result)));
   }
 }

@@ -207,7 +207,7 @@ final class HelloRule {
       g.term().masterChanged(s.now);
     }
     // Others agreed on the master we were replacing: our own attempt is out of date.
-    HandoverRule.end(s, g, master, "by a newer configuration");
+    FailoverEnd.end(s, g, master, "by a newer configuration");
     if (DecidedEpochs.is(g.configEpoch())) {
       g.term().confirm();
     }

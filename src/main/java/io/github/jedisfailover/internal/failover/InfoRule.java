@@ -136,7 +136,7 @@ final class InfoRule {
   }
 
   private boolean isAwaitedNow(Group g, WatchedNode r) {
-    boolean due = s.now - r.infoAskedAt() >= SentinelCore.TICK_MILLIS;
+    boolean due = s.now - r.infoAskedAt() >= Times.TICK;
     return r.link.up() && due && LevelRule.isAwaitedSoon(g, r);
   }
 

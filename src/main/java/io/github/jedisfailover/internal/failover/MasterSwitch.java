@@ -25,7 +25,7 @@ final class MasterSwitch {
     } else if (next != g.failover().promoted()) {
       g.record(g.record().replaceMaster(g.currentMaster(), to, electedProcess(g, next)));
     }
-    HandoverRule.end(s, g, to, "by a newer configuration");
+    FailoverEnd.end(s, g, to, "by a newer configuration");
     // Clients must not wait for a frozen node. This monitor may be about to mark it down, and a
     // planned switchover pauses a master for less than this limit.
     long limit = g.settings.downAfterMillis() * 3 / 4;

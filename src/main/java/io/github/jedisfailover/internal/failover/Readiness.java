@@ -13,6 +13,11 @@ import java.util.List;
 public record Readiness(List<String> obstacles, List<String> limits, List<String> besides) {
   public static final Readiness FULL = new Readiness(List.of(), List.of(), List.of());
 
+  /** Begins each obstacle that blocks the clients. */
+  static final String CLIENTS_WAIT = "Clients wait because ";
+
+  static final String SETTLE = "choose the master with jedis-failover settle";
+
   public Readiness {
     obstacles = List.copyOf(obstacles);
     limits = List.copyOf(limits);

@@ -1,5 +1,8 @@
 package io.github.jedisfailover.internal.failover;
 
+import static io.github.jedisfailover.internal.failover.Readiness.CLIENTS_WAIT;
+import static io.github.jedisfailover.internal.failover.Readiness.SETTLE;
+
 import io.github.jedisfailover.internal.failover.Need.Refusal;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -27,9 +30,6 @@ final class ReadinessRule {
 
   /** Replaces a remark's start time in {@link Group#remarks} once it is logged. */
   private static final long LOGGED = Long.MAX_VALUE;
-
-  static final String CLIENTS_WAIT = "Clients wait because ";
-  static final String SETTLE = "choose the master with jedis-failover settle";
 
   private final CoreState s;
   private final MasterRule masters;

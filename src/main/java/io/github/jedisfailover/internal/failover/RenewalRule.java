@@ -37,7 +37,7 @@ final class RenewalRule {
   /** This voter leads, and there is no reason to replace the master. */
   void keepMaster(Group g) {
     g.renew(g.failover().epoch);
-    HandoverRule.end(s, g, g.master().address(), "because the master is back");
+    FailoverEnd.end(s, g, g.master().address(), "because the master is back");
     g.election.endBackoff();
     s.persist();
     s.log(

@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class SentinelCore implements MonitorCore {
   /** Period of {@link CoreInput.Tick}. */
-  public static final long TICK_MILLIS = 25;
+  public static final long TICK_MILLIS = Times.TICK;
 
   /** Longest time between two ticks of a group in which nothing is wrong. */
   private static final long IDLE_TICK_MILLIS = 200;

@@ -25,7 +25,7 @@ final class TiltRule {
   /** Whatever comes first after a pause must find us in TILT: nothing may be judged or promoted. */
   void notice(boolean tick) {
     long gap = s.lastTick == NEVER ? 0 : s.now - s.lastTick;
-    long late = gap - SentinelCore.TICK_MILLIS;
+    long late = gap - Times.TICK;
     if (gap > s.period(Period.TILT_TRIGGER)) {
       enter(late);
     } else if (tick && late > Times.JITTER) {

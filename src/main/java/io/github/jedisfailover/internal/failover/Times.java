@@ -3,6 +3,9 @@ package io.github.jedisfailover.internal.failover;
 /** Fixed times, in milliseconds; what can be set at run time is a {@link Period}. */
 final class Times {
 
+  /** The core expects a tick this often. */
+  static final long TICK = 25;
+
   /** INFO to replicas while their master is in trouble. */
   static final long INFO_PERIOD_IN_TROUBLE = 1_000;
 

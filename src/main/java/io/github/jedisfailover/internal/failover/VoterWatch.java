@@ -83,7 +83,7 @@ final class VoterWatch {
                     g.name(),
                     needed(g),
                     String.join(", ", absent),
-                    ReadinessRule.SETTLE));
+                    Readiness.SETTLE));
   }
 
   /** A remark while this voter has no saved state. See {@link Election#remember}. */
