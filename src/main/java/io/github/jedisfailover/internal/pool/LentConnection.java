@@ -12,7 +12,8 @@ public final class LentConnection {
   /** The pool that lent a connection, if a node's pool did. */
   public static Optional<NodePool> lenderOf(Connection lent) {
     return lent instanceof NodeConnection connection
-        ? Optional.ofNullable(connection.lender())
+            && connection.home() instanceof NodeConnectionPool pool
+        ? Optional.of(pool.owner())
         : Optional.empty();
   }
 
@@ -94,7 +95,8 @@ public final class LentConnection {
   /** For a holder that may not look at each reply: until the connection is given back. */
   public static Connection followedBy(Connection lent, NextMaster next) {
     if (lent instanceof NodeConnection connection) {
-      connection.followedBy(next);
+      NodePool master = lenderOf(lent).orElseThrow();
+      connection.followedBy((commands, replies) -> next.run(master, commands, replies));
     }
     return lent;
   }

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -18,7 +19,7 @@ final class NodeConnection extends Connection {
   private final NodeSocket socket;
   private final int era;
   private final AtomicBoolean lent = new AtomicBoolean();
-  private volatile NodeConnectionPool home;
+  private volatile ConnectionPool home;
   private volatile int endsKnown;
   private volatile boolean refusedWrite;
   private volatile long openedNanos;
@@ -132,8 +133,8 @@ final class NodeConnection extends Connection {
   }
 
   /** Until it is given back: what is refused for want of the role is run there. */
-  void followedBy(NextMaster next) {
-    unanswered = new Unanswered(lender(), next);
+  void followedBy(Unanswered.Replay replay) {
+    unanswered = new Unanswered(replay);
   }
 
   /**
@@ -427,7 +428,7 @@ final class NodeConnection extends Connection {
   }
 
   /** Remembers the lending pool: a second pool may lend it on (see {@code MasterLoans}). */
-  void lentBy(NodeConnectionPool pool) {
+  void lentBy(ConnectionPool pool) {
     home = pool;
     unanswered = null;
     lent.set(true);
@@ -450,13 +451,12 @@ final class NodeConnection extends Connection {
   }
 
   /** {@code null} if no pool ever lent it. */
-  NodePool lender() {
-    NodeConnectionPool pool = home;
-    return pool == null ? null : pool.owner();
+  ConnectionPool home() {
+    return home;
   }
 
   void goHome() {
-    NodeConnectionPool pool = home;
+    ConnectionPool pool = home;
     if (pool != null) {
       setHandlingPool(pool);
       close();

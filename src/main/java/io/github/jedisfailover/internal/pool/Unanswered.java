@@ -35,16 +35,19 @@ final class Unanswered {
           Command.SSUBSCRIBE,
           Command.MONITOR);
 
-  private final NextMaster next;
-  private final NodePool master;
+  private final Replay replay;
   private final List<CommandArguments> sent = new ArrayList<>();
   private final List<Object> early = new ArrayList<>();
   private long bytes;
   private boolean tied;
 
-  Unanswered(NodePool master, NextMaster next) {
-    this.master = master;
-    this.next = next;
+  Unanswered(Replay replay) {
+    this.replay = replay;
+  }
+
+  /** Runs the refused end of a pipeline on the next master, and returns a reply per command. */
+  interface Replay {
+    List<Object> run(List<CommandArguments> commands, List<Object> repliesOfDemotedMaster);
   }
 
   /** Reads so many replies from the connection. */
@@ -100,8 +103,7 @@ final class Unanswered {
       first++;
     }
     if (first < count && !tied && sent.size() >= count) {
-      List<Object> rest =
-          next.run(master, sent.subList(first, count), replies.subList(first, count));
+      List<Object> rest = replay.run(sent.subList(first, count), replies.subList(first, count));
       replies = new ArrayList<>(replies.subList(0, first));
       replies.addAll(rest);
     }

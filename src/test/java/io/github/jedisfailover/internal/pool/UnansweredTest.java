@@ -17,8 +17,7 @@ class UnansweredTest {
   private final List<Object> waiting = new ArrayList<>();
   private final Unanswered unanswered =
       new Unanswered(
-          null,
-          (demoted, refused, replies) -> {
+          (refused, replies) -> {
             refused.forEach(c -> runAgain.add((Command) c.getCommand()));
             return refused.stream().<Object>map(c -> "again").toList();
           });
