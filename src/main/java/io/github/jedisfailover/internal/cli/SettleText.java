@@ -66,7 +66,7 @@ final class SettleText {
     for (NodeFacts node : facts.nodes()) {
       String name = node.address().toString();
       if (!node.answered()) {
-        table.row(name, StatusText.problem(node.refuses(), node.problem()));
+        table.row(name, ServerProblem.text(node.refuses(), node.problem()));
         continue;
       }
       table.row(

@@ -91,7 +91,7 @@ final class StatusText {
     for (NodeFacts node : facts.nodes()) {
       String name = node.address().toString();
       if (!node.answered()) {
-        table.row(name, problem(node.refuses(), node.problem()));
+        table.row(name, ServerProblem.text(node.refuses(), node.problem()));
       } else if (node.master()) {
         boolean stray = facts.master().filter(m -> m != node).isPresent();
         table.row(
@@ -118,10 +118,6 @@ final class StatusText {
     return table;
   }
 
-  static String problem(boolean errorReply, String problem) {
-    return (errorReply ? "error: " : "unreachable: ") + problem;
-  }
-
   static String link(NodeFacts replica) {
     boolean syncing = replica.info().syncing().orElse(false);
     return syncing ? "sync" : replica.info().linkUp() ? "up" : "down";
@@ -136,7 +132,7 @@ final class StatusText {
     for (MonitorFacts monitor : facts.monitors()) {
       String name = monitor.address().toString();
       if (!monitor.answered()) {
-        table.row(name, problem(monitor.refuses(), monitor.problem()));
+        table.row(name, ServerProblem.text(monitor.refuses(), monitor.problem()));
       } else if (!monitor.knowsGroup()) {
         table.row(name, "does not watch " + facts.group());
       } else {
