@@ -18,7 +18,7 @@ final class Acknowledgement {
   /** The lease is checked again after this time. It returns shortly after a switchover. */
   private static final long LEASE_CHECK_MILLIS = 50;
 
-  private final CallContext context;
+  private final CallScope context;
   private final Connection connection;
   private final int wanted;
   private final CopyCount.Patience patience;
@@ -29,7 +29,7 @@ final class Acknowledgement {
 
   /** Sends the question behind the writes. */
   Acknowledgement(
-      CallContext context, Connection connection, boolean traced, int wanted, long leftNanos) {
+      CallScope context, Connection connection, boolean traced, int wanted, long leftNanos) {
     this.context = context;
     this.connection = connection;
     this.wanted = wanted;

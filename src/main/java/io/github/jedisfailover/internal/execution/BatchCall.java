@@ -171,7 +171,7 @@ final class BatchCall {
   private Fate fateAfter(Lane lane, BatchAttempt attempt) {
     last = attempt.failure() == null ? doubt.cause() : attempt.failure();
     rounds.failed(lane, last, Attempt.book(lane, last, context.trouble()));
-    Fate fate = write.fate(rounds);
+    Fate fate = Settlement.find(context, write, rounds);
     if (fate == Fate.LOST) {
       context.watch().metrics().retried("lost", CallWatch.PIPELINE);
     }
@@ -376,7 +376,7 @@ final class BatchCall {
     }
     String text = what + " failed after " + rounds.spent() + ": no node served the read";
     return new ReplicaUnavailableException(
-        CallMessages.group(context) + text + Causes.inParentheses(last), last);
+        context.messagePrefix() + text + Causes.inParentheses(last), last);
   }
 
   private static String name(QueuedCommand<?> command) {

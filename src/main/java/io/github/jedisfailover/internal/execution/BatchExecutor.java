@@ -100,7 +100,10 @@ public final class BatchExecutor {
     int turn = turning ? turns.getAndIncrement() : 0;
     long start = context.clock().nanos();
     ReadGuard guard = intent == CommandIntent.ANY_NODE ? guards.apply(policy) : null;
-    ReadGuard.Call proof = guard == null ? null : guard.call(commands, start);
+    ReadGuard.Call proof =
+        guard == null
+            ? null
+            : guard.call(commands.stream().map(c -> c.command().getArguments()).toList(), start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     try {

@@ -35,8 +35,10 @@ public record CallContext(
     Following following,
     WriteGuard writes,
     BooleanSupplier closed,
-    Terms terms) {
+    Terms terms)
+    implements CallScope {
   /** Deadlines and policies in force now. */
+  @Override
   public FailoverConfig config() {
     return settings.get();
   }
@@ -70,11 +72,13 @@ public record CallContext(
   }
 
   /** Whether each attempt ends with the call, and not when the node's time is over. */
-  boolean isLimited() {
+  @Override
+  public boolean isLimited() {
     return terms.within() != null;
   }
 
-  boolean failsFast() {
+  @Override
+  public boolean failsFast() {
     return terms.failsFast();
   }
 }

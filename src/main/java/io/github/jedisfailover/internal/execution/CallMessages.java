@@ -4,19 +4,8 @@ package io.github.jedisfailover.internal.execution;
 final class CallMessages {
   private CallMessages() {}
 
-  static String group(CallContext context) {
-    return "Master group '" + context.config().masterName() + "': ";
-  }
-
   static String attempts(int made) {
     return made + (made == 1 ? " attempt" : " attempts");
-  }
-
-  /** For a call that a setting or the state of the monitors has kept from being sent. */
-  static String notSent(CallContext context, String what, String reason) {
-    String subject =
-        what.equals(CallWatch.BORROW) ? "cannot borrow a connection" : what + " was not sent";
-    return group(context) + subject + ": " + reason;
   }
 
   /**
@@ -37,7 +26,11 @@ final class CallMessages {
             ? "no master is available"
             : "master " + master.pool().address() + " is unavailable";
     String text =
-        group(context) + what + " failed after " + rounds.spent() + " and was not applied: ";
+        context.messagePrefix()
+            + what
+            + " failed after "
+            + rounds.spent()
+            + " and was not applied: ";
     return text + (obstacle == null ? reason + outage(context, last) : obstacle);
   }
 

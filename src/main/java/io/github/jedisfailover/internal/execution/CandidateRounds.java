@@ -221,8 +221,7 @@ final class CandidateRounds {
   /** Ends the call, because a wrong setting makes every further attempt fail too. */
   private void refuse(String reason, RuntimeException cause) {
     exhausted = true;
-    refusal =
-        new MasterUnavailableException(CallMessages.notSent(context, what.get(), reason), cause);
+    refusal = new MasterUnavailableException(context.notSent(what.get(), reason), cause);
   }
 
   /**

@@ -10,11 +10,11 @@ import redis.clients.jedis.Connection;
 
 /** The replicated writes of many callers, with one question for copies behind them. */
 final class ConfirmedBatch implements Batch {
-  private final CallContext context;
+  private final CallScope context;
   private final NodePool master;
   private GuardedWrite all;
 
-  ConfirmedBatch(CallContext context, NodePool master) {
+  ConfirmedBatch(CallScope context, NodePool master) {
     this.context = context;
     this.master = master;
   }

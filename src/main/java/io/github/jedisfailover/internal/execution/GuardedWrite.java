@@ -4,20 +4,19 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import io.github.jedisfailover.internal.lag.Fate;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.pool.LeaseFailedException;
 import io.github.jedisfailover.internal.pool.LeaseFailedException.Reason;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.pool.WriteCheck;
-import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.CommandNames;
 import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
@@ -30,7 +29,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 final class GuardedWrite implements WriteCheck {
   private final WriteGuard guard;
-  private final CallContext context;
+  private final CallScope context;
   private final Durability promised;
   private final LongSupplier leftNanos;
   // Of the present attempt:
@@ -43,7 +42,7 @@ final class GuardedWrite implements WriteCheck {
   private Acknowledgement acknowledgement; // null until it is asked for
   private RuntimeException cut; // null unless a shared connection broke before its last reply
 
-  GuardedWrite(WriteGuard guard, CallContext context, Durability promised, LongSupplier leftNanos) {
+  GuardedWrite(WriteGuard guard, CallScope context, Durability promised, LongSupplier leftNanos) {
     this.guard = guard;
     this.context = context;
     this.promised = promised;
@@ -64,7 +63,7 @@ final class GuardedWrite implements WriteCheck {
   void await(String what) {
     String obstacle = guard.lastingObstacle(context, promised, leftNanos, what);
     if (obstacle != null) {
-      String why = CallMessages.notSent(context, what, obstacle);
+      String why = context.notSent(what, obstacle);
       throw context.watch().refused(CallWatch.BORROW, new MasterUnavailableException(why, null));
     }
   }
@@ -88,13 +87,13 @@ final class GuardedWrite implements WriteCheck {
   }
 
   /** As {@link #run(NodePool, Connection, CommandObject)}, among the calls of others. */
-  <T> T run(NodePool node, SharedAttempt<T> attempt) {
+  <T> T run(NodePool node, CommandArguments command, Supplier<T> exchange) {
     at(node);
-    concerns(attempt.arguments());
-    sent.add(attempt.arguments());
+    concerns(command);
+    sent.add(command);
     T reply;
     try {
-      reply = attempt.execute();
+      reply = exchange.get();
     } catch (JedisDataException e) {
       throw confirmed(e);
     }
@@ -102,7 +101,7 @@ final class GuardedWrite implements WriteCheck {
   }
 
   private <T> T confirmed(T reply) {
-    if (isCut() && !writes.wereRejected(reply)) {
+    if (isCutAfter(reply)) {
       throw new CutReplyException(reply, failure());
     }
     confirm(reply);
@@ -134,40 +133,19 @@ final class GuardedWrite implements WriteCheck {
     return isReplicated() && failure() != null && writes.mayHaveRun();
   }
 
-  /**
-   * After an attempt that was cut: waits for a master that shows what became of it.
-   *
-   * @param rounds of the call
-   */
-  Fate fate(CandidateRounds rounds) {
+  /** What the current attempt has sent, for comparing offsets with the next master. */
+  SentWrite sent() {
     Position after = acknowledgement == null ? null : acknowledgement.position();
-    Settlement open = new Settlement(master.address(), before, sent, after);
-    return open.isPossible() ? open.find(context, rounds, this::recount) : Fate.UNKNOWN;
+    return new SentWrite(master.address(), before, sent, after);
   }
 
-  /** For those who look for no node by themselves. */
-  Fate fate(String what) {
-    CandidateRounds rounds =
-        new CandidateRounds(
-            context,
-            new CallRetry(context),
-            CommandIntent.MASTER_ONLY,
-            0,
-            context.routes().table(),
-            context.clock().nanos()
-                + leftNanos.getAsLong()
-                - context.config().callTimeout().toNanos(),
-            null,
-            () -> what);
-    try {
-      return fate(rounds);
-    } finally {
-      rounds.end();
-    }
+  /** How much of the call's time is left. */
+  long leftNanos() {
+    return leftNanos.getAsLong();
   }
 
   /** The master has what was written to the last one: from here on its copies count. */
-  private void recount(NodePool node, Connection connection) {
+  void recount(NodePool node, Connection connection) {
     master = node;
     guard.lastingObstacle(context, promised, leftNanos, "WAIT"); // its replicas may be on their way
     renewLease();
@@ -285,16 +263,18 @@ final class GuardedWrite implements WriteCheck {
   public void confirm(Object reply) {
     if (!writes.wereRejected(reply)) {
       String category = CallWatch.category(SideEffects.of(writes.last()));
-      confirm(reply, CommandNames.name(writes.last()), category);
+      confirm(reply, name(), category);
     }
   }
 
-  /** As {@link #confirm(Object)}, but first asks the next master if this one was lost. */
-  void settle(Object reply) {
-    if (isCut() && !writes.wereRejected(reply)) {
-      fate(CommandNames.name(writes.last()));
-    }
-    confirm(reply);
+  /** Whether the write was answered, and its connection broke before it was acknowledged. */
+  boolean isCutAfter(Object reply) {
+    return isCut() && !writes.wereRejected(reply);
+  }
+
+  /** The name of the last write command. */
+  String name() {
+    return CommandNames.name(writes.last());
   }
 
   /** Throws if a pipeline's replies hide that a demoted master has refused its writes. */

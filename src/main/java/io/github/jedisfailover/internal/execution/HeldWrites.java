@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.pool.WriteCheck;
 import io.github.jedisfailover.internal.routing.CommandNames;
@@ -22,10 +23,24 @@ final class HeldWrites implements WriteCheck {
   private boolean admitted;
   private boolean begun;
 
-  HeldWrites(WriteGuard guard, CallContext context, NodePool node) {
+  private HeldWrites(CallContext context, NodePool node) {
     this.context = context;
     this.node = node;
-    this.write = guard.write(context, this::leftNanos);
+    this.write = context.writes().write(context, this::leftNanos);
+  }
+
+  /** Makes the writes on a borrowed connection durable, if the client or view requires that. */
+  static Connection guard(CallContext context, Connection lent) {
+    if (context.writes().isAsked()) {
+      LentConnection.lenderOf(lent).ifPresent(node -> guard(context, node, lent));
+    }
+    return lent;
+  }
+
+  /** The same for a connection that may still have the check of an earlier borrower. */
+  static void guard(CallContext context, NodePool node, Connection lent) {
+    boolean durable = context.writes().isAsked();
+    LentConnection.checkedBy(lent, durable ? new HeldWrites(context, node) : null);
   }
 
   private long leftNanos() {
@@ -72,6 +87,6 @@ final class HeldWrites implements WriteCheck {
     if (reply instanceof List<?> replies) {
       write.reportRefusals(replies);
     }
-    write.settle(reply);
+    Settlement.confirm(context, write, reply);
   }
 }

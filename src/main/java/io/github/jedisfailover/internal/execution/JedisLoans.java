@@ -215,7 +215,7 @@ public final class JedisLoans {
   }
 
   private String group() {
-    return CallMessages.group(context);
+    return context.messagePrefix();
   }
 
   private String figures(String first) {

@@ -130,7 +130,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   public Jedis lent(Jedis jedis) {
     LentJedis lent = (LentJedis) jedis;
     lent.lent.set(true);
-    context.writes().held(context, lent.node, LentConnection.held(jedis.getConnection()));
+    HeldWrites.guard(context, lent.node, LentConnection.held(jedis.getConnection()));
     return jedis;
   }
 

@@ -152,7 +152,7 @@ public final class NodeSearch {
       if (rounds.refusal() != null) {
         return rounds.refusal();
       }
-      String group = CallMessages.group(context) + "no connection to a ";
+      String group = context.messagePrefix() + "no connection to a ";
       String within = " within " + rounds.spent();
       return rounds.intent() == CommandIntent.MASTER_ONLY
           ? new MasterUnavailableException(

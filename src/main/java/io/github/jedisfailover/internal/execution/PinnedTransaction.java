@@ -173,7 +173,7 @@ final class PinnedTransaction extends AbstractTransaction {
     try {
       return write.run(node(), connection, command);
     } catch (CutReplyException cut) {
-      write.settle(cut.reply());
+      Settlement.confirm(context, write, cut.reply());
       return cut.replay();
     }
   }
@@ -350,7 +350,7 @@ final class PinnedTransaction extends AbstractTransaction {
 
   /** The next master may show that it will never have it. */
   private void refuseIfLost(GuardedWrite write, RuntimeException cause) {
-    if (write.fate("EXEC") == Fate.LOST) {
+    if (Settlement.find(context, write, "EXEC") == Fate.LOST) {
       throw notApplied("its master failed before replicating it", cause);
     }
   }

@@ -152,14 +152,14 @@ final class ReadGuard {
   }
 
   /** For reads that one node is to serve together. */
-  Call call(List<QueuedCommand<?>> reads, long start) {
+  Call call(List<CommandArguments> reads, long start) {
     long since = Moments.NEVER;
     boolean slow = false;
     boolean expensive = false;
-    for (QueuedCommand<?> read : reads) {
-      slow |= !QuickReads.contain(read.command().getArguments());
-      expensive |= ExpensiveReads.contain(read.command().getArguments());
-      since = Moments.later(since, since(read.command().getArguments()));
+    for (CommandArguments read : reads) {
+      slow |= !QuickReads.contain(read);
+      expensive |= ExpensiveReads.contain(read);
+      since = Moments.later(since, since(read));
     }
     return new Call(since == Moments.NEVER ? bounds : bounds.since(since), start, slow, expensive);
   }
@@ -341,23 +341,6 @@ final class ReadGuard {
           last == null
               ? LentConnection.answerOn(connection)
               : LentConnection.lastAnswerOn(connection));
-      return reply;
-    }
-
-    /** The same among the calls of others. */
-    <T> T run(Lane lane, SharedAttempt<T> attempt) {
-      CommandArguments question = question(lane, attempt.connection());
-      attempt
-          .call()
-          .between(question, question == null ? 0 : questionMillis(lane), lastQuestion(lane));
-      T reply;
-      try {
-        reply = running(lane, attempt::execute);
-      } catch (JedisConnectionException e) {
-        failed(lane, e, null);
-        throw e;
-      }
-      confirm(lane, attempt.call().answer());
       return reply;
     }
 

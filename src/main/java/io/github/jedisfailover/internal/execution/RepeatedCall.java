@@ -142,7 +142,7 @@ final class RepeatedCall<T> {
       rounds.forgive(context.clock().nanos() - attemptStart);
     }
     rounds.failed(lane, failure, why);
-    Fate fate = write.fate(rounds);
+    Fate fate = Settlement.find(context, write, rounds);
     boolean repeats = context.retry().repeats().contains(SideEffects.of(command.getArguments()));
     if (fate == Fate.UNKNOWN && !repeats) {
       throw outcomeUnknown("on " + lane.pool().address());
@@ -255,7 +255,7 @@ final class RepeatedCall<T> {
       String text = CallMessages.withoutMaster(context, name, rounds, obstacle, last);
       return refused(new MasterUnavailableException(text, last));
     }
-    String text = CallMessages.group(context) + name + " failed after " + rounds.spent();
+    String text = context.messagePrefix() + name + " failed after " + rounds.spent();
     return refused(new ReplicaUnavailableException(text + whyNoNode(policy), last));
   }
 

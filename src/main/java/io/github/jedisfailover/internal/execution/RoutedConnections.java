@@ -50,7 +50,7 @@ public final class RoutedConnections implements ConnectionProvider {
   /** Waits for a master, and for a free connection to it, at most the call's deadline. */
   @Override
   public Connection getConnection() {
-    return context.writes().held(context, getConnection(context.clock().nanos()));
+    return HeldWrites.guard(context, getConnection(context.clock().nanos()));
   }
 
   /** As {@link #getConnection()} for a call that began at this time. */

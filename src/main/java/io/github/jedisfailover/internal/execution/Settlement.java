@@ -1,67 +1,76 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.lag.Fate;
-import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.internal.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.ExternalEffects;
-import io.github.jedisfailover.internal.routing.StreamBytes;
+import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.LongStream;
-import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Has the next master show what became of a write whose own master did not live to confirm it.
- *
- * @param master where it was sent
- * @param before behind which offset the write would be; {@code null} if that is not known
- * @param commands all that were sent, including reads
- * @param after the offset when it had been answered; {@code null} if it was not
+ * Looks up the outcome of a durable write whose master failed before acknowledging it. It compares
+ * the offsets around the write with the replication state of the next master.
  */
-record Settlement(
-    NodeAddress master, Position before, List<CommandArguments> commands, Position after) {
-  /** What is done at a master that has the write. */
-  @FunctionalInterface
-  interface Recount {
-    void at(NodePool master, Connection connection);
-  }
-
-  /** Whether there is anything to compare with. */
-  boolean isPossible() {
-    return before != null || after != null;
-  }
+final class Settlement {
+  private Settlement() {}
 
   /**
-   * Waits for a master that tells, at most for what is left of the call.
+   * Waits for a master that shows the outcome, at most until the call's deadline.
    *
-   * @param rounds know that the last one has failed
+   * @param rounds of the call, which already know that the last master has failed
    */
-  Fate find(CallContext context, CandidateRounds rounds, Recount recount) {
+  static Fate find(CallContext context, GuardedWrite write, CandidateRounds rounds) {
+    SentWrite sent = write.sent();
     try {
-      return askMasters(context, rounds, recount);
+      return sent.hasOffset() ? askMasters(context, rounds, write, sent) : Fate.UNKNOWN;
     } catch (JedisException e) {
       return Fate.UNKNOWN; // The caller was interrupted. The flag stays set.
     }
   }
 
-  private Fate askMasters(CallContext context, CandidateRounds rounds, Recount recount) {
+  /** The same for a write on a borrowed connection, which has no rounds of its own. */
+  static Fate find(CallContext context, GuardedWrite write, String what) {
+    long timeout = context.config().callTimeout().toNanos();
+    CandidateRounds rounds =
+        new CandidateRounds(
+            context,
+            new CallRetry(context),
+            CommandIntent.MASTER_ONLY,
+            0,
+            context.routes().table(),
+            context.clock().nanos() + write.leftNanos() - timeout,
+            null,
+            () -> what);
+    try {
+      return find(context, write, rounds);
+    } finally {
+      rounds.end();
+    }
+  }
+
+  /** As {@link GuardedWrite#confirm(Object)}, but first asks the next master if that is needed. */
+  static void confirm(CallContext context, GuardedWrite write, Object reply) {
+    if (write.isCutAfter(reply)) {
+      find(context, write, write.name());
+    }
+    write.confirm(reply);
+  }
+
+  private static Fate askMasters(
+      CallContext context, CandidateRounds rounds, GuardedWrite write, SentWrite sent) {
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
       try (Connection connection = Attempt.borrow(lane, rounds)) {
         LentConnection.limit(connection, rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
         Optional<Progress> next = ReplicationInfo.ask(connection);
-        Fate fate = next.map(said -> fate(node, said)).orElse(Fate.UNKNOWN);
+        Fate fate = next.map(said -> sent.outcomeAt(node, said)).orElse(Fate.UNKNOWN);
         if (fate == Fate.KEPT) {
-          recount.at(lane.pool(), connection);
+          write.recount(lane.pool(), connection);
         }
         if (next.filter(said -> said.kind() != Progress.Kind.MASTER).isEmpty()) {
           return fate;
@@ -77,17 +86,6 @@ record Settlement(
       }
     }
     return Fate.UNKNOWN;
-  }
-
-  /**
-   * Only another server can show that the write is lost: the same one may have applied it under a
-   * new replication ID. Losing the data does not undo a message that was delivered.
-   */
-  private Fate fate(NodeAddress node, Progress next) {
-    boolean mayBeLost =
-        !node.equals(master) && commands.stream().noneMatch(ExternalEffects::arePossibleIn);
-    LongStream bytes = commands.stream().filter(DataWrites::contain).mapToLong(StreamBytes::of);
-    return Fate.of(mayBeLost ? before : null, bytes, after, next);
   }
 
   private static void failed(

@@ -150,9 +150,9 @@ final class SharedAttempt<T> {
     try {
       T reply;
       if (guard != null) {
-        reply = guard.run(lane, this);
+        reply = read(guard);
       } else {
-        reply = write == null ? execute() : write.run(lane.pool(), this);
+        reply = write == null ? execute() : write.run(lane.pool(), arguments(), this::execute);
       }
       lane.answered();
       return reply;
@@ -179,22 +179,32 @@ final class SharedAttempt<T> {
     return run(null, null);
   }
 
-  CommandArguments arguments() {
+  private T read(ReadGuard.Call guard) {
+    CommandArguments question = guard.question(lane, connection());
+    int patience = question == null ? 0 : guard.questionMillis(lane);
+    call.between(question, patience, guard.lastQuestion(lane));
+    T reply;
+    try {
+      reply = guard.running(lane, this::execute);
+    } catch (JedisConnectionException e) {
+      guard.failed(lane, e, null);
+      throw e;
+    }
+    guard.confirm(lane, call.answer());
+    return reply;
+  }
+
+  private CommandArguments arguments() {
     return command.getArguments();
   }
 
   /** To tell by, never for I/O. */
-  Connection connection() {
+  private Connection connection() {
     return shared.connection();
   }
 
-  /** For the questions that go along. */
-  SharedCall call() {
-    return call;
-  }
-
   /** Sends it and waits; the reply is made in this thread, whoever has read it. */
-  T execute() {
+  private T execute() {
     State end = shared.run(call);
     if (call.wasLarge()) {
       noteLarge(lane.pool().sharing(), arguments(), context.clock().nanos());

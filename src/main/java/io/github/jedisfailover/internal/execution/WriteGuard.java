@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
@@ -11,7 +10,6 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -81,21 +79,8 @@ public final class WriteGuard {
    *
    * @param leftNanos what is left of the call's time
    */
-  GuardedWrite write(CallContext context, LongSupplier leftNanos) {
+  GuardedWrite write(CallScope context, LongSupplier leftNanos) {
     return new GuardedWrite(this, context, asked.get(), leftNanos);
-  }
-
-  /** A connection for a holder that knows nothing of this, and is told by exceptions. */
-  Connection held(CallContext context, Connection lent) {
-    if (isAsked()) {
-      LentConnection.lenderOf(lent).ifPresent(node -> held(context, node, lent));
-    }
-    return lent;
-  }
-
-  /** The same of a connection that may have had such a holder before. */
-  void held(CallContext context, NodePool node, Connection lent) {
-    LentConnection.checkedBy(lent, isAsked() ? new HeldWrites(this, context, node) : null);
   }
 
   CopyCount copies() {
@@ -112,7 +97,7 @@ public final class WriteGuard {
    *
    * @throws IllegalStateException if that will never be known
    */
-  String obstacle(CallContext context, Durability promised) {
+  String obstacle(CallScope context, Durability promised) {
     long left = lease.leftNanos();
     if (left == NO_LEASE && promised == Durability.FENCED) {
       throw new IllegalStateException(NOT_FENCED);
@@ -132,7 +117,7 @@ public final class WriteGuard {
     return NO_COPIES.equals(obstacle);
   }
 
-  private boolean mayDoWithoutLease(CallContext context) {
+  private boolean mayDoWithoutLease(CallScope context) {
     return !lease.isNeededForReplicatedWrites()
         && context.topology().current().replicas().stream().allMatch(NodeView::reachable);
   }
@@ -141,7 +126,7 @@ public final class WriteGuard {
    * How many acknowledgements replace the lease (see {@link Acknowledgement}); {@link
    * Integer#MAX_VALUE} if no number does.
    */
-  int replicasInsteadOfLease(CallContext context) {
+  int replicasInsteadOfLease(CallScope context) {
     int replicas = context.topology().current().replicas().size();
     return replicas == 0 || lease.isNeededForReplicatedWrites() ? Integer.MAX_VALUE : replicas;
   }
@@ -153,7 +138,7 @@ public final class WriteGuard {
   }
 
   /** Until when this master cannot be replaced after a failure; empty if that is not known. */
-  OptionalLong leaseEnd(CallContext context, NodePool master) {
+  OptionalLong leaseEnd(CallScope context, NodePool master) {
     long now = context.clock().nanos();
     long left = lease.leftNanos();
     return left > 0 && !master.isRetired() ? OptionalLong.of(now + left) : OptionalLong.empty();
@@ -166,12 +151,12 @@ public final class WriteGuard {
    * @param what name of the call for people
    */
   String lastingObstacle(
-      CallContext context, Durability promised, LongSupplier leftNanos, String what) {
+      CallScope context, Durability promised, LongSupplier leftNanos, String what) {
     return awaitNone(context, () -> obstacle(context, promised), leftNanos, what);
   }
 
   private static String awaitNone(
-      CallContext context, Supplier<String> obstacles, LongSupplier leftNanos, String what) {
+      CallScope context, Supplier<String> obstacles, LongSupplier leftNanos, String what) {
     String obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
@@ -198,7 +183,7 @@ public final class WriteGuard {
    *
    * @param inTime whether it did
    */
-  Doubt doubtOf(CallContext context, NodePool master, boolean inTime, LongSupplier leftNanos) {
+  Doubt doubtOf(CallScope context, NodePool master, boolean inTime, LongSupplier leftNanos) {
     if (isLeased(master)) {
       return null;
     }
