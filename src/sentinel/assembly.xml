@@ -17,14 +17,14 @@
         <include>io/github/jedisfailover/event/**</include>
         <include>io/github/jedisfailover/metrics/**</include>
         <include>io/github/jedisfailover/topology/**</include>
-        <include>io/github/jedisfailover/internal/connection/**</include>
+        <include>io/github/jedisfailover/internal/base/connection/**</include>
         <include>io/github/jedisfailover/internal/failover/**</include>
         <include>io/github/jedisfailover/internal/listener/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/process/**</include>
-        <include>io/github/jedisfailover/internal/runtime/**</include>
+        <include>io/github/jedisfailover/internal/base/runtime/**</include>
         <include>io/github/jedisfailover/internal/store/**</include>
-        <include>io/github/jedisfailover/internal/text/**</include>
+        <include>io/github/jedisfailover/internal/base/text/**</include>
         <include>io/github/jedisfailover/internal/wire/**</include>
       </includes>
     </fileSet>

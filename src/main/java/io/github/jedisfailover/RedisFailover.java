@@ -2,9 +2,9 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.internal.client.ClientRuntime;
 import io.github.jedisfailover.internal.client.GenuineClients;
-import io.github.jedisfailover.internal.jedis.JedisVersion;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.Objects;
 import redis.clients.jedis.JedisClientConfig;

@@ -22,7 +22,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
-import io.github.jedisfailover.internal.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -64,13 +64,13 @@ class ArchitectureTest {
       Map.ofEntries(
           row("topology"),
           row("exceptions"),
-          row("config", "internal.text", "topology"),
+          row("config", "internal.base.text", "topology"),
           row("event", "topology"),
           row("metrics", "topology"),
           row("health", "topology"),
           row(
               "internal.client",
-              "internal.jedis",
+              "internal.base.jedis",
               "config",
               "event",
               "exceptions",
@@ -81,75 +81,80 @@ class ArchitectureTest {
               "internal.observe",
               "internal.pool",
               "internal.probe",
-              "internal.runtime",
-              "internal.settings",
+              "internal.base.runtime",
+              "internal.base.settings",
               "internal.source",
               "metrics",
               "topology",
               "internal.source.observer",
               "internal.source.staticnodes"),
-          row("internal.connection", "internal.text", "config", "topology"),
-          row("internal.meters", "metrics", "topology"),
+          row("internal.base.connection", "internal.base.text", "config", "topology"),
+          row("internal.base.meters", "metrics", "topology"),
           row(
               "internal.listener",
               "config",
-              "internal.connection",
+              "internal.base.connection",
               "internal.failover",
               "internal.listener.acl",
               "internal.listener.commands",
-              "internal.runtime",
+              "internal.base.runtime",
               "internal.store",
               "internal.wire",
               "topology"),
           row(
               "internal.listener.commands",
-              "internal.text",
+              "internal.base.text",
               "internal.failover",
               "internal.listener.acl",
               "internal.wire",
               "topology"),
           row(
               "internal.monitor.link",
-              "internal.connection",
+              "internal.base.connection",
               "internal.failover",
-              "internal.runtime",
-              "internal.text",
+              "internal.base.runtime",
+              "internal.base.text",
               "internal.wire",
               "topology"),
-          row("internal.runtime", "topology", "event"),
-          row("internal.jedis", "exceptions"),
-          row("internal.shared", "internal.runtime"),
-          row("internal.settings", "internal.jedis", "internal.text", "topology", "config"),
+          row("internal.base.runtime", "topology", "event"),
+          row("internal.base.jedis", "exceptions"),
+          row("internal.shared", "internal.base.runtime"),
+          row(
+              "internal.base.settings",
+              "internal.base.jedis",
+              "internal.base.text",
+              "topology",
+              "config"),
           row("internal.routing", "topology", "config"),
-          row("internal.lag", "internal.text", "topology"),
+          row("internal.lag", "internal.base.text", "topology"),
           row(
               "internal.probe",
-              "internal.connection",
+              "internal.base.connection",
               "internal.lag",
-              "internal.runtime",
+              "internal.base.runtime",
               "topology"),
           row("internal.failover", "topology"),
           row("internal.listener.acl"),
           row(
               "internal.source.observer",
-              "internal.text",
+              "internal.base.text",
               "config",
-              "internal.connection",
-              "internal.runtime",
+              "internal.base.connection",
+              "internal.base.runtime",
               "internal.source",
               "internal.source.lease",
               "topology"),
           row(
               "internal.source.lease",
-              "internal.connection",
-              "internal.runtime",
-              "internal.text",
+              "internal.base.connection",
+              "internal.base.runtime",
+              "internal.base.text",
               "topology"),
           row(
               "internal.source.staticnodes",
               "config",
               "internal.failover",
-              "internal.runtime",
+              "internal.base.runtime",
               "internal.source",
               "topology"),
           row(
@@ -159,29 +164,29 @@ class ArchitectureTest {
               "internal.execution",
               "internal.pool",
               "internal.routing",
-              "internal.runtime",
+              "internal.base.runtime",
               "topology"),
-          row("internal.wire", "internal.text", "internal.failover", "topology"),
+          row("internal.wire", "internal.base.text", "internal.failover", "topology"),
           row("internal.process.conf", "internal.failover", "topology"),
           row(
               "internal.process.tls",
               "internal.process.conf",
-              "internal.connection",
-              "internal.runtime"),
+              "internal.base.connection",
+              "internal.base.runtime"),
           row(
               "internal.monitor",
               "internal.failover",
-              "internal.meters",
+              "internal.base.meters",
               "internal.wire",
-              "internal.runtime",
+              "internal.base.runtime",
               "config",
               "topology",
               "event",
               "metrics",
-              "internal.connection",
+              "internal.base.connection",
               "internal.store",
               "internal.listener",
-              "internal.text",
+              "internal.base.text",
               "internal.monitor.link"),
           row(
               "internal.process",
@@ -189,60 +194,62 @@ class ArchitectureTest {
               "internal.process.conf",
               "internal.monitor",
               "internal.process.tls",
-              "internal.runtime",
+              "internal.base.runtime",
               "topology",
               "internal.store",
               "internal.listener",
               "config",
-              "internal.connection",
+              "internal.base.connection",
               "internal.listener.acl",
               "internal.listener.commands",
               "metrics",
               "internal.monitor.link"),
-          row("internal.doctor", "internal.text", "topology"),
+          row("internal.doctor", "internal.base.text", "topology"),
           row(
               "internal.cli",
-              "internal.text",
+              "internal.base.text",
               "", // the client itself
               "internal.doctor",
-              "internal.settings",
-              "internal.runtime",
+              "internal.base.settings",
+              "internal.base.runtime",
               "config",
               "exceptions",
               "topology",
-              "internal.connection"),
+              "internal.base.connection"),
           row(
               "internal.pool",
               "internal.shared",
-              "internal.text",
+              "internal.base.text",
               "topology",
               "config",
-              "internal.runtime",
-              "metrics"),
+              "internal.base.runtime",
+              "metrics",
+              "internal.base.meters"),
           row(
               "internal.source",
-              "internal.text",
+              "internal.base.text",
               "internal.failover",
               "internal.wire",
               "internal.monitor",
-              "internal.runtime",
+              "internal.base.runtime",
               "internal.source.lease",
               "config",
               "topology",
-              "internal.connection"),
+              "internal.base.connection"),
           row(
               "internal.execution",
               "internal.routing",
               "internal.pool",
               "internal.shared",
-              "internal.jedis",
+              "internal.base.jedis",
               "internal.lag",
               "internal.probe",
-              "internal.runtime",
+              "internal.base.runtime",
               "config",
               "exceptions",
               "metrics",
-              "topology"),
+              "topology",
+              "internal.base.meters"),
           row("internal.jmx", "health", "metrics", "topology"),
           row(
               "internal.observe",
@@ -251,29 +258,29 @@ class ArchitectureTest {
               "internal.probe",
               "internal.lag",
               "internal.source",
-              "internal.runtime",
-              "internal.settings",
+              "internal.base.runtime",
+              "internal.base.settings",
               "config",
               "event",
               "health",
               "metrics",
               "topology"),
-          row("internal.store", "internal.failover", "internal.runtime", "topology"),
-          row("internal.testkit", "internal.runtime"),
-          row("internal.text", "topology"),
+          row("internal.store", "internal.failover", "internal.base.runtime", "topology"),
+          row("internal.testkit", "internal.base.runtime"),
+          row("internal.base.text", "topology"),
           row(
               "testing",
-              "internal.jedis",
-              "internal.text",
+              "internal.base.jedis",
+              "internal.base.text",
               ROOT,
               "config",
               "event",
               "metrics",
               "topology",
-              "internal.runtime",
+              "internal.base.runtime",
               "internal.testkit",
               "internal.store"),
-          row("testing.junit", ROOT, "testing", "internal.runtime"),
+          row("testing.junit", ROOT, "testing", "internal.base.runtime"),
           row(
               "testing.containers",
               ROOT,
@@ -317,7 +324,7 @@ class ArchitectureTest {
     List<String> reach = new ArrayList<>(MAY_IMPORT.get(from));
     reach.add(from);
     if (reach.contains(HA + ".metrics")) {
-      reach.add(HA + ".internal.meters"); // whoever measures names a row of the table
+      reach.add(HA + ".internal.base.meters"); // whoever measures names a row of the table
     }
     noClasses()
         .that()
@@ -359,12 +366,15 @@ class ArchitectureTest {
 
   @Test
   void readingTextIsPure() {
-    pure("internal.text", List.of("java.time", "java.time.format", HA + ".topology"), List.of());
+    pure(
+        "internal.base.text",
+        List.of("java.time", "java.time.format", HA + ".topology"),
+        List.of());
   }
 
   @Test
   void proofsOfTheLagArePure() {
-    pure("internal.lag", List.of(HA + ".topology", HA + ".internal.text"), List.of());
+    pure("internal.lag", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
   }
 
   @Test
@@ -374,7 +384,7 @@ class ArchitectureTest {
 
   @Test
   void theDoctorsRulesArePure() {
-    pure("internal.doctor", List.of(HA + ".topology", HA + ".internal.text"), List.of());
+    pure("internal.doctor", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
   }
 
   @Test
@@ -387,7 +397,10 @@ class ArchitectureTest {
     pure(
         "internal.wire",
         List.of(
-            HA + ".topology", HA + ".internal.failover", HA + ".internal.text", "java.nio.charset"),
+            HA + ".topology",
+            HA + ".internal.failover",
+            HA + ".internal.base.text",
+            "java.nio.charset"),
         List.of("java.io.ByteArrayOutputStream", "java.io.OutputStream"));
   }
 
@@ -400,7 +413,7 @@ class ArchitectureTest {
             HA + ".internal.failover",
             HA + ".internal.wire",
             HA + ".internal.listener.acl",
-            HA + ".internal.text",
+            HA + ".internal.base.text",
             "java.nio.charset"),
         List.of());
   }
@@ -455,7 +468,7 @@ class ArchitectureTest {
     // callMethod would not see System::nanoTime; accesses include method references.
     noClasses()
         .that()
-        .resideOutsideOfPackage(HA + ".internal.runtime..")
+        .resideOutsideOfPackage(HA + ".internal.base.runtime..")
         .should()
         .accessTargetWhere(
             target(
@@ -568,7 +581,10 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat(
             resideInAPackage(INTERNAL)
-                .and(not(resideInAnyPackage(HA + ".internal.settings", HA + ".internal.jedis")))
+                .and(
+                    not(
+                        resideInAnyPackage(
+                            HA + ".internal.base.settings", HA + ".internal.base.jedis")))
                 .and(not(equivalentTo(OptionalModules.class))))
         .check(OURS);
   }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.config;
 
-import io.github.jedisfailover.internal.text.HomeDirectory;
+import io.github.jedisfailover.internal.base.text.HomeDirectory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.config;
 
-import io.github.jedisfailover.internal.text.Addresses;
+import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.config;
 
-import io.github.jedisfailover.internal.text.Parsed;
-import io.github.jedisfailover.internal.text.Spelling;
+import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.Spelling;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Objects;

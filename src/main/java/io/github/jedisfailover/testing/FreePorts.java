@@ -1,6 +1,6 @@
 package io.github.jedisfailover.testing;
 
-import io.github.jedisfailover.internal.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

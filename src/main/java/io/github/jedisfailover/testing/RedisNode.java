@@ -1,8 +1,8 @@
 package io.github.jedisfailover.testing;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.testkit.Await;
-import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.testing;
 
-import io.github.jedisfailover.internal.runtime.AtExit;
+import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.internal.testkit.TempDirs;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.testing;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.internal.runtime.AtExit;
+import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;

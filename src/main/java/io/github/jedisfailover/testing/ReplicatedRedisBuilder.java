@@ -1,7 +1,7 @@
 package io.github.jedisfailover.testing;
 
 import io.github.jedisfailover.event.FailoverListener;
-import io.github.jedisfailover.internal.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.testing;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import java.time.Duration;
 import java.util.Locale;
 import redis.clients.jedis.exceptions.JedisException;

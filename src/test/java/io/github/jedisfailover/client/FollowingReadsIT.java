@@ -8,7 +8,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.RetryPolicy;
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.Door;

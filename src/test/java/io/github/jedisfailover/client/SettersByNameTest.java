@@ -8,7 +8,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.comparison;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisGroup;

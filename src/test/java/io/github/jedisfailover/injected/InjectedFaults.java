@@ -65,8 +65,8 @@ public final class InjectedFaults {
     WOVEN.put("redis.clients.jedis.Protocol.read", RESET);
     WOVEN.put("org.apache.commons.pool2.impl.GenericObjectPool.borrowObject", ANY);
     WOVEN.put("redis.clients.jedis.Connection.reAuthenticate", ANY);
-    WOVEN.put("io.github.jedisfailover.internal.runtime.DaemonThreads.start", ANY);
-    WOVEN.put("io.github.jedisfailover.internal.runtime.MonotonicClock$1.nanos", ANY);
+    WOVEN.put("io.github.jedisfailover.internal.base.runtime.DaemonThreads.start", ANY);
+    WOVEN.put("io.github.jedisfailover.internal.base.runtime.MonotonicClock$1.nanos", ANY);
   }
 
   private final List<String> findings = new ArrayList<>();

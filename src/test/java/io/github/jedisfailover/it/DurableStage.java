@@ -7,7 +7,7 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.config.WhenUncertain;
-import io.github.jedisfailover.internal.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;

@@ -5,7 +5,7 @@ import static io.github.jedisfailover.released.SampleFigures.MASTER;
 
 import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
 import io.github.jedisfailover.integration.micrometer.ScrapedNames;
-import io.github.jedisfailover.internal.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.released;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
-import io.github.jedisfailover.internal.settings.SettingUri;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.SettingUri;
 import java.util.List;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

@@ -4,7 +4,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 

@@ -2,7 +2,7 @@ package io.github.jedisfailover.testsupport;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.time.Duration;

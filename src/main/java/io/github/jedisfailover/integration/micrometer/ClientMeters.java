@@ -3,7 +3,7 @@ package io.github.jedisfailover.integration.micrometer;
 import static io.github.jedisfailover.topology.NodeRole.MASTER;
 import static io.github.jedisfailover.topology.NodeRole.REPLICA;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.PoolFigures;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.micrometer;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.micrometer;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.micrometer.core.instrument.MeterRegistry;

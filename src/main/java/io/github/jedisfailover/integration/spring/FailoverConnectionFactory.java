@@ -3,7 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.internal.jedis.JedisOverClient;
+import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologyView;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
-import io.github.jedisfailover.internal.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

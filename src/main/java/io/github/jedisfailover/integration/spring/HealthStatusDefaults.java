@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import java.util.Map;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.event.FailoverListener;
-import io.github.jedisfailover.internal.jedis.JedisVersion;
+import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;

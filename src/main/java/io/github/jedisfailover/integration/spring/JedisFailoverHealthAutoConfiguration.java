@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.internal.jedis.JedisVersion;
+import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
-import io.github.jedisfailover.internal.jedis.JedisVersion;
+import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

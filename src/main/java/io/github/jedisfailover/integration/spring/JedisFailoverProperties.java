@@ -1,8 +1,8 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
-import io.github.jedisfailover.internal.settings.Setting;
-import io.github.jedisfailover.internal.settings.SettingUri;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.SettingUri;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
-import io.github.jedisfailover.internal.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.Setting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

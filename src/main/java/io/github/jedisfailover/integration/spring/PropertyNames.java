@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.util.Comparator;
 import java.util.Optional;
 

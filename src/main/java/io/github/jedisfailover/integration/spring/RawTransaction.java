@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.jedis.Resp2Replies;
+import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
 import java.util.List;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;

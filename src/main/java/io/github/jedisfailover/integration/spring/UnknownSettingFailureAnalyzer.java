@@ -1,6 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.springframework.boot.context.properties.bind.UnboundConfigurationPropertiesException;

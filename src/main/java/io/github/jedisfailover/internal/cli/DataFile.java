@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.cli;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedOutputStream;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.cli;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.doctor.Facts;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
-import io.github.jedisfailover.internal.text.NodeInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.cli;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.runtime.SavedText;
-import io.github.jedisfailover.internal.settings.NamedSettings;
-import io.github.jedisfailover.internal.settings.SettingUri;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.SettingUri;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;

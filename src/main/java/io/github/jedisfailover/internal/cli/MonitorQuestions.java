@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.cli;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.doctor.MonitorFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;

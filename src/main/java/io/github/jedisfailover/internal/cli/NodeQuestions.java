@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.cli;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Instant;
 import java.util.HashMap;

@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.cli;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.PromoteOption;
+import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.internal.doctor.Facts;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
-import io.github.jedisfailover.internal.runtime.AtExit;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;

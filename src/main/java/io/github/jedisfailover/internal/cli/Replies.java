@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.cli;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

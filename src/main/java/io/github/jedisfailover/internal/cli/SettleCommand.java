@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.cli;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.doctor.Facts;
 import io.github.jedisfailover.internal.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.doctor.NodeFacts;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.cli;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.doctor.Doctor;
 import io.github.jedisfailover.internal.doctor.Facts;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

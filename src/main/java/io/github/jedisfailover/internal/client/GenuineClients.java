@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.client;
 
-import io.github.jedisfailover.internal.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 

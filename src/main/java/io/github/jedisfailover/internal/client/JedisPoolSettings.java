@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.source.LateLogin;
 import java.time.Duration;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;

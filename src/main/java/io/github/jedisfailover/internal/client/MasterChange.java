@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.PromoteOption;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.source.SwitchoverSource;
 import io.github.jedisfailover.internal.source.staticnodes.StaticSource;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.jedis.JedisFeatures;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.LastWords;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;

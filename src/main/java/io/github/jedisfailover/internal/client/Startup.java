@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.execution.LoginFailures;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.TopologyHub;
 import io.github.jedisfailover.internal.source.DatabaseCheck;
 import io.github.jedisfailover.internal.source.LastWords;
 import io.github.jedisfailover.internal.source.StartupDiagnosis;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.doctor;
 
-import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.doctor;
 
-import io.github.jedisfailover.internal.text.Parsed;
-import io.github.jedisfailover.internal.text.Remarks;
+import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -72,12 +72,12 @@ public record MonitorFacts(
 
   /** Why it gives no votes; empty if it does, or does not say. */
   String votesWithheld() {
-    return field(Remarks.VOTES_WITHHELD);
+    return field(ReadinessFields.VOTES_WITHHELD);
   }
 
   /** Whether it started without saved state and may not vote yet. */
   boolean stateMissing() {
-    return number(Remarks.STATE_MISSING) > 0;
+    return number(ReadinessFields.STATE_MISSING) > 0;
   }
 
   boolean votes() {

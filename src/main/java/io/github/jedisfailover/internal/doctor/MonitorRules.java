@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.doctor;
 
-import io.github.jedisfailover.internal.text.Remarks;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,9 +22,9 @@ final class MonitorRules {
             disagreement(facts),
             opinions(facts),
             differences(facts),
-            remarks(facts, Remarks.OBSTACLES),
-            remarks(facts, Remarks.LIMITS),
-            remarks(facts, Remarks.BESIDES))
+            remarks(facts, ReadinessFields.OBSTACLES),
+            remarks(facts, ReadinessFields.LIMITS),
+            remarks(facts, ReadinessFields.BESIDES))
         .flatMap(s -> s);
   }
 
@@ -92,7 +92,7 @@ final class MonitorRules {
   private static Stream<Finding> remarks(Facts facts, String field) {
     Map<String, List<MonitorFacts>> tellers = new TreeMap<>();
     for (MonitorFacts monitor : facts.watching()) {
-      Remarks.split(monitor.field(field)).stream()
+      ReadinessFields.split(monitor.field(field)).stream()
           .filter(r -> !hasOwnFinding(facts, monitor, r))
           .forEach(r -> tellers.computeIfAbsent(r, any -> new ArrayList<>()).add(monitor));
     }
@@ -102,25 +102,27 @@ final class MonitorRules {
                 Finding.at(
                     rule(field, r.getKey()),
                     r.getValue().stream().map(MonitorFacts::address).toList(),
-                    Remarks.what(r.getKey()) + ".",
-                    Remarks.mend(r.getKey())));
+                    ReadinessFields.what(r.getKey()) + ".",
+                    ReadinessFields.mend(r.getKey())));
   }
 
   /** Whether {@code quorum-unreachable} or {@code several-masters} reports the same problem. */
   private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, String remark) {
-    if (remark.contains(Remarks.TOO_FEW_VOTERS)) {
+    if (remark.contains(ReadinessFields.TOO_FEW_VOTERS)) {
       return monitor.quorumCheck().startsWith("NOQUORUM");
     }
     return facts.masters().size() > 1
         && facts.masters().stream()
-            .anyMatch(m -> remark.startsWith("Node " + m.address() + Remarks.SECOND_MASTER));
+            .anyMatch(
+                m -> remark.startsWith("Node " + m.address() + ReadinessFields.SECOND_MASTER));
   }
 
   private static Rule rule(String field, String remark) {
-    if (field.equals(Remarks.OBSTACLES)) {
+    if (field.equals(ReadinessFields.OBSTACLES)) {
       return Rule.FAILOVER_PREVENTED;
     }
-    boolean leftOut = remark.contains(Remarks.LEFT_OUT) || remark.contains(Remarks.SECOND_MASTER);
+    boolean leftOut =
+        remark.contains(ReadinessFields.LEFT_OUT) || remark.contains(ReadinessFields.SECOND_MASTER);
     return leftOut ? Rule.NODE_LEFT_OUT : Rule.FAILOVER_LIMITED;
   }
 

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.doctor;
 
-import io.github.jedisfailover.internal.text.NodeInfo;
-import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
 import java.util.Optional;

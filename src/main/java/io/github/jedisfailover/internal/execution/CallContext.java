@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.RetryPolicy;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.function.BooleanSupplier;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.RetryPolicy;
-import io.github.jedisfailover.internal.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 

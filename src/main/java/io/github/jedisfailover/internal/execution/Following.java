@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.lag.Need;
 import io.github.jedisfailover.internal.pool.CommandWitness;
 import io.github.jedisfailover.internal.routing.CommandClassifier;
@@ -9,7 +10,6 @@ import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.JobsAndLocks;
 import io.github.jedisfailover.internal.routing.KeyHashes;
 import io.github.jedisfailover.internal.routing.WideWrites;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.EnumSet;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

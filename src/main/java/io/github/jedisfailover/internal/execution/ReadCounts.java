@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.lag.Need;
 import io.github.jedisfailover.internal.lag.Position;
 import io.github.jedisfailover.internal.lag.Progress;
@@ -12,7 +13,6 @@ import io.github.jedisfailover.internal.probe.Probes;
 import io.github.jedisfailover.internal.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.routing.ExpensiveReads;
 import io.github.jedisfailover.internal.routing.QuickReads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import java.net.SocketTimeoutException;

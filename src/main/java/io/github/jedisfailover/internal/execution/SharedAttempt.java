@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.SharedConnections;
-import io.github.jedisfailover.internal.jedis.CommandHooks;
+import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.lag.Proofs;
 import io.github.jedisfailover.internal.pool.LeaseFailedException;
 import io.github.jedisfailover.internal.pool.LentConnection;

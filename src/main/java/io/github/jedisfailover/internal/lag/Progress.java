@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.lag;
 
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.util.Optional;
 
 /**

@@ -1,14 +1,14 @@
 package io.github.jedisfailover.internal.listener;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.listener.commands.ClientFacts;
 import io.github.jedisfailover.internal.listener.commands.ClientState;
 import io.github.jedisfailover.internal.listener.commands.ObserverNews;
 import io.github.jedisfailover.internal.listener.commands.Served;
 import io.github.jedisfailover.internal.listener.commands.Subscriptions;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.wire.Reply;
 import io.github.jedisfailover.internal.wire.RequestLimits;
 import io.github.jedisfailover.internal.wire.RespCodec;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.listener;
 
 import io.github.jedisfailover.config.PubSubBuffer;
-import io.github.jedisfailover.internal.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;

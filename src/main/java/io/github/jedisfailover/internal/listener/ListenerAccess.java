@@ -1,13 +1,13 @@
 package io.github.jedisfailover.internal.listener;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.listener.acl.AclLog;
 import io.github.jedisfailover.internal.listener.acl.AclRuleException;
 import io.github.jedisfailover.internal.listener.acl.Users;
 import io.github.jedisfailover.internal.listener.commands.AccessControl;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.SavedText;
 import io.github.jedisfailover.internal.store.ConfFile;
 import java.io.IOException;
 import java.nio.file.Files;

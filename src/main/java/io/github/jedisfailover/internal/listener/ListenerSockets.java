@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.listener;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.ListenerTls.ClientCertificates;
-import io.github.jedisfailover.internal.connection.TlsSide;
+import io.github.jedisfailover.internal.base.connection.TlsSide;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,7 +1,10 @@
 package io.github.jedisfailover.internal.listener;
 
 import io.github.jedisfailover.config.ListenerConfig;
-import io.github.jedisfailover.internal.connection.KeepAlive;
+import io.github.jedisfailover.internal.base.connection.KeepAlive;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
@@ -18,9 +21,6 @@ import io.github.jedisfailover.internal.listener.commands.ServedNames;
 import io.github.jedisfailover.internal.listener.commands.ServerContext;
 import io.github.jedisfailover.internal.listener.commands.ServerFacts;
 import io.github.jedisfailover.internal.listener.commands.Subscriptions;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.github.jedisfailover.internal.monitor;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.MonitorCore;
 import io.github.jedisfailover.internal.failover.SentinelCore;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.store.VoteStore;
 import java.io.IOException;
 import java.util.Optional;

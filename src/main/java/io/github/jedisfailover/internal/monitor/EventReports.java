@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.event.FailoverEvent;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 
 /**
  * Tells what the core reports: listeners and a log of their own in Sentinel's words, people in

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Target;
@@ -7,7 +8,6 @@ import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.NodeLink;
 import io.github.jedisfailover.internal.monitor.link.PeerLink;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

@@ -2,14 +2,14 @@ package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.SentinelCore;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;

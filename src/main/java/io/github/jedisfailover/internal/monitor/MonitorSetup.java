@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.MonitorCore;
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

@@ -1,5 +1,8 @@
 package io.github.jedisfailover.internal.monitor;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.MonitorCore;
@@ -7,9 +10,6 @@ import io.github.jedisfailover.internal.failover.Rehearsal;
 import io.github.jedisfailover.internal.listener.ListenerSetup;
 import io.github.jedisfailover.internal.listener.RespListener;
 import io.github.jedisfailover.internal.listener.RunningCore;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.failover.BootRule;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.IpText;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.nio.file.Path;

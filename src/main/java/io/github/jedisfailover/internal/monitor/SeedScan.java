@@ -1,14 +1,14 @@
 package io.github.jedisfailover.internal.monitor;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.failover.BootRule;
 import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
 import io.github.jedisfailover.internal.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor;
 
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;

@@ -1,17 +1,17 @@
 package io.github.jedisfailover.internal.observe;
 
-import io.github.jedisfailover.internal.runtime.PortGuard;
+import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
 import io.github.jedisfailover.metrics.CallObserver;
 
 /** Several observers as one, which never throws. */
 final class CallObservers {
   private CallObservers() {}
 
-  static CallObserver all(PortGuard guard, CallObserver first, CallObserver second) {
+  static CallObserver all(CallbackGuard guard, CallObserver first, CallObserver second) {
     return both(guarded(guard, first), guarded(guard, second));
   }
 
-  private static CallObserver guarded(PortGuard guard, CallObserver port) {
+  private static CallObserver guarded(CallbackGuard guard, CallObserver port) {
     if (port == CallObserver.NONE) {
       return port;
     }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.observe;
 
-import io.github.jedisfailover.internal.runtime.PortGuard;
+import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.FailoverMetrics;
@@ -13,9 +13,9 @@ import java.util.function.DoubleSupplier;
 /** The application's port for one client's figures; never throws. */
 final class GuardedMetrics implements FailoverMetrics {
   private final FailoverMetrics port;
-  private final PortGuard guard;
+  private final CallbackGuard guard;
 
-  GuardedMetrics(FailoverMetrics port, PortGuard guard) {
+  GuardedMetrics(FailoverMetrics port, CallbackGuard guard) {
     this.port = port;
     this.guard = guard;
   }

@@ -3,11 +3,11 @@ package io.github.jedisfailover.internal.observe;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.execution.CallWatch;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.PortGuard;
 import io.github.jedisfailover.internal.source.BuiltInSource;
 import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.metrics.CallObserver;
@@ -55,7 +55,7 @@ public final class Observation implements AutoCloseable {
     this.clock = clock;
     this.figures = new LiveFigures(config, clock);
     this.narrator = new Narrator(client, threads, clock, this::troubleOf);
-    PortGuard guard = new PortGuard(client);
+    CallbackGuard guard = new CallbackGuard(client);
     this.metrics = new GuardedMetrics(port, guard).ofClient(figures);
     events.addTap(this::heard);
     this.calls =

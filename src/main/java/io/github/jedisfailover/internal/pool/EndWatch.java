@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.InterruptFlag;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;

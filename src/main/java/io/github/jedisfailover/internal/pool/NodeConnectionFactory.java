@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.InterruptFlag;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.apache.commons.pool2.PooledObject;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import java.time.Duration;
 import org.apache.commons.pool2.DestroyMode;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;

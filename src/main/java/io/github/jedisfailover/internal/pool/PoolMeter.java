@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.PortGuard;
+import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.PoolMetrics;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -16,7 +16,7 @@ final class PoolMeter {
   private final String name;
   private final Function<String, PoolMetrics> port;
   private final MonotonicClock clock;
-  private final PortGuard guard; // what a meter throws must not cost a connection
+  private final CallbackGuard guard; // what a meter throws must not cost a connection
   private final ReentrantLock asking = new ReentrantLock();
   private volatile PoolMetrics metrics; // null before somebody asked
 
@@ -24,7 +24,7 @@ final class PoolMeter {
     this.name = name;
     this.port = port;
     this.clock = clock;
-    this.guard = new PortGuard(name);
+    this.guard = new CallbackGuard(name);
   }
 
   /** Whether anything is measured; asks the application at first. */

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 
 /** Reads the section of INFO that tells what a replica has. */
 final class Replication {

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.util.List;
 import java.util.function.IntFunction;
 import redis.clients.jedis.BuilderFactory;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.meters.FailoverMeter;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.shared.SharedConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;

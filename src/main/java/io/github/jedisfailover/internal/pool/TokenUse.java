@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

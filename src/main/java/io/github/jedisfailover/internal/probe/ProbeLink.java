@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.probe;
 
-import io.github.jedisfailover.internal.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.lag.Proofs;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.slf4j.Logger;

@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.probe;
 
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.lag.Latencies;
 import io.github.jedisfailover.internal.lag.Progress;
 import io.github.jedisfailover.internal.lag.Proofs;
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.process;
 
+import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.listener.acl.Glob;
 import io.github.jedisfailover.internal.process.conf.Surroundings;
-import io.github.jedisfailover.internal.runtime.SavedText;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

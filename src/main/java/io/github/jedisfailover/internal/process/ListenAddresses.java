@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.process;
 
-import io.github.jedisfailover.internal.connection.TlsSide;
+import io.github.jedisfailover.internal.base.connection.TlsSide;
 import io.github.jedisfailover.internal.listener.ListenerSockets;
 import io.github.jedisfailover.internal.listener.ListenerSockets.Door;
 import io.github.jedisfailover.internal.process.conf.ProcessSettings;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.process;
 
-import io.github.jedisfailover.internal.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.GlobalSettings;
 import io.github.jedisfailover.internal.failover.Login;

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.process;
 
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.failover.CoreAction.Level;
 import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
@@ -10,8 +12,6 @@ import io.github.jedisfailover.internal.process.conf.ProcessSettings;
 import io.github.jedisfailover.internal.process.conf.SentinelConf;
 import io.github.jedisfailover.internal.process.tls.ProcessTls;
 import io.github.jedisfailover.internal.process.tls.TlsException;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.SavedText;
 import io.github.jedisfailover.internal.store.ConfFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;

@@ -1,7 +1,10 @@
 package io.github.jedisfailover.internal.process;
 
 import io.github.jedisfailover.config.ListenerConfig;
-import io.github.jedisfailover.internal.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Departures;
@@ -18,9 +21,6 @@ import io.github.jedisfailover.internal.monitor.OpenMonitor;
 import io.github.jedisfailover.internal.process.conf.ProcessSettings;
 import io.github.jedisfailover.internal.process.conf.SentinelConf;
 import io.github.jedisfailover.internal.process.tls.ProcessTls;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.store.ConfFile;
 import io.github.jedisfailover.internal.store.ProcessMemory;
 import io.github.jedisfailover.internal.store.VoteStore;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.shared;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.shared.SharedCall.State;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;

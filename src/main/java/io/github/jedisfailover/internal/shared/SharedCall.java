@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.shared;
 
-import io.github.jedisfailover.internal.runtime.VirtualThreads;
+import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;

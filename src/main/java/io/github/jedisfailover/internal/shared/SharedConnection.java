@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.shared;
 
-import io.github.jedisfailover.internal.runtime.InterruptFlag;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.Pauses;
-import io.github.jedisfailover.internal.runtime.VirtualThreads;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.Pauses;
+import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.shared.SharedCall.State;
 import java.io.IOException;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.shared;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 
 /**
  * Whether it pays to give the processor away for a moment. It does while other callers get it: they

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import redis.clients.jedis.Protocol.Command;

@@ -2,10 +2,10 @@ package io.github.jedisfailover.internal.source;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.monitor.MonitorRuntime;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.lease.LeaseVoter;
 import io.github.jedisfailover.internal.source.lease.PromiseRule;
 import io.github.jedisfailover.internal.source.lease.RemoteVoter;

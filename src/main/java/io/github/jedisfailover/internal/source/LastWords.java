@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.connection.TlsProbe;
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.connection.TlsProbe;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.source.ServerDiagnosis.State;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.source;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.OwnRole;
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.RoleQuery;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -71,7 +71,7 @@ public final class NodeOrders {
     try {
       return send(connection, Command.INFO, section);
     } catch (JedisDataException e) {
-      return "role:" + OwnRole.byGreeting(connection) + "\r\n";
+      return "role:" + RoleQuery.byGreeting(connection) + "\r\n";
     }
   }
 

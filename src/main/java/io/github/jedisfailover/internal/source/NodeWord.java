@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.internal.wire.InfoParser;
 
 /**

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source;
 
-import io.github.jedisfailover.internal.text.Remarks;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +59,7 @@ public record Opinions(
 
     /** What prevents a failover, without the advice; empty if nothing is known to prevent one. */
     public String firstObstacle() {
-      return obstacles.isEmpty() ? "" : Remarks.what(obstacles.get(0));
+      return obstacles.isEmpty() ? "" : ReadinessFields.what(obstacles.get(0));
     }
 
     /** Adds a remark for each of these other masters that no remark reports yet. */
@@ -69,7 +69,7 @@ public record Opinions(
         if (limits.stream().noneMatch(remark -> remark.startsWith("Node " + node + " is "))) {
           all.add(
               "Node %s%s, and writes to it are lost when it is demoted. If its data may be deleted, run REPLICAOF %s %d on it"
-                  .formatted(node, Remarks.SECOND_MASTER, master.host(), master.port()));
+                  .formatted(node, ReadinessFields.SECOND_MASTER, master.host(), master.port()));
         }
       }
       return new Outlook(obstacles, all);

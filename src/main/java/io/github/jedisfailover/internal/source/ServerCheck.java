@@ -1,13 +1,13 @@
 package io.github.jedisfailover.internal.source;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.InstanceFields;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.TlsProbe;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.TlsProbe;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.source.ServerDiagnosis.State;
-import io.github.jedisfailover.internal.text.NodeInfo;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
 import java.util.HashSet;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.store;
 
-import io.github.jedisfailover.internal.runtime.SavedText;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.store;
 
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.runtime.Entropy;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

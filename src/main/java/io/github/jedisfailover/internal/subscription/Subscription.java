@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.subscription;
 
 import io.github.jedisfailover.event.GapListener;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.execution.Attempt;
 import io.github.jedisfailover.internal.execution.CallContext;
 import io.github.jedisfailover.internal.execution.Lane;
@@ -9,7 +10,6 @@ import io.github.jedisfailover.internal.execution.NotConnectedException;
 import io.github.jedisfailover.internal.pool.PubSubLink;
 import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.internal.routing.RouteTable;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import redis.clients.jedis.CommandArguments;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.testkit;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.testkit;
 
-import io.github.jedisfailover.internal.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import java.io.IOException;
 import java.nio.file.Path;
 import redis.embedded.core.ExecutableProvider;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.testkit;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

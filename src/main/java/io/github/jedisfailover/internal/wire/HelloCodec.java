@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.wire;
 
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.failover.Hello;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.testing.junit;
 
-import io.github.jedisfailover.internal.runtime.OptionalModules;
+import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.comparison.sentinel;
 
 import io.github.jedisfailover.comparison.sentinel.Workload.Write;
-import io.github.jedisfailover.internal.runtime.AtExit;
+import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.testing.RedisServers;
 import java.nio.file.Path;
 import java.util.ArrayList;

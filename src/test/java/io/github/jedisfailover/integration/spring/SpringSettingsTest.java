@@ -6,7 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.github.jedisfailover.config.SharedConnections;
-import io.github.jedisfailover.internal.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.doctor;
 
-import io.github.jedisfailover.internal.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.testsupport.LogLines;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

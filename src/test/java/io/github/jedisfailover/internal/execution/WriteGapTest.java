@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Instant;
 import java.util.ArrayList;

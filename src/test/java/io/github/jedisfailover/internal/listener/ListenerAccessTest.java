@@ -3,8 +3,8 @@ package io.github.jedisfailover.internal.listener;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.listener.acl.AclUser;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;

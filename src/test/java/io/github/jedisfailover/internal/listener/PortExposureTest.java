@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.config.ListenerConfig;
-import io.github.jedisfailover.internal.connection.TlsSide;
+import io.github.jedisfailover.internal.base.connection.TlsSide;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.listener.ListenerSockets.Door;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

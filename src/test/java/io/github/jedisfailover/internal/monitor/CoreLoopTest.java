@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
@@ -11,8 +13,6 @@ import io.github.jedisfailover.internal.failover.MonitorCore;
 import io.github.jedisfailover.internal.failover.Periods;
 import io.github.jedisfailover.internal.failover.PersistentState;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

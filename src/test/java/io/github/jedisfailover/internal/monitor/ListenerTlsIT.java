@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.ListenerTls.ClientCertificates;
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testsupport.TlsAccess;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Target;
@@ -11,7 +12,6 @@ import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.PeerLink;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

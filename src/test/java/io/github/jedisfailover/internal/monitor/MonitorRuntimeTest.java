@@ -6,10 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.failover.SentinelCore;
-import io.github.jedisfailover.internal.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;

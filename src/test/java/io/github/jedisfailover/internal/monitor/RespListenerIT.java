@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Hello;
@@ -14,7 +15,6 @@ import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.PeerLink;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.wire.HelloCodec;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.topology.NodeAddress;

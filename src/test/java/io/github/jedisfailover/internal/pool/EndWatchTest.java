@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.pool;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

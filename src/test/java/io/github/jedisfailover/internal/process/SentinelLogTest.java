@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.process;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreAction.Level;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.GlobalSettings;
 import io.github.jedisfailover.internal.failover.Numbers;
@@ -7,7 +8,6 @@ import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.PendingScript;
 import io.github.jedisfailover.internal.failover.Period;
 import io.github.jedisfailover.internal.listener.acl.Glob;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.internal.wire.Epochs;
 import io.github.jedisfailover.internal.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.failover.CopyNews;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.Numbers;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.internal.wire.Epochs;
 import io.github.jedisfailover.internal.wire.RecordCodec;
 import io.github.jedisfailover.internal.wire.Reply;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.MasterOption;
 import io.github.jedisfailover.internal.failover.OrderResult;
-import io.github.jedisfailover.internal.text.Remarks;
 import io.github.jedisfailover.internal.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -49,19 +49,19 @@ public final class SentinelReplies {
     if (master.settings().copies() > 0) {
       fields.add(MasterOption.COPIES.wireName(), master.settings().copies());
     }
-    remarks(fields, Remarks.OBSTACLES, master.readiness().obstacles());
-    remarks(fields, Remarks.LIMITS, master.readiness().limits());
-    remarks(fields, Remarks.BESIDES, master.readiness().besides());
-    diskTrouble.ifPresent(why -> fields.add(Remarks.VOTES_WITHHELD, why));
+    remarks(fields, ReadinessFields.OBSTACLES, master.readiness().obstacles());
+    remarks(fields, ReadinessFields.LIMITS, master.readiness().limits());
+    remarks(fields, ReadinessFields.BESIDES, master.readiness().besides());
+    diskTrouble.ifPresent(why -> fields.add(ReadinessFields.VOTES_WITHHELD, why));
     if (master.stateMissing()) {
-      fields.add(Remarks.STATE_MISSING, 1);
+      fields.add(ReadinessFields.STATE_MISSING, 1);
     }
     return fields;
   }
 
   private static void remarks(Fields fields, String name, List<String> remarks) {
     if (!remarks.isEmpty()) {
-      fields.add(name, Remarks.join(remarks));
+      fields.add(name, ReadinessFields.join(remarks));
     }
   }
 
@@ -154,7 +154,7 @@ public final class SentinelReplies {
     }
     boolean possible = remarks.isEmpty();
     remarks.addAll(master.readiness().limits());
-    String text = Remarks.join(remarks);
+    String text = ReadinessFields.join(remarks);
     if (!possible) {
       return new Reply.Error("NOFAILOVER " + text);
     }

@@ -1,14 +1,14 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreInput.LinkDown;
 import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.wire.HelloCodec;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.failover.CopyNews;
-import io.github.jedisfailover.internal.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashSet;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.LinkOutlet;
-import io.github.jedisfailover.internal.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,13 +1,13 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.InfoReport;
 import io.github.jedisfailover.internal.failover.Need;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.monitor.link.RoleChange.Order;
-import io.github.jedisfailover.internal.runtime.Log;
 import io.github.jedisfailover.internal.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import java.util.function.Consumer;
 
 /** Two dedicated connections to one Redis node: commands, and the hello channel. */

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.failover.Need.Refusal;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.process.tls;
 
-import io.github.jedisfailover.internal.connection.TlsSide;
+import io.github.jedisfailover.internal.base.connection.TlsSide;
 import io.github.jedisfailover.internal.process.conf.ProcessSettings;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

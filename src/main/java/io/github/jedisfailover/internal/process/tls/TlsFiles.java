@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.process.tls;
 
-import io.github.jedisfailover.internal.runtime.SavedText;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

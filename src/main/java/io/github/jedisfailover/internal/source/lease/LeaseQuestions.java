@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.source.lease;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.InstanceFields;
-import io.github.jedisfailover.internal.connection.LastVote;
-import io.github.jedisfailover.internal.text.Parsed;
-import io.github.jedisfailover.internal.text.Remarks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.LastVote;
+import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Arrays;
@@ -63,7 +63,7 @@ final class LeaseQuestions {
   }
 
   private static long votedEpoch(InstanceFields fields, LastVote vote) {
-    if (number(fields, Remarks.STATE_MISSING) != 0) {
+    if (number(fields, ReadinessFields.STATE_MISSING) != 0) {
       return VoterWord.VOTE_UNKNOWN;
     }
     return vote.isForSomebody() ? vote.epoch() : 0;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.source.lease;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import redis.clients.jedis.Connection;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.lease;
 
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;

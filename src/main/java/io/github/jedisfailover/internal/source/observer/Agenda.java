@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.Optional;
 
 /**

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.LastVote;
+import io.github.jedisfailover.internal.base.connection.LastVote;
 import io.github.jedisfailover.internal.source.observer.ObserverRule.Belief;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.LastVote;
-import io.github.jedisfailover.internal.connection.OwnRole;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.connection.LastVote;
+import io.github.jedisfailover.internal.base.connection.RoleQuery;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.observer.ObserverBelief.Finding;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -142,7 +142,7 @@ final class ElectionWatch implements VoterEvents.Watcher {
   private Optional<NodeAddress> awaitPromotion(Finding known) {
     List<KeptTalk<String>> talks =
         known.belief().replicas().stream()
-            .map(replica -> new KeptTalk<>(replica.address(), nodeLogin, OwnRole::of))
+            .map(replica -> new KeptTalk<>(replica.address(), nodeLogin, RoleQuery::of))
             .toList();
     Set<NodeAddress> copies = new HashSet<>(ElectionRule.copies(known.belief()));
     long end = clock.millis() + PROMOTION_MILLIS;

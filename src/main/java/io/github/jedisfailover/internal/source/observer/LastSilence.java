@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 
 /** Which node did not answer last, and why; for people. Thread-safe. */

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.source.observer.ObserverBelief.Finding;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.observer.ObserverRule.Belief;
 import io.github.jedisfailover.internal.source.observer.ObserverRule.Held;
 import io.github.jedisfailover.topology.MasterProcess;

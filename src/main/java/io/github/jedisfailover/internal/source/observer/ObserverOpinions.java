@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.observer;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.source.observer;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Entropy;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.Opinions;
 import io.github.jedisfailover.internal.source.RemoteMonitors;
 import io.github.jedisfailover.internal.source.SwitchoverSource;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.BriefTalks;
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.OwnRole;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.RoleQuery;
 import io.github.jedisfailover.internal.source.LateLogin;
 import io.github.jedisfailover.topology.NodeAddress;
 import redis.clients.jedis.Connection;
@@ -44,7 +44,7 @@ final class RoleCheck {
   }
 
   private static Role ask(Connection connection) {
-    return OwnRole.of(connection).equals("master") ? Role.MASTER : Role.OTHER;
+    return RoleQuery.of(connection).equals("master") ? Role.MASTER : Role.OTHER;
   }
 
   void close() {

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.observer;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.source.NodeOrders;
 import io.github.jedisfailover.internal.source.NodeWord;
 import io.github.jedisfailover.internal.source.observer.ObserverRule.Belief;
-import io.github.jedisfailover.internal.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import redis.clients.jedis.JedisClientConfig;

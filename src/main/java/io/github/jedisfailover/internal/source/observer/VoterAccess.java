@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.LinkConfig;
-import io.github.jedisfailover.internal.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.source.lease.LeaseVoter;
 import io.github.jedisfailover.internal.source.lease.RemoteVoter;
 import io.github.jedisfailover.topology.NodeAddress;

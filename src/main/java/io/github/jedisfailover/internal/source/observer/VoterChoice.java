@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

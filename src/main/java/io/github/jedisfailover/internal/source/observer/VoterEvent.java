@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.text.Parsed;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
 import java.util.List;

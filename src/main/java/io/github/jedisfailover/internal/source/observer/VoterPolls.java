@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.runtime.Log;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.source.observer;
 
-import io.github.jedisfailover.internal.connection.Connections;
-import io.github.jedisfailover.internal.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.source.Opinions;
-import io.github.jedisfailover.internal.text.Remarks;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -71,11 +71,11 @@ final class VoterQuestions {
         process(master.get("usable-runid", null)),
         withFormerMaster(replicas(current, serves, replicas), current, master),
         new Opinions.Outlook(
-                Remarks.split(master.get(Remarks.OBSTACLES, "")),
-                Remarks.split(master.get(Remarks.LIMITS, "")))
+                ReadinessFields.split(master.get(ReadinessFields.OBSTACLES, "")),
+                ReadinessFields.split(master.get(ReadinessFields.LIMITS, "")))
             .withSecondMasters(
                 sameNode && serves ? secondMasters(master, replicas) : List.of(), current),
-        master.get(Remarks.VOTES_WITHHELD, ""));
+        master.get(ReadinessFields.VOTES_WITHHELD, ""));
   }
 
   /**

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.observer;
 
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import redis.clients.jedis.HostAndPortMapper;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.source.staticnodes;
 
 import io.github.jedisfailover.config.PromoteOption;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.NodeOrders;
 import io.github.jedisfailover.internal.source.NodeWord;
 import io.github.jedisfailover.topology.NodeAddress;

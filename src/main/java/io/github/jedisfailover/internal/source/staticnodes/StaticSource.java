@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.source.staticnodes;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.PromoteOption;
-import io.github.jedisfailover.internal.runtime.ClosableGate;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.Log;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.source.BuiltInSource;
 import io.github.jedisfailover.internal.source.NodeOrders;
 import io.github.jedisfailover.internal.source.NodeWord;

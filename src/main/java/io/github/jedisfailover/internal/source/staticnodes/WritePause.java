@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.source.staticnodes;
 
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.source.NodeOrders;
 import io.github.jedisfailover.internal.source.NodeWord;
 import io.github.jedisfailover.topology.NodeAddress;

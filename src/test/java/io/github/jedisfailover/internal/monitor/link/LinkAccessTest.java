@@ -3,13 +3,13 @@ package io.github.jedisfailover.internal.monitor.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.internal.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.Login;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

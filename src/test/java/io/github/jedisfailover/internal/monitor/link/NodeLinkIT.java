@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreInput.LinkDown;
@@ -10,7 +11,6 @@ import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.InfoReport;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.wire.HelloCodec;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;

@@ -3,14 +3,14 @@ package io.github.jedisfailover.internal.monitor.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.internal.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.connection.LinkOutlet;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.Login;
 import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.runtime.DaemonThreads;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
-import io.github.jedisfailover.internal.connection.TlsSide;
+import io.github.jedisfailover.internal.base.connection.TlsSide;
 import io.github.jedisfailover.internal.process.conf.ConfException;
 import io.github.jedisfailover.internal.process.conf.ConfReader;
 import io.github.jedisfailover.internal.process.conf.ProcessSettings;

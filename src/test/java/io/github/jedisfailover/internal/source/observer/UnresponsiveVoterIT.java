@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.source.observer;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.StaleVoter;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,0 +1,39 @@
+package io.github.jedisfailover.internal.base.connection;
+
+import java.util.List;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * A node's own word of its role. An application's user often may not run ROLE and INFO, which Redis
+ * counts among the dangerous commands; a greeting tells the role too.
+ */
+public final class RoleQuery {
+  private RoleQuery() {}
+
+  /** {@code master}, or another word. */
+  public static String of(Connection connection) {
+    try {
+      connection.sendCommand(Command.ROLE);
+      return connection.getOne() instanceof List<?> reply && !reply.isEmpty()
+          ? Connections.text(reply.get(0))
+          : "";
+    } catch (JedisDataException e) {
+      return byGreeting(connection);
+    }
+  }
+
+  /** From Redis 6 on; in RESP2 names and values come in turn. */
+  public static String byGreeting(Connection connection) {
+    connection.sendCommand(Command.HELLO);
+    if (connection.getOne() instanceof List<?> fields) {
+      for (int i = 0; i + 1 < fields.size(); i += 2) {
+        if (Connections.text(fields.get(i)).equals("role")) {
+          return Connections.text(fields.get(i + 1));
+        }
+      }
+    }
+    return "";
+  }
+}

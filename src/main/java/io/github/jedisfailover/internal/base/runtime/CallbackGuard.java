@@ -1,0 +1,54 @@
+package io.github.jedisfailover.internal.base.runtime;
+
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+
+/**
+ * Calls the application's ports for figures. What they throw is said once a minute: it must not
+ * cost a call its result, or a pool a connection. Thread-safe.
+ */
+public final class CallbackGuard {
+  private static final Log log = Log.of(CallbackGuard.class);
+
+  private final String client;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final WarnPace warnings = new WarnPace(); // under the lock
+
+  /**
+   * @param client or pool, for the log
+   */
+  public CallbackGuard(String client) {
+    this.client = client;
+  }
+
+  public void run(Runnable call) {
+    ask(
+        () -> {
+          call.run();
+          return null;
+        },
+        null);
+  }
+
+  public <T> T ask(Supplier<T> question, T otherwise) {
+    try {
+      return question.get();
+    } catch (RuntimeException | Error e) {
+      failed(e);
+      return otherwise;
+    }
+  }
+
+  private void failed(Throwable e) {
+    boolean due;
+    lock.lock();
+    try {
+      due = warnings.due();
+    } finally {
+      lock.unlock();
+    }
+    if (due) {
+      log.warn("[{}] the application's metrics or call observer failed", client, e);
+    }
+  }
+}

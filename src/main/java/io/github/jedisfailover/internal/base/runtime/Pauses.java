@@ -1,0 +1,23 @@
+package io.github.jedisfailover.internal.base.runtime;
+
+/**
+ * Allows for pauses of this JVM, such as a long garbage collection or a throttled container. A
+ * timeout that expired during a pause says nothing about the server, whose reply may have arrived.
+ */
+public final class Pauses {
+  /** A timer that fires later than this was delayed by a pause. */
+  private static final long LATE_NANOS = 10_000_000;
+
+  private static final long LONGEST_GRACE_NANOS = 200_000_000;
+
+  private Pauses() {}
+
+  /**
+   * How much longer to wait, once, after a timer has fired.
+   *
+   * @param lateNanos how long after its planned time it fired
+   */
+  public static long graceNanos(long lateNanos) {
+    return lateNanos < LATE_NANOS ? 0 : Math.min(lateNanos, LONGEST_GRACE_NANOS);
+  }
+}

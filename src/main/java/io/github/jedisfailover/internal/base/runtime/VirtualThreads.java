@@ -1,0 +1,18 @@
+package io.github.jedisfailover.internal.base.runtime;
+
+/** Tells virtual threads from others, in code that is compiled for Java 17. */
+public final class VirtualThreads {
+  private static final ClassValue<Boolean> VIRTUAL =
+      new ClassValue<>() {
+        @Override
+        protected Boolean computeValue(Class<?> type) {
+          return type.getName().equals("java.lang.VirtualThread");
+        }
+      };
+
+  private VirtualThreads() {}
+
+  public static boolean is(Thread thread) {
+    return VIRTUAL.get(thread.getClass());
+  }
+}

@@ -1,0 +1,173 @@
+package io.github.jedisfailover.internal.base.settings;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.Preset;
+import io.github.jedisfailover.internal.base.text.Spelling;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisClientConfig;
+
+/** The settings of one builder that were given by name. Not thread-safe. */
+public final class NamedSettings {
+  private static final Map<String, Setting> TABLE = byName();
+  private static final Map<String, String> BY_SPELLING =
+      TABLE.keySet().stream().collect(Collectors.toUnmodifiableMap(Spelling::plain, n -> n));
+
+  private final FailoverConfig.Builder client;
+  private final Draft draft;
+
+  /**
+   * @param client filled with what it has
+   */
+  public NamedSettings(FailoverConfig.Builder client) {
+    this.client = client;
+    this.draft = new Draft(client);
+  }
+
+  private static Map<String, Setting> byName() {
+    Map<String, Setting> table = new LinkedHashMap<>();
+    Stream.of(
+            ClientSettings.all(),
+            ConnectionSettings.all(),
+            StoresDraft.settings(
+                "", "Key store file with this client's certificate.", d -> d.login.stores),
+            PoolSettings.all(),
+            MonitorSettings.all())
+        .flatMap(List::stream)
+        .forEach(s -> table.put(s.name(), s));
+    return Collections.unmodifiableMap(table);
+  }
+
+  /** All names. */
+  public static Set<String> names() {
+    return TABLE.keySet();
+  }
+
+  /** Returns {@code callTimeout} for {@code call-timeout}, and an unknown name unchanged. */
+  public static String canonical(String written) {
+    return BY_SPELLING.getOrDefault(Spelling.plain(written.strip()), written);
+  }
+
+  /** The settings that an unknown name may stand for; empty if none is similar. */
+  public static List<String> nearest(String written) {
+    return NearestName.to(written, TABLE.keySet());
+  }
+
+  /** All of them, in the order in which they are taken over. */
+  public static Collection<Setting> table() {
+    return TABLE.values();
+  }
+
+  /** Whether no message may show its value. */
+  public static boolean isSecret(String name) {
+    return TABLE.get(name).isSecret();
+  }
+
+  /** Name and value of what a client works with; no secret. */
+  public static List<String> shown(FailoverConfig config) {
+    return TABLE.values().stream()
+        .filter(Setting::isShown)
+        .map(s -> s.name() + " " + s.in(config))
+        .toList();
+  }
+
+  /**
+   * One that may be changed while the client runs.
+   *
+   * @throws IllegalArgumentException if it is none of those
+   */
+  public static Setting live(String name) {
+    known(name);
+    Setting setting = TABLE.get(name);
+    if (!setting.isLive()) {
+      throw new IllegalArgumentException(
+          name
+              + " must be set before the client starts. Only these can be changed at run time: "
+              + TABLE.values().stream().filter(Setting::isLive).map(Setting::name).toList());
+    }
+    return setting;
+  }
+
+  /**
+   * Takes them over in the order of the table, whatever order the map has: a preset first, so that
+   * the others count more, and limits before what they bound.
+   *
+   * @throws IllegalArgumentException if a name is unknown, or naming setting, rule and value
+   */
+  public void add(Map<String, String> given) {
+    Map<String, String> values = SettingUri.expand(given);
+    values.keySet().forEach(NamedSettings::known);
+    TABLE.forEach(
+        (name, setting) -> {
+          if (values.containsKey(name)) {
+            setting.apply(draft, values.get(name));
+          }
+        });
+  }
+
+  private static void known(String name) {
+    if (!TABLE.containsKey(name)) {
+      List<String> nearest = nearest(name);
+      throw new IllegalArgumentException(
+          "unknown setting '"
+              + name
+              + (nearest.isEmpty()
+                  ? "'. The Configuration page of the manual lists all settings"
+                  : "', did you mean '" + String.join("' or '", nearest) + "'?"));
+    }
+  }
+
+  public void preset(Preset preset) {
+    draft.preset(preset);
+  }
+
+  /** The client's configuration, with what was set by name on top of it. */
+  public FailoverConfig build() {
+    FailoverConfig given = client.nodesFound().build(); // whether they may miss is checked later
+    GenericObjectPoolConfig<Connection> pool = given.poolConfig().clone();
+    draft.pool.forEach(change -> change.accept(pool));
+    return given.toBuilder()
+        .clientConfig(draft.login.nodes(given.clientConfig()))
+        .poolConfig(pool)
+        .readFrom(draft.readFrom(given.readFrom()))
+        .retry(draft.retry(given.retry()))
+        .build();
+  }
+
+  /** How to connect to the Sentinels, on top of what the application configured for them. */
+  public JedisClientConfig sentinelLogin(JedisClientConfig given) {
+    return draft.login.sentinels(given);
+  }
+
+  /** The name of a setting that means nothing without Sentinels; empty if there is none. */
+  public Optional<String> sentinelSetting() {
+    return draft.login.sentinelSetting();
+  }
+
+  public Optional<MonitorConfig> monitor() {
+    return draft.hasMonitor() ? Optional.of(draft.buildMonitor()) : Optional.empty();
+  }
+
+  public List<NodeAddress> sentinels() {
+    return List.copyOf(draft.sentinels);
+  }
+
+  public boolean jmx() {
+    return draft.jmx;
+  }
+
+  public boolean staticNodes() {
+    return draft.staticNodes;
+  }
+}

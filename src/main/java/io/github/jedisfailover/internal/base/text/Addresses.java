@@ -1,0 +1,32 @@
+package io.github.jedisfailover.internal.base.text;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Parses the addresses in settings, where the port is optional. */
+public final class Addresses {
+  private static final int REDIS_PORT = 6379;
+  private static final int SENTINEL_PORT = 26379;
+
+  /** A number alone is a port without its host, which the JDK would take for an IPv4 address. */
+  private static final Pattern HOST = Pattern.compile("(?!\\d+$)[\\w.-]+|\\[[^\\]]+]");
+
+  private Addresses() {}
+
+  /** Parses the address of a Redis server; the default port is 6379. */
+  public static NodeAddress node(String text) {
+    return parse(text, REDIS_PORT);
+  }
+
+  /** Parses the address of a monitor or a Sentinel; the default port is 26379. */
+  public static NodeAddress monitor(String text) {
+    return parse(text, SENTINEL_PORT);
+  }
+
+  private static NodeAddress parse(String text, int defaultPort) {
+    String address = Objects.requireNonNull(text, "address").strip();
+    return NodeAddress.parse(
+        HOST.matcher(address).matches() ? address + ":" + defaultPort : address);
+  }
+}

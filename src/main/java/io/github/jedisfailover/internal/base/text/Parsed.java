@@ -1,0 +1,79 @@
+package io.github.jedisfailover.internal.base.text;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.format.DateTimeParseException;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/** One value out of what a stranger wrote; empty if it cannot be one. */
+public final class Parsed {
+  private static final Pattern DURATION =
+      Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?) *(ns|us|ms|s|m|h|d)", Pattern.CASE_INSENSITIVE);
+
+  /** What has no number of milliseconds fits nowhere. */
+  private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
+
+  private Parsed() {}
+
+  public static Optional<NodeAddress> address(String host, String port) {
+    if (port.isEmpty()) {
+      return Optional.empty(); // absent INFO fields are common, and exceptions are expensive
+    }
+    try {
+      return Optional.of(new NodeAddress(host, Integer.parseInt(port)));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  public static OptionalLong number(String text) {
+    if (text.isEmpty()) {
+      return OptionalLong.empty(); // absent INFO fields are common, and exceptions are expensive
+    }
+    try {
+      return OptionalLong.of(Long.parseLong(text.trim()));
+    } catch (NumberFormatException e) {
+      return OptionalLong.empty();
+    }
+  }
+
+  /**
+   * {@code 500ms}, {@code 1.5s}, {@code 5m}, {@code 1h} or {@code PT2S}, in any case. A number
+   * other than 0 needs a unit: 5 may mean seconds or milliseconds.
+   */
+  public static Optional<Duration> duration(String text) {
+    if (text.equals("0")) {
+      return Optional.of(Duration.ZERO);
+    }
+    Matcher match = DURATION.matcher(text);
+    try {
+      Duration duration =
+          match.matches() ? amount(match.group(1), match.group(2)) : Duration.parse(text);
+      return duration.abs().compareTo(LONGEST) > 0 ? Optional.empty() : Optional.of(duration);
+    } catch (DateTimeParseException | ArithmeticException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static Duration amount(String number, String unit) {
+    Duration one =
+        switch (unit.toLowerCase(Locale.ROOT)) {
+          case "ns" -> Duration.ofNanos(1);
+          case "us" -> Duration.ofNanos(1_000);
+          case "ms" -> Duration.ofMillis(1);
+          case "s" -> Duration.ofSeconds(1);
+          case "m" -> Duration.ofMinutes(1);
+          case "h" -> Duration.ofHours(1);
+          default -> Duration.ofDays(1);
+        };
+    BigDecimal amount = new BigDecimal(number);
+    BigDecimal fraction = amount.remainder(BigDecimal.ONE);
+    return one.multipliedBy(amount.longValue())
+        .plusNanos(fraction.multiply(BigDecimal.valueOf(one.toNanos())).longValue());
+  }
+}

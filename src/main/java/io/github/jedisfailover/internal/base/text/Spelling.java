@@ -1,0 +1,13 @@
+package io.github.jedisfailover.internal.base.text;
+
+import java.util.Locale;
+
+/** Compares the names and keywords of settings regardless of case, hyphens and underscores. */
+public final class Spelling {
+  private Spelling() {}
+
+  /** Returns the same text for {@code readFrom}, {@code read-from} and {@code READ_FROM}. */
+  public static String plain(String word) {
+    return word.replace("_", "").replace("-", "").toLowerCase(Locale.ROOT);
+  }
+}

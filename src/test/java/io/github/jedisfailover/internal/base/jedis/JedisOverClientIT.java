@@ -1,0 +1,115 @@
+package io.github.jedisfailover.internal.base.jedis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Transaction;
+
+class JedisOverClientIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final ReplicatedRedis redis = ReplicatedRedis.start();
+  private final RedisFailoverClient client = redis.client();
+  private final JedisOverClient jedis = new JedisOverClient(client);
+
+  @AfterEach
+  void close() {
+    client.close();
+    redis.close();
+  }
+
+  @Test
+  void nothingThatIsLeftOpenReachesTheNextBorrower() {
+    client.set("k", "v");
+
+    JedisOverClient replies = new JedisOverClient(client);
+    replies.pipelined().get("k");
+    replies.disconnect();
+    assertThat(client.incr("n")).isEqualTo(1);
+
+    JedisOverClient database = new JedisOverClient(client);
+    database.select(3);
+    database.disconnect();
+    assertThat(client.exists("k")).isTrue();
+    assertThat(client.incr("n")).isEqualTo(2); // at the master
+
+    JedisOverClient watching = new JedisOverClient(client);
+    watching.watch("k");
+    watching.disconnect();
+    client.set("k", "w");
+    JedisOverClient next = new JedisOverClient(client);
+    Transaction transaction = next.multi();
+    transaction.incr("n");
+    assertThat(transaction.exec()).containsExactly(3L);
+    next.disconnect();
+  }
+
+  /** Jedis sends it and reads the reply in two steps. */
+  @Test
+  void aReadThatIsUnderWayAtAKillGoesOnAtTheNextMaster() throws Exception {
+    client.set("k", "v"); // leaves a connection for it
+    redis.awaitReplicasInSync();
+    RedisNode master = redis.freezeMaster();
+    FutureTask<String> read = new FutureTask<>(() -> jedis.info("replication"));
+    Thread caller = started(read);
+    await("it waits for its reply")
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(PATIENCE)
+        .until(() -> Arrays.toString(caller.getStackTrace()).contains("SocketInputStream.read"));
+    master.kill();
+    assertThat(read.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("role:master");
+  }
+
+  @Test
+  void aWriteThatIsUnderWayAtAKillEndsAsThoseOfTheClient() {
+    RedisNode master = redis.master();
+    master.command("CLIENT", "PAUSE", "60000", "WRITE");
+    FutureTask<Object> write = new FutureTask<>(() -> jedis.sendCommand(Command.INCR, "n"));
+    started(write);
+    await("the server has it")
+        .pollInterval(Duration.ofMillis(10))
+        .atMost(PATIENCE)
+        .until(() -> master.command("CLIENT", "LIST").toString().contains("cmd=incr"));
+    master.kill();
+    assertThatThrownBy(() -> write.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  private static Thread started(Runnable task) {
+    Thread caller = new Thread(task, "test-call");
+    caller.start();
+    return caller;
+  }
+
+  @Test
+  void commandsThatFollowEachOtherBeforeTheirRepliesStayInOrder() {
+    Connection connection = jedis.getConnection();
+    connection.sendCommand(Command.ECHO, "first");
+    connection.sendCommand(Command.ECHO, "second");
+    assertThat(connection.getBulkReply()).isEqualTo("first");
+    assertThat(connection.getBulkReply()).isEqualTo("second");
+    jedis.disconnect();
+
+    client.rpush("jobs", "a");
+    assertThat((List<?>) jedis.sendBlockingCommand(Command.BLPOP, "jobs", "0")).hasSize(2);
+    assertThat(jedis.sendCommand(() -> "select".getBytes(StandardCharsets.UTF_8), "3"))
+        .isEqualTo("OK".getBytes(StandardCharsets.UTF_8));
+    assertThat(jedis.dbSize()).as("in the database that was chosen").isZero();
+    jedis.disconnect();
+  }
+}

@@ -1,0 +1,54 @@
+package io.github.jedisfailover.internal.base.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
+
+class DaemonThreadsTest {
+  @Test
+  void aLastingThreadSurvivesWhateverItsBodyThrows() throws InterruptedException {
+    AtomicInteger begun = new AtomicInteger();
+    Thread thread;
+    try (DaemonThreads threads = new DaemonThreads("test")) {
+      thread =
+          threads.startLasting(
+              "loop",
+              () -> {
+                if (begun.incrementAndGet() < 3) {
+                  throw new OutOfMemoryError("unable to create native thread");
+                }
+                DaemonThreads.pause(60_000);
+              });
+      await().until(() -> begun.get() == 3);
+      assertThat(thread.isAlive()).isTrue();
+    }
+    thread.join(5_000);
+    assertThat(thread.isAlive()).as("its owner is closed").isFalse();
+  }
+
+  /** As by a listener, or by a library that it calls. */
+  @Test
+  void anInterruptByAnybodyButItsOwnerDoesNotEndIt() throws InterruptedException {
+    AtomicInteger begun = new AtomicInteger();
+    Thread thread;
+    try (DaemonThreads threads = new DaemonThreads("test")) {
+      thread =
+          threads.startLasting(
+              "loop",
+              () -> {
+                begun.incrementAndGet();
+                DaemonThreads.pause(60_000);
+              });
+      for (int i = 1; i <= 3; i++) {
+        int times = i;
+        await().until(() -> begun.get() == times);
+        thread.interrupt();
+      }
+      await().until(() -> begun.get() == 4);
+    }
+    thread.join(5_000);
+    assertThat(thread.isAlive()).as("its owner is closed").isFalse();
+  }
+}
