@@ -633,10 +633,10 @@
         <configuration>
           <excludes>
             <!-- The monitor as a process of its own; it has a jar of its own, see below. -->
-            <exclude>io/github/jedisfailover/internal/process/**</exclude>
+            <exclude>io/github/jedisfailover/internal/program/sentinel/**</exclude>
             <!-- So has the command line. -->
-            <exclude>io/github/jedisfailover/internal/cli/**</exclude>
-            <exclude>io/github/jedisfailover/internal/doctor/**</exclude>
+            <exclude>io/github/jedisfailover/internal/program/cli/**</exclude>
+            <exclude>io/github/jedisfailover/internal/program/doctor/**</exclude>
             <!-- Has written its file. -->
             <exclude>io/github/jedisfailover/integration/spring/PropertiesForEditors.class</exclude>
           </excludes>
@@ -665,7 +665,7 @@
               </descriptors>
               <archive>
                 <manifest>
-                  <mainClass>io.github.jedisfailover.internal.process.Main</mainClass>
+                  <mainClass>io.github.jedisfailover.internal.program.sentinel.Main</mainClass>
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                 </manifest>
               </archive>
@@ -683,7 +683,7 @@
               </descriptors>
               <archive>
                 <manifest>
-                  <mainClass>io.github.jedisfailover.internal.cli.Main</mainClass>
+                  <mainClass>io.github.jedisfailover.internal.program.cli.Main</mainClass>
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                 </manifest>
               </archive>
@@ -766,7 +766,7 @@
                   <arg value="-XX:+UseSerialGC"/>
                   <arg value="-cp"/>
                   <arg value="${jar}"/>
-                  <arg value="io.github.jedisfailover.internal.process.Rehearsal"/>
+                  <arg value="io.github.jedisfailover.internal.program.sentinel.Rehearsal"/>
                   <arg value="${rehearsal}"/>
                 </exec>
               </target>

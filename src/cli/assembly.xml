@@ -18,7 +18,7 @@
       <excludes>
         <exclude>io/github/jedisfailover/integration/**</exclude>
         <exclude>io/github/jedisfailover/testing/**</exclude>
-        <exclude>io/github/jedisfailover/internal/process/**</exclude>
+        <exclude>io/github/jedisfailover/internal/program/sentinel/**</exclude>
       </excludes>
     </fileSet>
     <fileSet>

@@ -21,7 +21,7 @@
         <include>io/github/jedisfailover/internal/failover/**</include>
         <include>io/github/jedisfailover/internal/listener/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
-        <include>io/github/jedisfailover/internal/process/**</include>
+        <include>io/github/jedisfailover/internal/program/sentinel/**</include>
         <include>io/github/jedisfailover/internal/base/runtime/**</include>
         <include>io/github/jedisfailover/internal/store/**</include>
         <include>io/github/jedisfailover/internal/base/text/**</include>

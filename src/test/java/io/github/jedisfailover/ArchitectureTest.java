@@ -118,6 +118,29 @@ class ArchitectureTest {
               "topology"),
           row("internal.base.runtime", "topology", "event"),
           row("internal.base.jedis", "exceptions"),
+          row("internal.program.cli.console"),
+          row(
+              "internal.program.cli.deployment",
+              "config",
+              "internal.base.connection",
+              "internal.base.runtime",
+              "internal.base.settings",
+              "internal.base.text",
+              "internal.program.cli.console",
+              "internal.program.doctor",
+              "topology"),
+          row(
+              "internal.program.cli.settle",
+              "internal.base.connection",
+              "internal.base.runtime",
+              "internal.base.text",
+              "internal.program.cli.console",
+              "internal.program.cli.deployment",
+              "internal.program.doctor",
+              "topology"),
+          row("internal.program.sentinel.conf.option", "internal.failover"),
+          row("internal.program.sentinel.log", "internal.base.runtime", "internal.failover"),
+          row("internal.program.sentinel.script", "internal.base.runtime", "internal.failover"),
           row("internal.shared", "internal.base.runtime"),
           row(
               "internal.base.settings",
@@ -167,12 +190,16 @@ class ArchitectureTest {
               "internal.base.runtime",
               "topology"),
           row("internal.wire", "internal.base.text", "internal.failover", "topology"),
-          row("internal.process.conf", "internal.failover", "topology"),
           row(
-              "internal.process.tls",
-              "internal.process.conf",
+              "internal.program.sentinel.conf",
+              "internal.failover",
+              "topology",
+              "internal.program.sentinel.conf.option"),
+          row(
+              "internal.program.sentinel.tls",
               "internal.base.connection",
-              "internal.base.runtime"),
+              "internal.base.runtime",
+              "internal.program.sentinel.conf.option"),
           row(
               "internal.monitor",
               "internal.failover",
@@ -189,11 +216,11 @@ class ArchitectureTest {
               "internal.base.text",
               "internal.monitor.link"),
           row(
-              "internal.process",
+              "internal.program.sentinel",
               "internal.failover",
-              "internal.process.conf",
+              "internal.program.sentinel.conf",
               "internal.monitor",
-              "internal.process.tls",
+              "internal.program.sentinel.tls",
               "internal.base.runtime",
               "topology",
               "internal.store",
@@ -203,19 +230,23 @@ class ArchitectureTest {
               "internal.listener.acl",
               "internal.listener.commands",
               "metrics",
-              "internal.monitor.link"),
-          row("internal.doctor", "internal.base.text", "topology"),
+              "internal.monitor.link",
+              "internal.program.sentinel.log",
+              "internal.program.sentinel.script",
+              "internal.program.sentinel.conf.option"),
+          row("internal.program.doctor", "internal.base.text", "topology"),
           row(
-              "internal.cli",
+              "internal.program.cli",
               "internal.base.text",
               "", // the client itself
-              "internal.doctor",
-              "internal.base.settings",
+              "internal.program.doctor",
               "internal.base.runtime",
               "config",
               "exceptions",
               "topology",
-              "internal.base.connection"),
+              "internal.program.cli.console",
+              "internal.program.cli.deployment",
+              "internal.program.cli.settle"),
           row(
               "internal.pool",
               "internal.shared",
@@ -384,7 +415,10 @@ class ArchitectureTest {
 
   @Test
   void theDoctorsRulesArePure() {
-    pure("internal.doctor", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
+    pure(
+        "internal.program.doctor",
+        List.of(HA + ".topology", HA + ".internal.base.text"),
+        List.of());
   }
 
   @Test
@@ -420,7 +454,10 @@ class ArchitectureTest {
 
   @Test
   void theConfigFileFormatIsPure() {
-    pure("internal.process.conf", List.of(HA + ".topology", HA + ".internal.failover"), List.of());
+    pure(
+        "internal.program.sentinel.conf",
+        List.of(HA + ".topology", HA + ".internal.failover"),
+        List.of());
   }
 
   @Test
@@ -566,7 +603,7 @@ class ArchitectureTest {
   void picocliStaysInTheCommandLine() {
     noClasses()
         .that()
-        .resideOutsideOfPackage(HA + ".internal.cli..")
+        .resideOutsideOfPackage(HA + ".internal.program.cli..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("picocli..")

@@ -21,8 +21,7 @@ import org.junit.jupiter.api.Test;
  * Sentinel program's jar has rooms of its choice: all that it runs through.
  */
 class JarContentsTest {
-  private static final Pattern PROGRAMS =
-      Pattern.compile(".*\\.internal\\.(process|cli|doctor)(\\..*)?");
+  private static final Pattern PROGRAMS = Pattern.compile(".*\\.internal\\.program(\\..*)?");
 
   @Test
   void eachClassOfTheLibraryIsReachedFromTheApi() {
@@ -50,7 +49,7 @@ class JarContentsTest {
   void theSentinelProgramHasEachRoomThatItReaches() throws IOException {
     String assembly = Files.readString(Path.of("src/sentinel/assembly.xml"));
     Set<String> missing = new TreeSet<>();
-    for (JavaClass c : reachedFrom(c -> c.getName().endsWith(".process.Main"), c -> true)) {
+    for (JavaClass c : reachedFrom(c -> c.getName().endsWith(".sentinel.Main"), c -> true)) {
       String room = c.getPackageName().replace('.', '/');
       while (!assembly.contains("<include>" + room + "/**</include>") && room.contains("/")) {
         room = room.substring(0, room.lastIndexOf('/'));

@@ -24,7 +24,7 @@ class LogLinesTest {
       Pattern.compile("log\\.(info|warn|error)\\(\\s*\"((?:[^\"\\\\]|\\\\.)*)\"");
 
   /** Programs and tests have a log of their own; Spring's part is told on its page. */
-  private static final Pattern ELSEWHERE = Pattern.compile("/(process|cli|testing|spring)/");
+  private static final Pattern ELSEWHERE = Pattern.compile("/(program|testing|spring)/");
 
   private static Stream<String> sources() {
     try (Stream<Path> files = Files.walk(Path.of("src/main/java/io/github/jedisfailover"))) {

@@ -29,7 +29,7 @@ class NativeImageMetadataTest {
 
   /** They need not be told: not in the jar, or done by Spring's own preparation. */
   private static final Set<String> ELSEWHERE =
-      Set.of("internal.process", "internal.cli", "integration.spring");
+      Set.of("internal.program.sentinel", "internal.program.cli", "integration.spring");
 
   /** No image has the agent's class, and that is what the question is for. */
   private static final String AGENT = HA + ".integration.opentelemetry.AgentCheck";

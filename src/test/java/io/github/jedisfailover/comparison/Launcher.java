@@ -18,7 +18,7 @@ import redis.clients.jedis.Jedis;
  * A packaged jar could be missing or older than the classes.
  */
 final class Launcher {
-  private static final String MAIN_CLASS = "io.github.jedisfailover.internal.process.Main";
+  private static final String MAIN_CLASS = "io.github.jedisfailover.internal.program.sentinel.Main";
 
   private Launcher() {}
 

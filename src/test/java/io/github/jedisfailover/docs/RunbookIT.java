@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
-import io.github.jedisfailover.internal.cli.Printed;
+import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;

@@ -36,7 +36,7 @@ class MatrixIT {
           HA + "client.DurableWritesIT#withoutCopiesNothingIsConfirmed",
           HA + "client.DurableQueueIT",
           HA + "internal.routing.StreamedWritesIT",
-          HA + "internal.process.conf.ServerOptionsIT");
+          HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
   /** The same at length, the data rules, and what the servers say of their commands. */
   private static final List<String> ALL =
@@ -57,7 +57,7 @@ class MatrixIT {
               "client.TransactionIT",
               "client.SubscriptionIT",
               "internal.monitor.link.RoleChangeIT",
-              "internal.process.conf.ServerOptionsIT",
+              "internal.program.sentinel.conf.ServerOptionsIT",
               "internal.routing.ServerFlagsIT",
               "internal.routing.SideEffectsIT",
               "client.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",

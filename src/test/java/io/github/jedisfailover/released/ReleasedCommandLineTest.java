@@ -2,7 +2,7 @@ package io.github.jedisfailover.released;
 
 import static java.util.Locale.ROOT;
 
-import io.github.jedisfailover.internal.cli.CommandLineModel;
+import io.github.jedisfailover.internal.program.cli.CommandLineModel;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.ArgSpec;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.released;
 
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.internal.process.Main;
+import io.github.jedisfailover.internal.program.sentinel.Main;
 import io.github.jedisfailover.testing.FreePorts;
 import java.io.IOException;
 import java.nio.file.Files;

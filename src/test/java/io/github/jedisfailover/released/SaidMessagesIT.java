@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 class SaidMessagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
-  private static final String COMMAND_LINE = "io.github.jedisfailover.internal.cli.Main";
+  private static final String COMMAND_LINE = "io.github.jedisfailover.internal.program.cli.Main";
 
   /** Those that name a node. Observers look at the channel alone of all others. */
   private static final Set<String> EVENTS = Set.of("$+switch-master", "$+promoted-slave");

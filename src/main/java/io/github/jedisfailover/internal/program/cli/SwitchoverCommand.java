@@ -1,0 +1,104 @@
+package io.github.jedisfailover.internal.program.cli;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.cli.deployment.Collector;
+import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** A planned change of the master, by the monitors. */
+@Command(
+    name = "switchover",
+    description = {
+      "Makes a replica the master through the monitors, without losing writes.",
+      "Writes are paused until the replica has caught up. The command waits for"
+          + " the switchover and prints how long writes were paused."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "",
+      "Redis Sentinels do not support --to, and their switchover can lose writes.",
+      "",
+      "Examples:",
+      "  jedis-failover switchover --sentinels 10.0.1.1:26379",
+      "  jedis-failover switchover -s m1:26379 --to 10.0.0.2:6379 --json"
+    })
+final class SwitchoverCommand implements Callable<Integer> {
+  private final CliEnvironment around;
+  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
+  private boolean json;
+
+  @Option(
+      names = "--to",
+      paramLabel = "HOST:PORT",
+      description = "The replica to promote (default: the best one).")
+  private String to;
+
+  SwitchoverCommand(CliEnvironment around) {
+    this.around = around;
+  }
+
+  @Override
+  public Integer call() {
+    DeploymentAccess named = DeploymentReader.read(connection, around.environment());
+    if (named.monitors().isEmpty()) {
+      throw new ExitException(
+          Exit.USAGE,
+          "switchover needs --sentinels, because the monitors perform it. For a group"
+              + " without monitors, use promote.");
+    }
+    Optional<NodeAddress> wanted = Optional.ofNullable(to).map(NodeAddress::parse);
+    DeploymentAccess target = watched(named);
+    try (RedisFailoverClient client = client(target)) {
+      Optional<NodeAddress> from = master(client);
+      GapProbe.Gap gap =
+          GapProbe.during(
+              client, () -> wanted.ifPresentOrElse(client::switchover, client::switchover));
+      NodeAddress now =
+          master(client)
+              .orElseThrow(
+                  () ->
+                      new ExitException(
+                          Exit.REFUSED,
+                          "The new master was lost right after the switchover. Run status."));
+      new Change("switchover", target.group(), from, now, gap, List.of())
+          .tell(around.terminal(), json);
+      return Exit.FINE;
+    }
+  }
+
+  private static DeploymentAccess watched(DeploymentAccess named) {
+    try (Collector collector = new Collector(named)) {
+      return collector.watched(collector.look());
+    }
+  }
+
+  private static Optional<NodeAddress> master(RedisFailoverClient client) {
+    return client.topology().current().master().map(NodeView::address);
+  }
+
+  private static RedisFailoverClient client(DeploymentAccess target) {
+    RedisFailoverClient.Builder builder =
+        RedisFailoverClient.builder()
+            .settings(target.settings())
+            .clientName("cli")
+            .sentinels(target.monitors().toArray(NodeAddress[]::new));
+    if (!target.nodes().isEmpty()) {
+      builder.nodes(target.nodes().toArray(NodeAddress[]::new));
+    }
+    return builder.build();
+  }
+}

@@ -1,0 +1,269 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Asks everybody at the same time, then those that the answers name. Used by one thread. */
+public final class Collector implements AutoCloseable {
+  private static final String NAME = "jedis-failover-cli";
+
+  /** A named node's replicas, and the replicas of those; more is no group. */
+  private static final int ROUNDS = 4;
+
+  private static final int MOST = 200;
+
+  private DeploymentAccess target;
+  private final MonotonicClock clock = MonotonicClock.SYSTEM;
+  private final DaemonThreads threads = new DaemonThreads("cli");
+  private final BriefTalks nodeTalks;
+  private final BriefTalks monitorTalks;
+  private final BriefTalks anonymousTalks;
+
+  public Collector(DeploymentAccess target) {
+    this.target = target;
+    this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
+    this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
+    this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
+  }
+
+  private JedisClientConfig config(JedisClientConfig login) {
+    return new LinkConfig(login, NAME, target.timeoutMillis(), target.timeoutMillis());
+  }
+
+  /** Roles, offsets and opinions. */
+  public Facts look() {
+    return collect(false, Duration.ZERO);
+  }
+
+  /**
+   * Settings too.
+   *
+   * @param sample how long to watch what is written and read; zero: not at all
+   */
+  public Facts examine(Duration sample) {
+    return collect(true, sample);
+  }
+
+  /**
+   * The deployment with the group that was looked at.
+   *
+   * @throws ExitException if the monitors watch other groups only, or are all Redis servers
+   */
+  public DeploymentAccess watched(Facts facts) {
+    if (facts.monitors().stream().allMatch(m -> m.problem().equals(MonitorFacts.NOT_A_MONITOR))) {
+      throw new ExitException(
+          Exit.UNREACHABLE,
+          target.monitors().get(0)
+              + " is a Redis server, not a monitor. Give --sentinels the port of a monitor"
+              + " (usually 26379).");
+    }
+    GroupChoice.check(facts.group(), facts.monitors());
+    return target;
+  }
+
+  /** What else there is, for those who did not name a group; empty if nothing. */
+  public String others(Facts facts) {
+    return target.groupNamed() ? "" : GroupChoice.others(facts.group(), facts.monitors());
+  }
+
+  /** A group that nobody named is the only one that they watch. */
+  private Map<NodeAddress, MonitorFacts> monitors() {
+    Map<NodeAddress, MonitorFacts> answers = rounds(target.monitors(), this::monitor, this::peers);
+    Optional<String> only =
+        target.groupNamed() ? Optional.empty() : GroupChoice.instead(answers.values());
+    if (only.isEmpty()) {
+      return answers;
+    }
+    target = target.of(only.get());
+    return rounds(target.monitors(), this::monitor, this::peers);
+  }
+
+  private Facts collect(boolean settingsToo, Duration sample) {
+    Map<NodeAddress, MonitorFacts> monitors = monitors();
+    Set<NodeAddress> announced = new LinkedHashSet<>();
+    monitors.values().forEach(m -> watched(m).forEach(announced::add));
+    List<NodeAddress> first = new ArrayList<>(target.nodes());
+    announced.stream().filter(a -> !first.contains(a)).forEach(first::add);
+    Map<NodeAddress, NodeFacts> nodes =
+        rounds(
+            first,
+            n -> node(n, settingsToo),
+            n -> {
+              List<NodeAddress> named = named(n).toList();
+              announced.addAll(named);
+              return named.stream();
+            });
+    List<NodeFacts> all =
+        nodes.values().stream()
+            .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
+            .toList();
+    Facts facts =
+        new Facts(target.group(), all, List.copyOf(monitors.values()))
+            .withOpenMonitors(settingsToo ? open(monitors) : List.of());
+    return sample.isZero() ? facts : facts.watched(rate(facts, sample), read(facts));
+  }
+
+  /** The monitors that also serve a connection that has not authenticated. */
+  private List<MonitorFacts> open(Map<NodeAddress, MonitorFacts> monitors) {
+    List<NodeAddress> watching =
+        monitors.keySet().stream().filter(a -> monitors.get(a).knowsGroup()).toList();
+    return together(watching, a -> monitor(anonymousTalks, a)).values().stream()
+        .filter(MonitorFacts::answered)
+        .toList();
+  }
+
+  private Stream<NodeAddress> peers(MonitorFacts monitor) {
+    return monitor.peers().stream().flatMap(p -> MonitorFacts.address(p).stream());
+  }
+
+  private static Stream<NodeAddress> watched(MonitorFacts monitor) {
+    return Stream.concat(Stream.of(monitor.master()), monitor.replicas().stream())
+        .flatMap(i -> MonitorFacts.address(i).stream());
+  }
+
+  private static Stream<NodeAddress> named(NodeFacts node) {
+    return Stream.concat(
+        node.info().masterAddress().stream().filter(a -> !a.equals(NodeFacts.NOBODY)),
+        node.info().replicas().stream().map(NodeInfo.Replica::address));
+  }
+
+  /** Until an answer names nobody new. */
+  private <T> Map<NodeAddress, T> rounds(
+      Collection<NodeAddress> first,
+      Function<NodeAddress, T> question,
+      Function<T, Stream<NodeAddress>> names) {
+    Map<NodeAddress, T> answers = new LinkedHashMap<>();
+    Collection<NodeAddress> next = first;
+    for (int i = 0; i < ROUNDS && !next.isEmpty(); i++) {
+      Map<NodeAddress, T> fresh = together(next, question);
+      answers.putAll(fresh);
+      next =
+          fresh.values().stream()
+              .flatMap(names)
+              .filter(a -> !answers.containsKey(a))
+              .distinct()
+              .limit(Math.max(0, MOST - answers.size()))
+              .toList();
+    }
+    return answers;
+  }
+
+  private <T> Map<NodeAddress, T> together(
+      Collection<NodeAddress> whom, Function<NodeAddress, T> question) {
+    Map<NodeAddress, CompletableFuture<T>> slots = new LinkedHashMap<>();
+    for (NodeAddress address : whom) {
+      CompletableFuture<T> slot = new CompletableFuture<>();
+      slots.put(address, slot);
+      threads.start("ask-" + address, () -> fill(slot, () -> question.apply(address)));
+    }
+    Map<NodeAddress, T> answers = new LinkedHashMap<>();
+    slots.forEach((address, slot) -> answers.put(address, slot.join()));
+    return answers;
+  }
+
+  /** Each question ends by itself: all its waits are bounded. */
+  private static <T> void fill(CompletableFuture<T> slot, Supplier<T> question) {
+    try {
+      slot.complete(question.get());
+    } catch (RuntimeException | Error e) {
+      slot.completeExceptionally(e);
+    }
+  }
+
+  private MonitorFacts monitor(NodeAddress monitor) {
+    return monitor(monitorTalks, monitor);
+  }
+
+  private MonitorFacts monitor(BriefTalks talks, NodeAddress monitor) {
+    try {
+      return talks.ask(monitor, c -> new MonitorQuestions(c, target.group()).ask(monitor));
+    } catch (JedisException e) {
+      return MonitorFacts.silent(
+          monitor, MonitorQuestions.host(monitor), Connections.reason(e), refuses(e));
+    }
+  }
+
+  private NodeFacts node(NodeAddress node, boolean settingsToo) {
+    try {
+      return nodeTalks.askAgainIfDropped(
+          node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
+    } catch (JedisException e) {
+      return NodeFacts.silent(node, Connections.reason(e), refuses(e));
+    }
+  }
+
+  /** A reply, if not the one that was wanted. */
+  private static boolean refuses(JedisException e) {
+    return e instanceof JedisDataException;
+  }
+
+  /** Growth of the master's stream. */
+  private OptionalLong rate(Facts facts, Duration sample) {
+    OptionalLong before = offset(facts);
+    long start = clock.nanos();
+    if (before.isEmpty() || !DaemonThreads.pause(sample.toMillis())) {
+      return OptionalLong.empty();
+    }
+    OptionalLong after = offset(facts);
+    double seconds = (clock.nanos() - start) / 1e9;
+    return after.isEmpty()
+        ? after
+        : OptionalLong.of(
+            Math.max(0, Math.round((after.getAsLong() - before.getAsLong()) / seconds)));
+  }
+
+  /** Replicas that have looked keys up since they were asked. */
+  private List<NodeAddress> read(Facts facts) {
+    Map<NodeAddress, Long> before = new HashMap<>();
+    facts.replicas().forEach(r -> before.put(r.address(), r.lookups()));
+    return together(before.keySet(), n -> node(n, false)).values().stream()
+        .filter(r -> r.replica() && r.lookups() > before.get(r.address()))
+        .map(NodeFacts::address)
+        .sorted()
+        .toList();
+  }
+
+  private OptionalLong offset(Facts facts) {
+    return facts.master().stream()
+        .map(m -> node(m.address(), false))
+        .filter(NodeFacts::answered)
+        .mapToLong(NodeFacts::offset)
+        .findFirst();
+  }
+
+  @Override
+  public void close() {
+    nodeTalks.close();
+    monitorTalks.close();
+    anonymousTalks.close();
+    threads.close();
+  }
+}

@@ -1,0 +1,105 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import java.nio.file.Path;
+import picocli.CommandLine.Option;
+
+/** Which deployment, and how to get in. The environment has the rest. */
+public final class ConnectionOptions {
+  public static final String URI = "JEDIS_FAILOVER_URI";
+  public static final String PASSWORD = "JEDIS_FAILOVER_PASSWORD";
+  public static final String SENTINEL_PASSWORD = "JEDIS_FAILOVER_SENTINEL_PASSWORD";
+  public static final String TRUST_STORE_PASSWORD = "JEDIS_FAILOVER_TRUST_STORE_PASSWORD";
+  static final String KEY_STORE_PASSWORD = "JEDIS_FAILOVER_KEY_STORE_PASSWORD";
+
+  @Option(
+      names = {"-s", "--sentinels", "--monitors"},
+      paramLabel = "HOST:PORT,...",
+      description = "Monitors or Redis Sentinels. One is enough to discover the others.")
+  public String sentinels;
+
+  @Option(
+      names = {"-n", "--nodes"},
+      paramLabel = "HOST:PORT,...",
+      description = "Redis servers, instead of monitors or in addition to them.")
+  public String nodes;
+
+  @Option(
+      names = {"-m", "--master-name"},
+      paramLabel = "NAME",
+      description = "Master name (default: the only monitored one, otherwise mymaster).")
+  public String masterName;
+
+  @Option(
+      names = {"-u", "--uri"},
+      paramLabel = "URI",
+      description =
+          "The client's redis+failover:// URI. If it contains a password, set "
+              + URI
+              + " instead, because other users can read arguments.")
+  public String uri;
+
+  @Option(
+      names = "--user",
+      paramLabel = "NAME",
+      description = "ACL user on the Redis servers (default: the default user).")
+  public String user;
+
+  @Option(
+      names = "--password-file",
+      paramLabel = "FILE",
+      description = "File whose first line is the Redis password. Alternative: " + PASSWORD + ".")
+  public Path passwordFile;
+
+  @Option(names = "--ask-password", description = "Prompt for the Redis password.")
+  public boolean askPassword;
+
+  @Option(names = "--sentinel-user", paramLabel = "NAME", description = "ACL user on the monitors.")
+  String sentinelUser;
+
+  @Option(
+      names = "--sentinel-password-file",
+      paramLabel = "FILE",
+      description =
+          "File whose first line is the monitors' password. Alternative: "
+              + SENTINEL_PASSWORD
+              + ".")
+  Path sentinelPasswordFile;
+
+  @Option(names = "--tls", description = "Use TLS for the Redis servers.")
+  boolean tls;
+
+  @Option(names = "--sentinel-tls", description = "Use TLS for the monitors.")
+  boolean sentinelTls;
+
+  @Option(
+      names = "--tls-verify",
+      paramLabel = "MODE",
+      description = "Certificate check: full (default), ca (no host name check) or insecure.")
+  public String tlsVerify;
+
+  @Option(
+      names = "--trust-store",
+      paramLabel = "FILE",
+      description =
+          "Key store with the trusted certificates. Password: " + TRUST_STORE_PASSWORD + ".")
+  Path trustStore;
+
+  @Option(
+      names = "--key-store",
+      paramLabel = "FILE",
+      description = "Key store with the client certificate. Password: " + KEY_STORE_PASSWORD + ".")
+  Path keyStore;
+
+  @Option(
+      names = "--address-map",
+      paramLabel = "ANNOUNCED=ACTUAL,...",
+      description = "Addresses to connect to instead of the announced ones (NAT, containers).")
+  String addressMap;
+
+  @Option(
+      names = "--timeout",
+      paramLabel = "TIME",
+      defaultValue = "2s",
+      description = "Connect and read timeout (default: ${DEFAULT-VALUE}).")
+  public String timeout;
+}

@@ -1,0 +1,59 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
+
+/**
+ * Which deployment, and how to get in.
+ *
+ * @param group name of the master
+ * @param groupNamed whether it was chosen, and is not only the usual one
+ * @param monitors as they were named; none if they were not
+ * @param nodes as they were named
+ * @param settings the same for the library's builders, without monitors and nodes
+ */
+public record DeploymentAccess(
+    String group,
+    boolean groupNamed,
+    List<NodeAddress> monitors,
+    List<NodeAddress> nodes,
+    JedisClientConfig nodeLogin,
+    JedisClientConfig monitorLogin,
+    Map<String, String> settings,
+    int timeoutMillis) {
+  /** One node more. */
+  public DeploymentAccess with(NodeAddress node) {
+    List<NodeAddress> more = new ArrayList<>(nodes);
+    more.add(node);
+    return new DeploymentAccess(
+        group, groupNamed, monitors, more, nodeLogin, monitorLogin, settings, timeoutMillis);
+  }
+
+  /** Another group of the same monitors. */
+  DeploymentAccess of(String name) {
+    Map<String, String> renamed = new HashMap<>(settings);
+    renamed.put("masterName", name);
+    return new DeploymentAccess(
+        name, true, monitors, nodes, nodeLogin, monitorLogin, renamed, timeoutMillis);
+  }
+
+  /** The monitors' TLS settings and address mapping, without credentials. */
+  JedisClientConfig anonymousMonitorLogin() {
+    return DefaultJedisClientConfig.builder()
+        .ssl(monitorLogin.isSsl())
+        .sslOptions(monitorLogin.getSslOptions())
+        .hostAndPortMapper(monitorLogin.getHostAndPortMapper())
+        .build();
+  }
+
+  /** Without passwords. */
+  @Override
+  public String toString() {
+    return "Target[" + group + " " + monitors + " " + nodes + "]";
+  }
+}

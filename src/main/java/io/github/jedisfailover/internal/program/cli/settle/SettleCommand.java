@@ -1,0 +1,213 @@
+package io.github.jedisfailover.internal.program.cli.settle;
+
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.cli.console.Json;
+import io.github.jedisfailover.internal.program.cli.deployment.Collector;
+import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
+import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** People decide whose data count, where the monitors cannot. */
+@Command(
+    name = "settle",
+    description = {
+      "Shows the data on each node, or forces a node to be the master.",
+      "Use it if too few monitors are left, if the monitors wait for a node that will not return,"
+          + " or after restoring a backup. Data that exists only on other"
+          + " nodes is saved to a file first. Without a node argument, nothing is changed."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "",
+      "To restore the saved keys without overwriting existing ones, run:",
+      "  redis-cli -h HOST -p PORT --pipe < FILE",
+      "",
+      "Examples:",
+      "  jedis-failover settle --sentinels 10.0.1.1:26379",
+      "  jedis-failover settle 10.0.0.2:6379 --sentinels 10.0.1.1:26379"
+    })
+public final class SettleCommand implements Callable<Integer> {
+  private static final int VALUE_MILLIS = 60_000;
+
+  private final CliEnvironment around;
+  private final MonotonicClock clock = MonotonicClock.SYSTEM;
+  @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+  @Parameters(
+      arity = "0..1",
+      paramLabel = "HOST:PORT",
+      description = "The node that becomes the master and whose data is kept.")
+  private String node;
+
+  @Option(
+      names = "--save-to",
+      paramLabel = "DIRECTORY",
+      defaultValue = ".",
+      description = "Where to save the other nodes' data (default: the current directory).")
+  private Path directory;
+
+  @Option(
+      names = "--force",
+      description = "Continue even if a check fails or data cannot be saved.")
+  private boolean force;
+
+  @Option(names = "--json", description = "Print one JSON object instead of text.")
+  private boolean json;
+
+  public SettleCommand(CliEnvironment around) {
+    this.around = around;
+  }
+
+  @Override
+  public Integer call() {
+    DeploymentAccess named = DeploymentReader.read(connection, around.environment());
+    if (named.monitors().isEmpty()) {
+      throw new ExitException(
+          Exit.USAGE,
+          "settle needs --sentinels, because the monitors announce the new master."
+              + " For a group without monitors, use promote.");
+    }
+    NodeAddress next = node == null ? null : NodeAddress.parse(node);
+    try (Collector collector = new Collector(next == null ? named : named.with(next))) {
+      Facts facts = collector.look();
+      DeploymentAccess target = collector.watched(facts);
+      if (facts.watching().isEmpty()) {
+        throw new ExitException(
+            Exit.UNREACHABLE,
+            "No monitor that watches '"
+                + target.group()
+                + "' is reachable. Start at least one application that hosts a monitor.");
+      }
+      if (next == null) {
+        show(target, facts);
+        return Exit.FINE;
+      }
+      check(facts, next);
+      List<String> risks = new ArrayList<>(SettleChecks.risks(facts));
+      List<DataFile.Saved> saved = save(target, facts, next, risks);
+      settle(target, facts, next, saved, risks, collector);
+      return Exit.FINE;
+    }
+  }
+
+  private void show(DeploymentAccess target, Facts facts) {
+    SettleText text = new SettleText(facts, clock.wallNow());
+    List<String> risks = SettleChecks.risks(facts);
+    if (json) {
+      Map<String, Object> all = new LinkedHashMap<>();
+      all.put("command", "settle");
+      all.put("group", target.group());
+      all.put("status", Exit.FINE);
+      all.put("nodes", text.json());
+      all.put("risks", risks);
+      around.terminal().out().println(Json.text(all));
+    } else {
+      text.lines(target, risks, around.terminal()).forEach(around.terminal().out()::println);
+    }
+    around.terminal().out().flush();
+  }
+
+  private void check(Facts facts, NodeAddress next) {
+    NodeFacts chosen = chosen(facts, next);
+    SettleChecks.impossible(chosen).ifPresent(SettleCommand::refuse);
+    if (!force) {
+      SettleChecks.doubt(facts, chosen)
+          .ifPresent(d -> refuse(d + ". To continue anyway, add --force."));
+    }
+  }
+
+  private static NodeFacts chosen(Facts facts, NodeAddress next) {
+    return facts.nodes().stream()
+        .filter(n -> n.address().equals(next))
+        .findFirst()
+        .orElseThrow(
+            () ->
+                new ExitException(
+                    Exit.USAGE,
+                    "Unknown node. Use one of the addresses that the monitors know: "
+                        + known(facts)));
+  }
+
+  private static void refuse(String why) {
+    throw new ExitException(Exit.REFUSED, why);
+  }
+
+  /**
+   * @param risks gets what is lost, if that was forced
+   */
+  private List<DataFile.Saved> save(
+      DeploymentAccess target, Facts facts, NodeAddress next, List<String> risks) {
+    List<DataFile.Saved> saved = new ArrayList<>();
+    try (BriefTalks talks =
+        new BriefTalks(
+            new LinkConfig(
+                target.nodeLogin(), "jedis-failover-cli", target.timeoutMillis(), VALUE_MILLIS))) {
+      for (NodeFacts loser : DivergedDatasets.losers(chosen(facts, next), facts)) {
+        try {
+          saved.add(DataFile.save(talks, loser, directory, clock));
+        } catch (JedisException | UncheckedIOException e) {
+          String why = e instanceof JedisException j ? Connections.reason(j) : e.getMessage();
+          if (!force) {
+            refuse(
+                "Nothing was changed, because the data on "
+                    + loser.address()
+                    + " would be lost and cannot be saved: "
+                    + why
+                    + ". To continue without saving it, add --force.");
+          }
+          risks.add("The data on " + loser.address() + " was not saved and is lost: " + why);
+        }
+      }
+    }
+    return saved;
+  }
+
+  private void settle(
+      DeploymentAccess target,
+      Facts before,
+      NodeAddress next,
+      List<DataFile.Saved> saved,
+      List<String> risks,
+      Collector collector) {
+    List<NodeAddress> monitors = before.watching().stream().map(MonitorFacts::address).toList();
+    long start = clock.millis();
+    new SettleRequest(target).give(monitors, next);
+    new SettleResult(
+            target.group(),
+            before.named(),
+            next,
+            clock.millis() - start,
+            saved,
+            risks,
+            before.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList(),
+            ReplicaCatchUp.missing(collector, known(before), next))
+        .tell(around.terminal(), json);
+  }
+
+  private static List<NodeAddress> known(Facts facts) {
+    return facts.nodes().stream().map(NodeFacts::address).toList();
+  }
+}

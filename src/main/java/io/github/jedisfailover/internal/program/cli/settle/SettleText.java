@@ -1,0 +1,154 @@
+package io.github.jedisfailover.internal.program.cli.settle;
+
+import io.github.jedisfailover.internal.program.cli.console.ServerProblem;
+import io.github.jedisfailover.internal.program.cli.console.Table;
+import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.internal.program.cli.console.Wrapped;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.format.DateTimeFormatter;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.stream.Collectors;
+
+/** What each node holds, for those who have to choose. */
+final class SettleText {
+  private static final String UNKNOWN = "-";
+  private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");
+  private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm");
+
+  private final Facts facts;
+  private final Instant now;
+
+  SettleText(Facts facts, Instant now) {
+    this.facts = facts;
+    this.now = now;
+  }
+
+  List<String> lines(DeploymentAccess target, List<String> risks, Terminal terminal) {
+    List<String> lines = new ArrayList<>();
+    List<String> rows = table().lines();
+    lines.add(terminal.strong(rows.get(0)));
+    lines.addAll(rows.subList(1, rows.size()));
+    lines.add("");
+    List<NodeFacts> sides = DivergedDatasets.different(facts);
+    if (sides.size() == 1) {
+      lines.add(
+          Wrapped.text(
+              sides.get(0).address() + " has all the data of the other reachable nodes.", "", ""));
+    } else if (sides.size() > 1) {
+      String names = sides.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
+      lines.add(Wrapped.text("These nodes may each have data that others lack: " + names, "", ""));
+    }
+    risks.forEach(r -> lines.add(terminal.bad(Wrapped.text(r, "! ", "  "))));
+    lines.add("");
+    lines.add("Nothing was changed. To make a node the master, run the command below.");
+    lines.add("It first saves data that exists only on other nodes to the current directory.");
+    List<NodeFacts> candidates = sides.isEmpty() ? facts.answering() : sides; // all may be empty
+    for (NodeFacts candidate : candidates) {
+      lines.add("  " + command(target, candidate.address()));
+    }
+    return lines;
+  }
+
+  private static String command(DeploymentAccess target, NodeAddress node) {
+    String monitors =
+        target.monitors().stream().map(NodeAddress::toString).collect(Collectors.joining(","));
+    String name = target.group().equals("mymaster") ? "" : " -m " + target.group();
+    return "jedis-failover settle " + node + " -s " + monitors + name;
+  }
+
+  private Table table() {
+    Table table =
+        new Table(2, "NODE", "ROLE", "KEYS", "OFFSET", "STARTED", "WRITTEN UNTIL", "SAVED");
+    for (NodeFacts node : facts.nodes()) {
+      String name = node.address().toString();
+      if (!node.answered()) {
+        table.row(name, ServerProblem.text(node.refuses(), node.problem()));
+        continue;
+      }
+      table.row(
+          name,
+          node.master() ? "master" : "replica",
+          text(node.info().keys()),
+          text(node.info().written()),
+          time(started(node)),
+          node.master() || node.info().linkUp() ? "now" : time(copiedUntil(node)),
+          time(saved(node)));
+    }
+    return table;
+  }
+
+  private static String text(OptionalLong number) {
+    return number.isPresent() ? "" + number.getAsLong() : UNKNOWN;
+  }
+
+  private OptionalLong started(NodeFacts node) {
+    return ago(node.info().uptimeSeconds());
+  }
+
+  /** When it heard its master last; empty if it never did since its start. */
+  private OptionalLong copiedUntil(NodeFacts node) {
+    OptionalLong down = node.info().linkDownSeconds();
+    return down.orElse(-1) < 0 ? OptionalLong.empty() : ago(down);
+  }
+
+  private static OptionalLong saved(NodeFacts node) {
+    return node.info().number("rdb_last_save_time");
+  }
+
+  private OptionalLong ago(OptionalLong seconds) {
+    return seconds.isPresent()
+        ? OptionalLong.of(now.getEpochSecond() - seconds.getAsLong())
+        : seconds;
+  }
+
+  private String time(OptionalLong epochSecond) {
+    if (epochSecond.isEmpty()) {
+      return UNKNOWN;
+    }
+    var zone = ZoneId.systemDefault();
+    var at = Instant.ofEpochSecond(epochSecond.getAsLong()).atZone(zone);
+    boolean today = at.toLocalDate().equals(now.atZone(zone).toLocalDate());
+    return (today ? TODAY : EARLIER).format(at);
+  }
+
+  /** The same for scripts. */
+  List<Map<String, Object>> json() {
+    return facts.nodes().stream().map(this::json).toList();
+  }
+
+  private Map<String, Object> json(NodeFacts node) {
+    Map<String, Object> one = new LinkedHashMap<>();
+    one.put("address", node.address().toString());
+    one.put("answered", node.answered());
+    if (!node.answered()) {
+      one.put("problem", node.problem());
+      return one;
+    }
+    one.put("role", node.master() ? "master" : "replica");
+    one.put("keys", number(node.info().keys()));
+    one.put("offset", number(node.info().written()));
+    one.put("startedAt", instant(started(node)));
+    one.put("copiedUntil", instant(copiedUntil(node)));
+    one.put("savedAt", instant(saved(node)));
+    return one;
+  }
+
+  private static Long number(OptionalLong number) {
+    return number.isPresent() ? (Long) number.getAsLong() : null;
+  }
+
+  private static String instant(OptionalLong epochSecond) {
+    return epochSecond.isPresent()
+        ? Instant.ofEpochSecond(epochSecond.getAsLong()).toString()
+        : null;
+  }
+}

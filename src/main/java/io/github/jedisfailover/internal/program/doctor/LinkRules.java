@@ -1,0 +1,117 @@
+package io.github.jedisfailover.internal.program.doctor;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Who copies whom, and how well. */
+final class LinkRules {
+  private static final long LAG_SECONDS = 10;
+
+  private LinkRules() {}
+
+  static Stream<Finding> of(Facts facts) {
+    return facts.replicas().stream()
+        .flatMap(r -> Stream.of(down(r), follows(facts, r), lag(facts, r)))
+        .flatMap(Optional::stream);
+  }
+
+  private static Optional<Finding> down(NodeFacts replica) {
+    if (replica.info().linkUp()) {
+      return Optional.empty();
+    }
+    boolean syncing = replica.info().syncing().orElse(false);
+    if (replica.keptApart()) {
+      return Optional.of(apart(replica));
+    }
+    String of = replica.info().masterAddress().map(NodeAddress::toString).orElse("?");
+    return Optional.of(
+        Finding.at(
+            Rule.LINK_DOWN,
+            List.of(replica.address()),
+            syncing
+                ? "The replica is synchronizing with "
+                    + of
+                    + " and cannot be used until it has finished."
+                : "The replica has had no connection to its master "
+                    + of
+                    + (replica.linkDownSeconds().isPresent()
+                        ? " for " + replica.linkDownSeconds().getAsLong() + " s"
+                        : " since it started")
+                    + ". It receives no new writes.",
+            syncing
+                ? "Wait. If the synchronization keeps restarting, check"
+                    + " client-output-buffer-limit replica and repl-timeout."
+                : "Check the replica's log. The usual causes are a wrong masterauth, the"
+                    + " network and an incompatible version."));
+  }
+
+  private static Finding apart(NodeFacts replica) {
+    return Finding.at(
+        Rule.DATA_UNDECIDED,
+        List.of(replica.address()),
+        "The replica is detached from replication to protect its data while the"
+            + " monitors choose a master. Clients may be blocked.",
+        "Check again in a few seconds. If the replica stays detached, the finding"
+            + " failover-prevented gives the reason, and jedis-failover settle shows the"
+            + " data on each node.");
+  }
+
+  private static Optional<Finding> follows(Facts facts, NodeFacts replica) {
+    Optional<NodeFacts> master = facts.master();
+    Optional<NodeAddress> of = replica.info().masterAddress();
+    if (master.isEmpty()
+        || of.isEmpty()
+        || replica.keptApart()
+        || isAt(facts, master.get(), of.get())) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.at(
+            Rule.REPLICA_OF_OTHER,
+            List.of(replica.address()),
+            "The replica replicates from "
+                + of.get()
+                + " instead of the master "
+                + master.get().address()
+                + ". This adds lag, and the monitors do not rely on the replica.",
+            "Run REPLICAOF "
+                + master.get().address().host()
+                + " "
+                + master.get().address().port()
+                + " on the replica."));
+  }
+
+  /** By its own address, or by another of which we know only that it leads to no other node. */
+  private static boolean isAt(Facts facts, NodeFacts master, NodeAddress address) {
+    return master.address().equals(address)
+        || facts.answering().stream().noneMatch(n -> n.address().equals(address));
+  }
+
+  private static Optional<Finding> lag(Facts facts, NodeFacts replica) {
+    if (!replica.info().linkUp() || facts.master().isEmpty()) {
+      return Optional.empty();
+    }
+    long seconds = facts.lagSeconds(replica).orElse(0);
+    long bytes = facts.lagBytes(replica).orElse(0);
+    // The two were not asked in the same instant: what is written in a second is no lag.
+    long tolerated =
+        Math.max(
+            facts.master().get().backlog().orElse(Long.MAX_VALUE),
+            facts.bytesPerSecond().orElse(0));
+    if (seconds <= LAG_SECONDS && bytes <= tolerated) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Finding.at(
+            Rule.REPLICA_LAGGING,
+            List.of(replica.address()),
+            "The replica is "
+                + bytes
+                + " bytes behind and last acknowledged "
+                + seconds
+                + " s ago. A failover to it would lose the missing writes.",
+            "Check the replica for a slow disk, slow commands or a saturated network."));
+  }
+}

@@ -1,0 +1,79 @@
+package io.github.jedisfailover.internal.program.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.LogLines;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What is wrong with the voters is told while the master is well. */
+class VotersInTroubleIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  private final LogLines lines = LogLines.from(Level.WARN);
+  private final RedisServers servers = RedisServers.open();
+  private final RedisGroup group = servers.group(1);
+  private final LocalMonitors monitors =
+      LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+
+  @AfterEach
+  void end() {
+    lines.close();
+    monitors.close();
+    servers.close();
+  }
+
+  private RedisFailoverClient client() {
+    return RedisFailoverClient.builder()
+        .masterName(LocalMonitors.NAME)
+        .nodes(group.addresses())
+        .monitor(monitors.first())
+        .build();
+  }
+
+  private void awaitToldByLogAndHealth(RedisFailoverClient client, String line, String reason) {
+    await(line)
+        .atMost(PATIENCE)
+        .until(
+            () ->
+                !lines.with(line).isEmpty()
+                    && client.health().reasons().stream().anyMatch(r -> r.contains(reason)));
+  }
+
+  @Test
+  void tooFewAreLeft() {
+    monitors.awaitAgreement(group, group.master());
+    try (RedisFailoverClient client = client()) {
+      monitors.voters().subList(1, 3).forEach(LocalVoter::stop);
+      awaitToldByLogAndHealth(
+          client,
+          "1 of 3 monitors of mymaster can vote: no failover possible",
+          "1 of 3 monitors can vote, and a failover needs 2. No failover is possible");
+      assertThat(client.health().isServing()).isTrue();
+    }
+  }
+
+  @Test
+  void jvmsHaveDifferentLists() {
+    monitors.awaitAgreement(group, group.master());
+    try (RedisFailoverClient client = client();
+        LocalMonitors others = LocalMonitors.start(servers, group, Duration.ofSeconds(1))) {
+      String stranger = others.addresses().get(0).toString();
+      awaitToldByLogAndHealth(
+          client,
+          stranger + " also votes on mymaster but is not in this monitor's list",
+          "Monitor " + stranger + " is not in this JVM's list of monitors");
+      String both = monitors.addresses().get(0) + "," + stranger;
+      assertThat(Printed.here("doctor", "-s", both, "--sample=0", "--json").json().toString())
+          .contains("monitor-lists-differ");
+    }
+  }
+}

@@ -1,0 +1,42 @@
+package io.github.jedisfailover.internal.program.sentinel;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.testing.Access;
+import io.github.jedisfailover.testsupport.RealSentinel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What tools read while a monitor has the wrong password of its nodes; the same of a Sentinel. */
+class WrongLoginIT {
+  private static final Duration LIMIT = Duration.ofSeconds(30);
+
+  @TempDir private Path directory;
+
+  @Test
+  void nodesAreDisconnectedUntilItIsRight() {
+    int real = RealSentinel.version().isPresent() ? 1 : 0;
+    String login = "sentinel auth-pass m secret";
+    try (MixedGroup group = MixedGroup.start(real, directory, Access.password("secret"), login)) {
+      for (SentinelMember member : group.members()) {
+        member.set(Map.of("auth-pass", "wrong"));
+        await(member + " is locked out")
+            .atMost(LIMIT)
+            .until(() -> flags(member).allMatch(f -> f.contains("disconnected")));
+        member.set(Map.of("auth-pass", "secret"));
+        await(member + " is back")
+            .atMost(LIMIT)
+            .until(() -> flags(member).allMatch(f -> f.equals("master") || f.equals("slave")));
+      }
+    }
+  }
+
+  private static Stream<String> flags(SentinelMember member) {
+    return Stream.concat(Stream.of(member.master()), member.replicas().stream())
+        .map(node -> node.get("flags"));
+  }
+}
