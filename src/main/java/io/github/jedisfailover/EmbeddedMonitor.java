@@ -11,7 +11,7 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.MasterChange;
-import io.github.jedisfailover.internal.monitor.MonitorRuntime;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.internal.observe.Narrator;
 import io.github.jedisfailover.internal.source.EmbeddedSource;
 import io.github.jedisfailover.metrics.FailoverMetrics;

@@ -77,7 +77,6 @@ class ArchitectureTest {
               "health",
               "internal.execution",
               "internal.jmx",
-              "internal.monitor",
               "internal.observe",
               "internal.pool",
               "internal.probe",
@@ -87,37 +86,67 @@ class ArchitectureTest {
               "metrics",
               "topology",
               "internal.source.observer",
-              "internal.source.staticnodes"),
+              "internal.source.staticnodes",
+              "internal.monitor.embedded"),
           row("internal.base.connection", "internal.base.text", "config", "topology"),
           row("internal.base.meters", "metrics", "topology"),
           row(
-              "internal.listener",
+              "internal.monitor.embedded",
+              "config",
+              "event",
+              "internal.base.connection",
+              "internal.base.meters",
+              "internal.base.runtime",
+              "internal.base.text",
+              "internal.failover",
+              "internal.monitor",
+              "internal.monitor.link",
+              "internal.monitor.listener",
+              "internal.monitor.store",
+              "internal.monitor.wire",
+              "metrics",
+              "topology"),
+          row(
+              "internal.monitor.listener",
               "config",
               "internal.base.connection",
               "internal.failover",
-              "internal.listener.acl",
-              "internal.listener.commands",
+              "internal.monitor.listener.acl",
+              "internal.monitor.listener.commands",
               "internal.base.runtime",
-              "internal.store",
-              "internal.wire",
+              "internal.monitor.store",
+              "internal.monitor.wire",
+              "topology",
+              "internal.monitor.listener.clients"),
+          row(
+              "internal.monitor.listener.clients",
+              "internal.failover",
+              "internal.monitor.listener.acl",
+              "internal.monitor.wire",
               "topology"),
           row(
-              "internal.listener.commands",
+              "internal.monitor.listener.commands",
               "internal.base.text",
               "internal.failover",
-              "internal.listener.acl",
-              "internal.wire",
-              "topology"),
+              "internal.monitor.listener.acl",
+              "internal.monitor.wire",
+              "topology",
+              "internal.monitor.listener.clients",
+              "internal.monitor.listener.help"),
           row(
               "internal.monitor.link",
               "internal.base.connection",
               "internal.failover",
               "internal.base.runtime",
               "internal.base.text",
-              "internal.wire",
+              "internal.monitor.wire",
               "topology"),
           row("internal.base.runtime", "topology", "event"),
           row("internal.base.jedis", "exceptions"),
+          row(
+              "internal.monitor.listener.help",
+              "internal.monitor.listener.acl",
+              "internal.monitor.wire"),
           row("internal.program.cli.console"),
           row(
               "internal.program.cli.deployment",
@@ -157,7 +186,7 @@ class ArchitectureTest {
               "internal.base.runtime",
               "topology"),
           row("internal.failover", "topology"),
-          row("internal.listener.acl"),
+          row("internal.monitor.listener.acl"),
           row(
               "internal.source.observer",
               "internal.base.text",
@@ -189,7 +218,7 @@ class ArchitectureTest {
               "internal.routing",
               "internal.base.runtime",
               "topology"),
-          row("internal.wire", "internal.base.text", "internal.failover", "topology"),
+          row("internal.monitor.wire", "internal.base.text", "internal.failover", "topology"),
           row(
               "internal.program.sentinel.conf",
               "internal.failover",
@@ -203,17 +232,12 @@ class ArchitectureTest {
           row(
               "internal.monitor",
               "internal.failover",
-              "internal.base.meters",
-              "internal.wire",
               "internal.base.runtime",
               "config",
               "topology",
               "event",
               "metrics",
-              "internal.base.connection",
-              "internal.store",
-              "internal.listener",
-              "internal.base.text",
+              "internal.monitor.listener",
               "internal.monitor.link"),
           row(
               "internal.program.sentinel",
@@ -223,12 +247,12 @@ class ArchitectureTest {
               "internal.program.sentinel.tls",
               "internal.base.runtime",
               "topology",
-              "internal.store",
-              "internal.listener",
+              "internal.monitor.store",
+              "internal.monitor.listener",
               "config",
               "internal.base.connection",
-              "internal.listener.acl",
-              "internal.listener.commands",
+              "internal.monitor.listener.acl",
+              "internal.monitor.listener.commands",
               "metrics",
               "internal.monitor.link",
               "internal.program.sentinel.log",
@@ -260,13 +284,13 @@ class ArchitectureTest {
               "internal.source",
               "internal.base.text",
               "internal.failover",
-              "internal.wire",
-              "internal.monitor",
+              "internal.monitor.wire",
               "internal.base.runtime",
               "internal.source.lease",
               "config",
               "topology",
-              "internal.base.connection"),
+              "internal.base.connection",
+              "internal.monitor.embedded"),
           row(
               "internal.execution",
               "internal.routing",
@@ -296,7 +320,7 @@ class ArchitectureTest {
               "health",
               "metrics",
               "topology"),
-          row("internal.store", "internal.failover", "internal.base.runtime", "topology"),
+          row("internal.monitor.store", "internal.failover", "internal.base.runtime", "topology"),
           row("internal.testkit", "internal.base.runtime"),
           row("internal.base.text", "topology"),
           row(
@@ -310,7 +334,7 @@ class ArchitectureTest {
               "topology",
               "internal.base.runtime",
               "internal.testkit",
-              "internal.store"),
+              "internal.monitor.store"),
           row("testing.junit", ROOT, "testing", "internal.base.runtime"),
           row(
               "testing.containers",
@@ -423,13 +447,13 @@ class ArchitectureTest {
 
   @Test
   void accessRulesArePure() {
-    pure("internal.listener.acl", List.of("java.nio.charset", "java.security"), List.of());
+    pure("internal.monitor.listener.acl", List.of("java.nio.charset", "java.security"), List.of());
   }
 
   @Test
   void theWireFormatIsPure() {
     pure(
-        "internal.wire",
+        "internal.monitor.wire",
         List.of(
             HA + ".topology",
             HA + ".internal.failover",
@@ -441,12 +465,12 @@ class ArchitectureTest {
   @Test
   void theServedCommandsArePure() {
     pure(
-        "internal.listener.commands",
+        "internal.monitor.listener.commands",
         List.of(
             HA + ".topology",
             HA + ".internal.failover",
-            HA + ".internal.wire",
-            HA + ".internal.listener.acl",
+            HA + ".internal.monitor.wire",
+            HA + ".internal.monitor.listener.acl",
             HA + ".internal.base.text",
             "java.nio.charset"),
         List.of());

@@ -4,7 +4,7 @@ import io.github.jedisfailover.EmbeddedMonitor;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.event.FailoverListener;
-import io.github.jedisfailover.internal.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
 import io.github.jedisfailover.internal.testkit.Await;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -6,8 +6,8 @@
  *
  * <p>Imports the root package, {@code config}, {@code event}, {@code metrics}, {@code topology},
  * {@code internal.base.jedis}, {@code internal.base.runtime}, {@code internal.base.text}, {@code
- * internal.testkit} and, for voters that know that they are new, {@code internal.store}. No test
- * framework: {@code testing.junit} has the extension.
+ * internal.testkit} and, for voters that know that they are new, {@code internal.monitor.store}. No
+ * test framework: {@code testing.junit} has the extension.
  *
  * <p><b>Why</b> real servers and signals instead of mocks: a killed, frozen or cut off server
  * behaves in ways that a mock of it does not (half-open sockets, accepted connections that nobody

@@ -8,7 +8,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.client.SourceChoices;
-import io.github.jedisfailover.internal.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.Partition;

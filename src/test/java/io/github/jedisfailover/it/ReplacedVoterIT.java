@@ -3,7 +3,7 @@ package io.github.jedisfailover.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.internal.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;

@@ -13,7 +13,7 @@ import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.integration.micrometer.MicrometerFailoverMetrics;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.it;
 
-import io.github.jedisfailover.internal.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.MonitorProcess;

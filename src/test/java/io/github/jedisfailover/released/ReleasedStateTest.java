@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.store.VoteStore;
+import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;

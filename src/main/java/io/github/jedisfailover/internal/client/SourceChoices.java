@@ -5,7 +5,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
-import io.github.jedisfailover.internal.monitor.MonitorRuntime;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.internal.source.EmbeddedSource;
 import io.github.jedisfailover.internal.source.observer.NodeDirectory;
 import io.github.jedisfailover.internal.source.observer.ObserverSource;

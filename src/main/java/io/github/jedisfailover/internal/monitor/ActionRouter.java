@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.listener.RespListener;
+import io.github.jedisfailover.internal.monitor.listener.RespListener;
 import java.io.IOException;
 import java.util.function.Supplier;
 

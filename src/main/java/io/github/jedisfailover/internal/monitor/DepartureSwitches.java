@@ -14,7 +14,7 @@ public final class DepartureSwitches {
 
   private DepartureSwitches() {}
 
-  static Departures without(Set<SentinelDeparture> off) {
+  public static Departures without(Set<SentinelDeparture> off) {
     return new Departures(
         !off.contains(SentinelDeparture.SYNCED_ONLY),
         !off.contains(SentinelDeparture.EMPTY_MASTER),

@@ -7,9 +7,9 @@ import io.github.jedisfailover.internal.failover.CoreAction;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.MonitorCore;
 import io.github.jedisfailover.internal.failover.Rehearsal;
-import io.github.jedisfailover.internal.listener.ListenerSetup;
-import io.github.jedisfailover.internal.listener.RespListener;
-import io.github.jedisfailover.internal.listener.RunningCore;
+import io.github.jedisfailover.internal.monitor.listener.ListenerSetup;
+import io.github.jedisfailover.internal.monitor.listener.RespListener;
+import io.github.jedisfailover.internal.monitor.listener.RunningCore;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.util.Optional;
@@ -55,7 +55,7 @@ public final class OpenMonitor implements AutoCloseable {
   }
 
   /** Required for {@link #glimpse}. Call before {@link #start}. */
-  void enableGlimpses() {
+  public void enableGlimpses() {
     loop.enableGlimpses();
   }
 
@@ -93,12 +93,12 @@ public final class OpenMonitor implements AutoCloseable {
   }
 
   /** Empty before the first turn of the loop. */
-  Optional<CoreView> glimpse() {
+  public Optional<CoreView> glimpse() {
     return Optional.ofNullable(loop.glimpse());
   }
 
   /** A figure for the application's metrics. */
-  void measured(MeterDefinition meter, long amount, String... tags) {
+  public void measured(MeterDefinition meter, long amount, String... tags) {
     loop.measured(meter, amount, tags);
   }
 

@@ -5,7 +5,7 @@ import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.CoreView;
 import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.OrderResult;
-import io.github.jedisfailover.internal.listener.RunningCore;
+import io.github.jedisfailover.internal.monitor.listener.RunningCore;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.monitor.MonitorRuntime;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.internal.source.lease.LeaseVoter;
 import io.github.jedisfailover.internal.source.lease.PromiseRule;
 import io.github.jedisfailover.internal.source.lease.RemoteVoter;

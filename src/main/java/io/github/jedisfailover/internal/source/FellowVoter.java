@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.source;
 
 import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.monitor.MonitorRuntime;
-import io.github.jedisfailover.internal.monitor.OwnStand;
+import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.internal.source.lease.LeaseVoter;
 import io.github.jedisfailover.internal.source.lease.VoterWord;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -41,7 +41,7 @@ final class FellowVoter implements LeaseVoter {
         : remote.ask(master);
   }
 
-  static VoterWord word(OwnStand stand) {
+  static VoterWord word(LocalVoterStatus stand) {
     CoreView.Master group = stand.group();
     CoreView.Instance watched = group.instance();
     return new VoterWord(

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.source;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.wire.InfoParser;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 
 /**
  * What a node says of itself.

@@ -19,7 +19,7 @@ import io.github.jedisfailover.internal.failover.GroupRecord.Member;
 import io.github.jedisfailover.internal.failover.GroupRecord.Role;
 import io.github.jedisfailover.internal.failover.MasterTable.Absent;
 import io.github.jedisfailover.internal.failover.MasterTable.Row;
-import io.github.jedisfailover.internal.wire.InfoParser;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

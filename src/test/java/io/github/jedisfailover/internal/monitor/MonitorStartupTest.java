@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -15,7 +15,7 @@ import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.PeerLink;
-import io.github.jedisfailover.internal.wire.HelloCodec;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.failover.MonitorCore;
 import io.github.jedisfailover.internal.failover.Order;
 import io.github.jedisfailover.internal.failover.OrderResult;
 import io.github.jedisfailover.internal.failover.Periods;
+import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;

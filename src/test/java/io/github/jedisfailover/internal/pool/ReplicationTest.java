@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** With replies that real servers gave. */
 class ReplicationTest {
   private static String captured(String name) throws IOException {
-    String file = "/io/github/jedisfailover/internal/wire/info-" + name + ".txt";
+    String file = "/io/github/jedisfailover/internal/monitor/wire/info-" + name + ".txt";
     try (InputStream in = ReplicationTest.class.getResourceAsStream(file)) {
       return new String(in.readAllBytes(), StandardCharsets.UTF_8);
     }

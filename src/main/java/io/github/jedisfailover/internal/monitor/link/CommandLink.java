@@ -9,7 +9,7 @@ import io.github.jedisfailover.internal.failover.CoreInput.LinkDown;
 import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.wire.HelloCodec;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -203,7 +203,7 @@ final class CommandLink implements Link, Runnable {
       log.debug("[{}] link to {} is down: {}", owner, target.address(), reason);
     }
     boolean ownDoing = !connecting && socket.isDropped();
-    Sign sign = connecting ? Signs.ofAttempt(e) : Signs.ofLoss(e);
+    Sign sign = connecting ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
     core.accept(new LinkDown(target, reason, ownDoing ? Sign.NONE : sign));
   }
 

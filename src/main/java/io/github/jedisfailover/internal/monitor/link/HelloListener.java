@@ -5,7 +5,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.wire.HelloCodec;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;

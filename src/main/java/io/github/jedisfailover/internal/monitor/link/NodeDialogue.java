@@ -8,7 +8,7 @@ import io.github.jedisfailover.internal.failover.InfoReport;
 import io.github.jedisfailover.internal.failover.Need;
 import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.monitor.link.RoleChange.Order;
-import io.github.jedisfailover.internal.wire.InfoParser;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +32,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   private final Consumer<CoreInput> core;
 
   private final LateWrites lateWrites;
-  private final OrderTrial trial;
+  private final CommandPermissionCheck trial;
 
   /** Each is told once, and not with each attempt. */
   private String refusedBefore = "";
@@ -44,7 +44,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
     this.core = core;
 
     this.lateWrites = new LateWrites(this::called);
-    this.trial = new OrderTrial(this::called);
+    this.trial = new CommandPermissionCheck(this::called);
   }
 
   @Override

@@ -11,8 +11,8 @@ import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.GroupRecord;
 import io.github.jedisfailover.internal.failover.RecordReply;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.wire.Epochs;
-import io.github.jedisfailover.internal.wire.RecordCodec;
+import io.github.jedisfailover.internal.monitor.wire.Epochs;
+import io.github.jedisfailover.internal.monitor.wire.RecordCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +93,7 @@ public final class PeerLink implements CommandLink.Dialogue {
     try {
       connection.sendCommand(
           access.command(Command.SENTINEL, ask.masterName()), "COPIES", ask.masterName());
-      return Optional.of(CopyWords.news(connection.getOne()));
+      return Optional.of(CopiesReplyParser.news(connection.getOne()));
     } catch (JedisDataException e) {
       log.debug(
           "[{}] Monitor {} rejected SENTINEL COPIES: {}", owner, target.address(), e.getMessage());

@@ -64,7 +64,7 @@ final class RoleChange {
    */
   boolean to(String host, String port, List<Order> rest) {
     Order role = new Order(Command.SLAVEOF, host, port);
-    if (!rest.isEmpty() && Transactions.mayEnd(called, connection)) {
+    if (!rest.isEmpty() && MultiSupport.mayEnd(called, connection)) {
       Optional<Boolean> taken = atOnce(role, rest);
       if (taken.isPresent()) {
         return taken.get();
@@ -95,11 +95,11 @@ final class RoleChange {
 
   private boolean oneByOne(Order role, List<Order> rest) {
     Optional<JedisDataException> no = order(role);
-    if (no.flatMap(Refusals::of).isPresent()) {
+    if (no.flatMap(CommandRejections::of).isPresent()) {
       refused.clear();
       no = order(new Order(Command.REPLICAOF, role.arguments()));
     }
-    forGood = no.flatMap(Refusals::of);
+    forGood = no.flatMap(CommandRejections::of);
     if (no.isEmpty()) {
       rest.forEach(this::order);
     }

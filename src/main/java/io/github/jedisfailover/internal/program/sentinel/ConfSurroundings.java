@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.runtime.SavedText;
-import io.github.jedisfailover.internal.listener.acl.Glob;
+import io.github.jedisfailover.internal.monitor.listener.acl.Glob;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.failover.CoreAction.Level;
 import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.store.ConfFile;
+import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfRewriter;
 import io.github.jedisfailover.internal.program.sentinel.conf.SentinelConf;
 import io.github.jedisfailover.internal.program.sentinel.conf.SentinelState;
-import io.github.jedisfailover.internal.store.ConfFile;
-import io.github.jedisfailover.internal.store.VoteStore;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.function.BiConsumer;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.connection.TlsSide;
-import io.github.jedisfailover.internal.listener.ListenerSockets;
-import io.github.jedisfailover.internal.listener.ListenerSockets.Door;
+import io.github.jedisfailover.internal.monitor.listener.ListenerSockets;
+import io.github.jedisfailover.internal.monitor.listener.ListenerSockets.Door;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.failover.CoreAction.Level;
 import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
+import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.CommandLine;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
@@ -13,7 +14,6 @@ import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSett
 import io.github.jedisfailover.internal.program.sentinel.log.SentinelLog;
 import io.github.jedisfailover.internal.program.sentinel.tls.ProcessTls;
 import io.github.jedisfailover.internal.program.sentinel.tls.TlsException;
-import io.github.jedisfailover.internal.store.ConfFile;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.failover.sim;
 
-import io.github.jedisfailover.internal.monitor.OwnStand;
+import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
 import io.github.jedisfailover.internal.source.OwnWords;
 import io.github.jedisfailover.internal.source.lease.SimulatedLease;
 import io.github.jedisfailover.internal.source.lease.VoterWord;
@@ -51,7 +51,8 @@ final class SimFence {
           .core
           .view(w.now + voter.skew)
           .master(SimWorld.GROUP)
-          .ifPresent(group -> answer(voter, OwnWords.of(new OwnStand(group, voter.votedEpoch))));
+          .ifPresent(
+              group -> answer(voter, OwnWords.of(new LocalVoterStatus(group, voter.votedEpoch))));
     }
   }
 

@@ -10,7 +10,7 @@ import io.github.jedisfailover.internal.failover.CoreInput;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.Login;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.wire.HelloCodec;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Locale;

@@ -11,7 +11,7 @@ import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
 import io.github.jedisfailover.internal.failover.Hello;
 import io.github.jedisfailover.internal.failover.InfoReport;
 import io.github.jedisfailover.internal.failover.Target;
-import io.github.jedisfailover.internal.wire.HelloCodec;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
+import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
 import io.github.jedisfailover.internal.program.sentinel.conf.SentinelConf;
-import io.github.jedisfailover.internal.store.ConfFile;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
 import java.nio.file.Path;

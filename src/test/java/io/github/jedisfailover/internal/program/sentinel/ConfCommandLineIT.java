@@ -3,12 +3,12 @@ package io.github.jedisfailover.internal.program.sentinel;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
+import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.CommandLine;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfRewriter;
 import io.github.jedisfailover.internal.program.sentinel.conf.SentinelConf;
-import io.github.jedisfailover.internal.store.ConfFile;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import java.io.IOException;

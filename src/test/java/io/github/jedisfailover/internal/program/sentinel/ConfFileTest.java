@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
-import io.github.jedisfailover.internal.store.ConfFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

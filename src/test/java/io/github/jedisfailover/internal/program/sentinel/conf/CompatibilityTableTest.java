@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.failover.MasterOption;
 import io.github.jedisfailover.internal.failover.Period;
-import io.github.jedisfailover.internal.listener.acl.CommandCatalog;
-import io.github.jedisfailover.internal.listener.acl.CommandSpec;
+import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
+import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
@@ -90,7 +90,7 @@ class CompatibilityTableTest {
     Set<String> served =
         CommandCatalog.all().stream().map(CommandSpec::name).collect(Collectors.toSet());
     matches(
-            INTERNAL.resolve("listener/commands/CommandTable.java"),
+            INTERNAL.resolve("monitor/listener/commands/CommandTable.java"),
             "new CommandSpec\\(\\s*\"([a-z|-]+)\"")
         .forEach(extra -> assertThat(served.add(extra)).as(extra).isTrue());
     Set<String> told =

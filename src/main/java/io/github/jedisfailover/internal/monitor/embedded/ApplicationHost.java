@@ -1,0 +1,307 @@
+package io.github.jedisfailover.internal.monitor.embedded;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.WhenUncertain;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.VoterLogin;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.failover.CoreAction;
+import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.failover.MasterOption;
+import io.github.jedisfailover.internal.failover.MasterSettings;
+import io.github.jedisfailover.internal.failover.MonitorCore;
+import io.github.jedisfailover.internal.failover.Order;
+import io.github.jedisfailover.internal.failover.OrderResult;
+import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.MonitorHost;
+import io.github.jedisfailover.internal.monitor.OpenMonitor;
+import io.github.jedisfailover.internal.monitor.link.LinkAccess;
+import io.github.jedisfailover.internal.monitor.listener.ListenerAccess;
+import io.github.jedisfailover.internal.monitor.listener.ListenerFacts;
+import io.github.jedisfailover.internal.monitor.listener.ListenerSetup;
+import io.github.jedisfailover.internal.monitor.listener.ListenerSockets;
+import io.github.jedisfailover.internal.monitor.listener.RunningCore;
+import io.github.jedisfailover.internal.monitor.store.FirstState;
+import io.github.jedisfailover.internal.monitor.store.VoteStore;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.net.BindException;
+import java.nio.channels.OverlappingFileLockException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeoutException;
+
+/**
+ * The application as the host of its monitor: its address, state directory, groups and listeners.
+ * Opened in one go and closed in one go, by one thread each.
+ */
+final class ApplicationHost implements MonitorHost, AutoCloseable {
+  /** Shorter than Redis' 300 s, because each dead connection holds a thread of the application. */
+  private static final int KEEP_ALIVE_SECONDS = 60;
+
+  private static final Log log = Log.of(ApplicationHost.class);
+
+  private final MonitorSetup setup;
+  private final OwnVoter voter;
+  private final WatchedGroups groups;
+  private final VoteStore store;
+  private final DiskWatch disk;
+  private final PersistentState stored;
+  private final DaemonThreads threads;
+  private final EventReports reports;
+  private final OpenMonitor monitor;
+  private final Map<String, MasterSettings> masters = new ConcurrentHashMap<>();
+  private final SeedWatch seeds = new SeedWatch(this::feed);
+
+  private ApplicationHost(
+      MonitorSetup setup,
+      OwnVoter voter,
+      WatchedGroups groups,
+      ListenerSetup port,
+      VoteStore store,
+      DiskWatch disk,
+      Optional<PersistentState> loaded) {
+    this.setup = setup;
+    this.voter = voter;
+    this.groups = groups;
+    this.store = store;
+    this.disk = disk;
+    // Not stored before the core says so: a file that exists is taken for the memory of all votes.
+    stored = loaded.orElseGet(FirstState::make);
+    threads = new DaemonThreads(setup.owner());
+    reports = new EventReports(setup.owner(), setup.events(), setup.clock());
+    MonitorCore core =
+        setup
+            .cores()
+            .create(stored.myId(), me(), setup.config().voters(), stored, loaded.isPresent());
+    monitor = new OpenMonitor(core, this, port, threads, setup.clock(), setup.metrics());
+    monitor.enableGlimpses();
+  }
+
+  /**
+   * Takes the address and the state of its voter, or of the first one at this host that nobody else
+   * runs; starts no thread yet. Leaves nothing open if it fails.
+   *
+   * @throws IllegalStateException if the address or the state directory cannot be used
+   */
+  static ApplicationHost open(MonitorSetup setup, WatchedGroups groups) {
+    List<OwnVoter> voters = OwnVoter.in(setup.config(), HostNames.SYSTEM);
+    IllegalStateException taken = null;
+    for (OwnVoter voter : voters) {
+      try {
+        return open(setup, voter, groups);
+      } catch (IllegalStateException e) {
+        if (voters.size() == 1 || !isTaken(e)) {
+          throw e;
+        }
+        taken = e;
+      }
+    }
+    throw new IllegalStateException(
+        "Cannot start the monitor: 'listen' is auto, and all monitors of this host are"
+            + " already in use: "
+            + voters.stream().map(OwnVoter::address).toList()
+            + ". If other clients or JVMs run them, remove 'listen' and 'stateDirectory'"
+            + " here, or share one EmbeddedMonitor.",
+        taken);
+  }
+
+  /** Taking is one step of the system, so of two JVMs that start together one goes on. */
+  private static boolean isTaken(IllegalStateException e) {
+    return e.getCause() instanceof BindException
+        || e.getCause() instanceof OverlappingFileLockException;
+  }
+
+  private static ApplicationHost open(MonitorSetup setup, OwnVoter voter, WatchedGroups groups) {
+    ListenerConfig listener = setup.config().listener();
+    NodeAddress me = voter.address();
+    ListenerAccess access = ListenerAccess.of(listener, setup.clock());
+    ListenerSockets bound =
+        ListenerSockets.bind(voter.listenOn(setup.config(), HostNames.SYSTEM), me.port(), listener);
+    VoteStore store = null;
+    ApplicationHost made = null;
+    try {
+      store =
+          voter
+              .stateDirectory()
+              .map(directory -> VoteStore.inDirectory(directory, me))
+              .orElseGet(VoteStore::inMemory);
+      DiskWatch disk = new DiskWatch(setup.owner(), store);
+      ListenerFacts facts = ListenerFacts.ofApplication(disk::trouble);
+      ListenerSetup port =
+          new ListenerSetup(me, listener, bound, access, facts, KEEP_ALIVE_SECONDS);
+      made = new ApplicationHost(setup, voter, groups, port, store, disk, store.load());
+      return made;
+    } finally {
+      if (made == null) {
+        bound.close();
+        if (store != null) {
+          store.close();
+        }
+      }
+    }
+  }
+
+  void start() {
+    monitor.start();
+    monitor.listen();
+    monitor.rehearse(setup.config().copies());
+    if (voter.stateDirectory().isPresent()) {
+      disk.start(threads);
+    }
+    threads.startLasting("names", seeds);
+  }
+
+  /** Where this voter listens. */
+  NodeAddress me() {
+    return voter.address();
+  }
+
+  @Override
+  public String myId() {
+    return stored.myId();
+  }
+
+  /** Empty before the first turn of the loop. */
+  Optional<CoreView> glimpse() {
+    return monitor.glimpse();
+  }
+
+  /** Why it could not store a vote; empty if it could. */
+  Optional<String> diskTrouble() {
+    return disk.trouble();
+  }
+
+  RunningCore core() {
+    return monitor.core();
+  }
+
+  void feed(CoreInput input) {
+    monitor.core().feed(input);
+  }
+
+  /** Returns why the order was not carried out; empty if it was. */
+  Optional<String> order(Order order, Duration limit) {
+    try {
+      OrderResult result = monitor.core().order(order, limit);
+      return result instanceof OrderResult.Refused r ? Optional.of(r.text()) : Optional.empty();
+    } catch (CancellationException e) {
+      return Optional.of("ERR " + e.getMessage());
+    } catch (TimeoutException e) {
+      return Optional.of("ERR the command did not finish within " + limit.toMillis() + " ms");
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      return Optional.of("ERR interrupted while the command was in progress");
+    }
+  }
+
+  /** The master is known from the last run, or searched among the seeds. */
+  void watch(FailoverConfig group, MonitorConfig settings) {
+    String name = group.masterName();
+    MasterSettings asSentinel =
+        new MasterSettings(
+                name,
+                settings.quorum(),
+                settings.downAfter().toMillis(),
+                settings.failoverTimeout().toMillis(),
+                settings.parallelSyncs())
+            .with(MasterOption.REBOOT_DOWN_AFTER, settings.masterRebootDownAfterPeriod().toMillis())
+            .with(MasterOption.COPIES, settings.copies())
+            .with(
+                MasterOption.PROMOTE_UNCERTAIN,
+                settings.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)
+            .with(MasterOption.RESTART_GRACE, settings.restartGrace().toMillis())
+            .withRenamed(settings.renamedCommands());
+    SeedNames names = new SeedNames(group);
+    SeedScan.Found found =
+        (master, addresses, certain) -> {
+          seeds.tellNames(names);
+          feed(new CoreInput.Watch(asSentinel, master, addresses, certain, names.resolved()));
+          seeds.add(name, names);
+        };
+    groups.named(name, names);
+    Optional<PersistentState.Group> known = stored.group(name);
+    if (known.isPresent()) {
+      found.accept(known.get().master(), names.lookUp(), true);
+      return;
+    }
+    LinkConfig connection = SeedScan.connection(group.clientConfig(), myId());
+    OtherVoters others = new OtherVoters(setup.config(), me(), myId());
+    SeedScan scan = new SeedScan(threads, setup.clock(), name, names, connection, others, found);
+    groups.search(name, scan, threads);
+  }
+
+  @Override
+  public LinkAccess access(Target target) {
+    return target instanceof Target.Redis node
+        ? LinkAccess.ofApplication(
+            groups.clientConfig(node.master()),
+            (command, any) -> masters.get(node.master()).commandName(command))
+        : LinkAccess.ofApplication(VoterLogin.of(setup.config()).build());
+  }
+
+  @Override
+  public long downAfterMillis(Target target) {
+    return setup.config().downAfter().toMillis();
+  }
+
+  @Override
+  public void store(PersistentState state) throws IOException {
+    disk.save(state);
+  }
+
+  @Override
+  public void report(CoreAction.Report report) {
+    reports.report(report);
+  }
+
+  @Override
+  public void note(CoreAction.Note note) {
+    reports.note(note);
+  }
+
+  @Override
+  public void publish(CoreAction.PublishTopology topology) {
+    groups.publish(topology);
+  }
+
+  /** An application runs no scripts and is not ended. */
+  @Override
+  public void carryOut(CoreAction action) {
+    if (action instanceof CoreAction.UseSettings use) {
+      masters.put(use.settings().name(), use.settings());
+    } else if (action instanceof CoreAction.CalledDown down) {
+      String by = down.by().name().toLowerCase(Locale.ROOT);
+      monitor.measured(FailoverMeter.MASTERS_DOWN, 1, down.master().master(), by);
+    } else if (action instanceof CoreAction.Discarded d) {
+      monitor.measured(FailoverMeter.WRITES_DISCARDED, d.bytes(), d.masterName());
+      log.warn(
+          "[{}] Demoting former master {}: up to {} bytes of unreplicated writes and"
+              + " monitor messages are discarded (possible data loss)",
+          setup.owner(),
+          d.old(),
+          d.bytes());
+    } else {
+      log.debug("An embedded monitor ignores the action {}", action);
+    }
+  }
+
+  /** The state directory last: until its thread has ended the core may still store. */
+  @Override
+  public void close() {
+    monitor.close();
+    threads.close();
+    store.close();
+  }
+}

@@ -1,0 +1,56 @@
+package io.github.jedisfailover.internal.monitor.listener;
+
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.locks.ReentrantLock;
+
+/**
+ * Any web page can have the browser that shows it send a form here. The lines of HTTP are unknown
+ * commands, and what the form contains would be carried out. As Redis does, a connection ends at
+ * the first line that only HTTP has. Thread-safe.
+ */
+final class HttpGuard {
+  private static final Log log = Log.of(HttpGuard.class);
+  private static final Set<String> HTTP_ONLY = Set.of("post", "host:");
+
+  private final String owner;
+  private final MonotonicClock clock;
+  private final ReentrantLock lock = new ReentrantLock();
+  private final WarnPace warnings = new WarnPace(); // under the lock
+
+  HttpGuard(String owner, MonotonicClock clock) {
+    this.owner = owner;
+    this.clock = clock;
+  }
+
+  /**
+   * Whether the connection must end without an answer.
+   *
+   * @param client for the log
+   */
+  boolean refuses(List<String> request, String client) {
+    boolean http = HTTP_ONLY.contains(request.get(0).toLowerCase(Locale.ROOT));
+    if (http && due()) {
+      log.warn(
+          "[{}] Closed the connection of {}, which sent an HTTP request to the monitor's"
+              + " port. This may be a cross-protocol attack from a web page. Protect the port"
+              + " with a password",
+          owner,
+          client);
+    }
+    return http;
+  }
+
+  private boolean due() {
+    lock.lock();
+    try {
+      return warnings.due(clock.millis());
+    } finally {
+      lock.unlock();
+    }
+  }
+}

@@ -1,0 +1,118 @@
+package io.github.jedisfailover.internal.monitor.store;
+
+import io.github.jedisfailover.internal.failover.GroupRecord;
+import io.github.jedisfailover.internal.failover.GroupRecord.Member;
+import io.github.jedisfailover.internal.failover.GroupRecord.Role;
+import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * The lines of {@code monitor.nodes} for one group, without its name and epoch.
+ *
+ * <p>Earlier versions read the lines {@code master} and {@code replica} and skip all others. A
+ * {@code master} line at another address than the master's stands for a former master or replica.
+ */
+final class NodeLines {
+  private static final Map<Role, String> ROLES =
+      Map.of(Role.REPLICA, "replica", Role.FORMER, "master", Role.RESTARTED, "restarted");
+
+  private final Map<NodeAddress, Member> members = new HashMap<>();
+  private final Set<String> stale = new HashSet<>();
+  private final Set<String> level = new HashSet<>();
+  private final Map<NodeAddress, NodeAddress> names = new HashMap<>();
+  private final Set<NodeAddress> former = new HashSet<>();
+  private String runId = "";
+  private String replicationId = "";
+  private String levelId = "";
+  private boolean durable = true;
+
+  private NodeLines() {}
+
+  static List<String> encode(NodeAddress master, PersistentState.Nodes nodes) {
+    GroupRecord record = nodes.record();
+    List<String> lines = new ArrayList<>();
+    addIfSet(lines, "master " + words(master), record.runId());
+    addIfSet(lines, "replication-id", record.replicationId());
+    lines.add("durable " + (record.durable() ? "yes" : "no"));
+    record
+        .members()
+        .forEach(
+            (address, member) -> {
+              lines.add(ROLES.get(member.role()) + " " + words(address) + " " + member.runId());
+              addIfSet(lines, "stale", member.stale() ? member.runId() : "");
+            });
+    new TreeSet<>(nodes.level()).forEach(process -> addIfSet(lines, "level", process));
+    addIfSet(lines, "level-id", nodes.levelId());
+    new TreeMap<>(nodes.names())
+        .forEach((name, address) -> lines.add("seed " + words(name) + " " + address.host()));
+    new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + words(a) + " -"));
+    return lines;
+  }
+
+  private static String words(NodeAddress address) {
+    return address.host() + " " + address.port();
+  }
+
+  private static void addIfSet(List<String> lines, String key, String value) {
+    if (!value.isEmpty()) {
+      lines.add(key + " " + value);
+    }
+  }
+
+  static PersistentState.Nodes decode(NodeAddress master, List<String> lines) {
+    NodeLines read = new NodeLines();
+    for (String line : lines) {
+      String[] word = line.split(" ");
+      if (word.length == 2) {
+        read.readValue(word[0], word[1]);
+      } else if (word.length == 4) {
+        read.readNode(master, word);
+      }
+    }
+    read.members.replaceAll(
+        (address, m) -> new Member(m.runId(), m.role(), read.stale.contains(m.runId())));
+    GroupRecord record =
+        new GroupRecord(read.runId, read.replicationId, read.durable, read.members);
+    return new PersistentState.Nodes(record, read.level, read.levelId, read.names, read.former);
+  }
+
+  private void readValue(String key, String value) {
+    switch (key) {
+      case "replication-id" -> replicationId = value;
+      case "durable" -> durable = !value.equals("no");
+      case "stale" -> stale.add(value);
+      case "level" -> level.add(value);
+      case "level-id" -> levelId = value;
+      default -> {
+        // A later version wrote it.
+      }
+    }
+  }
+
+  private void readNode(NodeAddress master, String[] word) {
+    try {
+      NodeAddress address = new NodeAddress(word[1], Integer.parseInt(word[2]));
+      if (word[0].equals("seed")) {
+        names.put(address, new NodeAddress(word[3], address.port()));
+      } else if (word[0].equals("unlisted")) {
+        former.add(address);
+      } else if (word[0].equals("master") && address.equals(master)) {
+        runId = word[3];
+      } else {
+        ROLES.entrySet().stream()
+            .filter(role -> role.getValue().equals(word[0]))
+            .forEach(role -> members.put(address, new Member(word[3], role.getKey(), false)));
+      }
+    } catch (IllegalArgumentException e) {
+      // The line is damaged, so this node is not known.
+    }
+  }
+}

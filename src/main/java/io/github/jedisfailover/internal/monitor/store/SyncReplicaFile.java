@@ -1,0 +1,109 @@
+package io.github.jedisfailover.internal.monitor.store;
+
+import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Which replicas may have confirmed writes, in a file beside the votes, whose own format has no
+ * room for it. There is none unless copies are counted. Another voter relies on it as on a vote:
+ * what cannot be stored is not told.
+ */
+final class SyncReplicaFile implements VoteStore {
+  private static final String FIRST = "# jedis-failover copies 1";
+  private final VoteStore votes;
+  private final Path file;
+  private final AtomicFile replaced;
+  private String written = FIRST + "\n";
+
+  SyncReplicaFile(VoteStore votes, Path file) {
+    this.votes = votes;
+    this.file = file;
+    Path next = file.resolveSibling(file.getFileName() + ".tmp");
+    this.replaced = new AtomicFile(file, () -> next, true);
+  }
+
+  /**
+   * @throws IllegalStateException if the file is there and cannot be read: replicas would be
+   *     missing
+   */
+  @Override
+  public Optional<PersistentState> load() {
+    Optional<PersistentState> state = votes.load();
+    if (state.isEmpty() || Files.notExists(file)) {
+      return state;
+    }
+    try {
+      List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
+      if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
+        throw new IOException("line 1: expected '" + FIRST + "'");
+      }
+      written = String.join("\n", lines) + "\n";
+      return state.map(s -> s.withGroups(s.groups().stream().map(g -> known(g, lines)).toList()));
+    } catch (IOException | IllegalArgumentException e) {
+      throw new IllegalStateException(
+          "state file "
+              + file
+              + " cannot be read: "
+              + e.getMessage()
+              + ". Restore it, or delete the whole directory to start without saved state",
+          e);
+    }
+  }
+
+  private static PersistentState.Group known(PersistentState.Group group, List<String> lines) {
+    List<NodeAddress> attached = new ArrayList<>();
+    String begin = begin(group);
+    for (String line : lines) {
+      if (line.startsWith(begin)) {
+        String[] word = line.substring(begin.length()).split(" ");
+        if (word.length != 2) {
+          throw new IllegalArgumentException("expected host and port in '" + line + "'");
+        }
+        attached.add(new NodeAddress(word[0], Integer.parseInt(word[1])));
+      }
+    }
+    return group.withAttached(attached);
+  }
+
+  private static String begin(PersistentState.Group group) {
+    return group.name() + " " + group.configEpoch() + " ";
+  }
+
+  /** Before the votes: a vote for a later leader must not be remembered without it. */
+  @Override
+  public void save(PersistentState state) throws IOException {
+    StringBuilder lines = new StringBuilder(FIRST).append('\n');
+    for (PersistentState.Group group : state.groups()) {
+      for (NodeAddress a : group.attached()) {
+        lines.append(begin(group)).append(a.host()).append(' ').append(a.port()).append('\n');
+      }
+    }
+    String text = lines.toString();
+    if (!text.equals(written)) {
+      try {
+        replaced.write(text.getBytes(StandardCharsets.UTF_8));
+      } catch (IOException e) {
+        throw new IOException("state file " + file + ": " + e.getMessage(), e);
+      }
+      written = text;
+    }
+    votes.save(state);
+  }
+
+  @Override
+  public void tryOut() throws IOException {
+    votes.tryOut();
+  }
+
+  @Override
+  public void close() {
+    votes.close();
+  }
+}

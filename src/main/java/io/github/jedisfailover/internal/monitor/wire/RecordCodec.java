@@ -1,0 +1,102 @@
+package io.github.jedisfailover.internal.monitor.wire;
+
+import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.failover.GroupRecord;
+import io.github.jedisfailover.internal.failover.GroupRecord.Member;
+import io.github.jedisfailover.internal.failover.GroupRecord.Role;
+import io.github.jedisfailover.internal.failover.RecordReply;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/**
+ * The reply to {@code SENTINEL DOUBTS}: pairs of a value and a word that says what the value is.
+ *
+ * <p>Readers skip unknown words. Earlier versions know {@code elected}, and do not overwrite a node
+ * that is {@code foreign} or that the master is {@code lacking}. This version writes those two for
+ * them and ignores them itself, because no monitor has a veto.
+ */
+public final class RecordCodec {
+  private static final int MAX_MEMBERS = 1_000;
+
+  /** The values are stored in a file of words, so they must be words themselves. */
+  private static final Predicate<String> WORD = Pattern.compile("[!-~]{1,300}").asMatchPredicate();
+
+  private RecordCodec() {}
+
+  /**
+   * @param votes whether this monitor can vote now
+   */
+  public static List<String> encode(CoreView.Master group, boolean votes) {
+    GroupRecord record = group.record();
+    List<String> words = new ArrayList<>();
+    add(words, record.runId(), "elected");
+    for (CoreView.Replica replica : group.replicas()) {
+      add(words, replica.foreign() ? replica.instance().runId() : "", "foreign");
+      add(words, replica.ahead() ? replica.instance().runId() : "", "lacking");
+    }
+    add(words, Long.toString(group.configEpoch()), "epoch");
+    add(words, record.replicationId(), "replication-id");
+    add(words, record.durable() ? "yes" : "no", "durable");
+    add(words, votes ? "yes" : "no", "votes");
+    record
+        .members()
+        .forEach(
+            (address, member) -> {
+              String process = member.runId() + "," + address.host() + "," + address.port();
+              add(words, process, word(member.role()));
+              add(words, member.stale() ? member.runId() : "", "stale");
+            });
+    return words;
+  }
+
+  private static void add(List<String> words, String value, String word) {
+    if (!value.isEmpty()) {
+      words.add(value);
+      words.add(word);
+    }
+  }
+
+  private static String word(Role role) {
+    return role.name().toLowerCase(Locale.ROOT);
+  }
+
+  /** Never fails: a pair that cannot be read is skipped. */
+  public static RecordReply decode(List<String> words) {
+    Map<String, List<String>> values = new HashMap<>();
+    for (int i = 0; i + 1 < words.size(); i += 2) {
+      if (WORD.test(words.get(i))) {
+        values.computeIfAbsent(words.get(i + 1), word -> new ArrayList<>()).add(words.get(i));
+      }
+    }
+    Set<String> stale = new HashSet<>(values.getOrDefault("stale", List.of()));
+    Map<NodeAddress, Member> members = new HashMap<>();
+    for (Role role : Role.values()) {
+      for (String value : values.getOrDefault(word(role), List.of())) {
+        String[] part = value.split(",");
+        if (part.length == 3 && !part[0].isEmpty() && members.size() < MAX_MEMBERS) {
+          Member member = new Member(part[0], role, stale.contains(part[0]));
+          Parsed.address(part[1], part[2]).ifPresent(address -> members.put(address, member));
+        }
+      }
+    }
+    boolean durable = !first(values, "durable").equals("no");
+    return new RecordReply(
+        Epochs.epoch(first(values, "epoch")).orElse(RecordReply.UNKNOWN_EPOCH),
+        new GroupRecord(
+            first(values, "elected"), first(values, "replication-id"), durable, members),
+        !first(values, "votes").equals("no"));
+  }
+
+  private static String first(Map<String, List<String>> values, String word) {
+    return values.getOrDefault(word, List.of("")).get(0);
+  }
+}

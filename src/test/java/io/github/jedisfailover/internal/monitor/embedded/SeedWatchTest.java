@@ -1,0 +1,135 @@
+package io.github.jedisfailover.internal.monitor.embedded;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.SslOptions;
+
+class SeedWatchTest {
+  private static final String GROUP = "orders";
+
+  private final Map<String, List<String>> nameServer =
+      new HashMap<>(Map.of("redis1", List.of("10.0.0.1"), "redis2", List.of("10.0.0.2")));
+  private final List<CoreInput> told = new ArrayList<>();
+  private final SeedWatch watch = new SeedWatch(told::add);
+
+  private SeedNames names(boolean tls) {
+    FailoverConfig group =
+        FailoverConfig.builder()
+            .masterName(GROUP)
+            .nodes("redis1:1", "redis2:1", "10.0.0.3:1")
+            .clientConfig(
+                DefaultJedisClientConfig.builder()
+                    .sslOptions(tls ? SslOptions.defaults() : null)
+                    .build())
+            .build();
+    return new SeedNames(group, this::lookUp);
+  }
+
+  private List<String> lookUp(String host) throws UnknownHostException {
+    if (!nameServer.containsKey(host)) {
+      throw new UnknownHostException(host);
+    }
+    return nameServer.get(host);
+  }
+
+  /**
+   * @param names pairs of a host name and its address
+   */
+  private static CoreInput seeds(List<String> addresses, String... names) {
+    Map<NodeAddress, NodeAddress> resolved = new HashMap<>();
+    for (int i = 0; i < names.length; i += 2) {
+      resolved.put(new NodeAddress(names[i], 1), new NodeAddress(names[i + 1], 1));
+    }
+    List<NodeAddress> seeds = addresses.stream().map(host -> new NodeAddress(host, 1)).toList();
+    return new CoreInput.Seeds(GROUP, seeds, resolved);
+  }
+
+  private List<CoreInput> news(SeedNames names) {
+    told.clear();
+    watch.look(GROUP, names);
+    return List.copyOf(told);
+  }
+
+  @Test
+  void aNameThatLeadsElsewhereIsToldOnce() {
+    SeedNames names = names(false);
+    assertThat(news(names))
+        .containsExactlyInAnyOrder(
+            new CoreInput.HostResolved("redis1", "10.0.0.1"),
+            new CoreInput.HostResolved("redis2", "10.0.0.2"),
+            seeds(
+                List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"),
+                "redis1",
+                "10.0.0.1",
+                "redis2",
+                "10.0.0.2"));
+    assertThat(news(names)).isEmpty();
+    nameServer.put("redis2", List.of("10.0.0.9"));
+    assertThat(news(names))
+        .containsExactly(
+            new CoreInput.HostResolved("redis2", "10.0.0.9"),
+            seeds(
+                List.of("10.0.0.1", "10.0.0.9", "10.0.0.3"),
+                "redis1",
+                "10.0.0.1",
+                "redis2",
+                "10.0.0.9"));
+  }
+
+  /** While a pod is away its name may lead nowhere. */
+  @Test
+  void aNameThatIsGoneForNowIsWhereItWas() {
+    SeedNames names = names(false);
+    news(names);
+    nameServer.remove("redis1");
+    assertThat(news(names))
+        .containsExactly(seeds(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), "redis2", "10.0.0.2"));
+  }
+
+  /** Name servers tell several addresses in turns. */
+  @Test
+  void ofSeveralAddressesTheSameOneCounts() {
+    SeedNames names = names(false);
+    news(names);
+    nameServer.put("redis1", List.of("10.0.0.7", "10.0.0.1"));
+    assertThat(news(names)).isEmpty();
+  }
+
+  @Test
+  void anAddressThatReturnsToANameForSeveralServersIsASeedAgain() {
+    SeedNames names = names(false);
+    news(names);
+    nameServer.put("redis1", List.of("10.0.0.7"));
+    assertThat(names.lookUp()).doesNotContain(new NodeAddress("10.0.0.1", 1));
+
+    nameServer.put("redis1", List.of("10.0.0.1", "10.0.0.7"));
+
+    assertThat(names.lookUp())
+        .contains(new NodeAddress("10.0.0.1", 1), new NodeAddress("10.0.0.7", 1));
+  }
+
+  @Test
+  void withTlsSeedsKeepTheNamesOfTheirCertificates() {
+    assertThat(news(names(true)))
+        .contains(new CoreInput.HostResolved("redis1", "10.0.0.1"))
+        .contains(seeds(List.of("redis1", "redis2", "10.0.0.3")));
+  }
+
+  @Test
+  void peopleMayChangeTheSeeds() {
+    SeedNames names = names(false);
+    news(names);
+    names.replace(List.of(new NodeAddress("10.0.0.5", 1)));
+    assertThat(news(names)).containsExactly(seeds(List.of("10.0.0.5")));
+  }
+}
