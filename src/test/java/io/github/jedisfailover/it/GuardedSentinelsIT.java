@@ -95,7 +95,7 @@ class GuardedSentinelsIT {
   private static void refusedWithoutThePassword(List<Guarded> sentinels, TlsAccess tls) {
     Map<String, Object> settings = named(sentinels, tls);
     settings.put("startTimeout", "30s");
-    Logger logger = (Logger) LoggerFactory.getLogger("io.github.jedisfailover.internal.source");
+    Logger logger = (Logger) LoggerFactory.getLogger("io.github.jedisfailover.internal.discovery");
     ListAppender<ILoggingEvent> log = new ListAppender<>();
     log.start();
     Level before = logger.getLevel();

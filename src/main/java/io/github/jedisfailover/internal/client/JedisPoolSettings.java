@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
-import io.github.jedisfailover.internal.source.LateLogin;
+import io.github.jedisfailover.internal.discovery.LateLogin;
 import java.time.Duration;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;

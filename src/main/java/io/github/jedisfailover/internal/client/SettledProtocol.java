@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.client;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.source.LastWords;
+import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +79,7 @@ record SettledProtocol(
       long limit =
           i < firstAttempts ? FIRST_ATTEMPT_MILLIS : Math.max(1, deadline - clock.millis());
       JedisClientConfig limited = limited(config.clientConfig(), (int) limit);
-      if (tlsMissing && LastWords.lacksTls(node, limited)) {
+      if (tlsMissing && StartupChecks.lacksTls(node, limited)) {
         continue; // Its handshake would time out too.
       }
       long start = clock.millis();
@@ -90,7 +90,7 @@ record SettledProtocol(
       } catch (JedisException e) {
         log.debug("[{}] protocol negotiation with {} failed", config.clientName(), node, e);
         boolean slow = clock.millis() - start >= FIRST_ATTEMPT_MILLIS / 2;
-        tlsMissing = LastWords.lacksTls(node, limited);
+        tlsMissing = StartupChecks.lacksTls(node, limited);
         if (slow && !tlsMissing && i < firstAttempts) {
           nodes.add(node);
         }

@@ -6,10 +6,10 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.discovery.startup.DatabaseCheck;
+import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
+import io.github.jedisfailover.internal.discovery.startup.StartupDiagnosis;
 import io.github.jedisfailover.internal.execution.LoginFailures;
-import io.github.jedisfailover.internal.source.DatabaseCheck;
-import io.github.jedisfailover.internal.source.LastWords;
-import io.github.jedisfailover.internal.source.StartupDiagnosis;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
@@ -66,7 +66,7 @@ final class Startup {
   private NodeAddress master(long limitMillis) {
     long start = clock.millis();
     boolean diagnosing = false;
-    try (LastWords servers = new LastWords(config, source, LoginFailures::isLasting)) {
+    try (StartupChecks servers = new StartupChecks(config, source, LoginFailures::isLasting)) {
       TopologySnapshot now = hub.current();
       while (now.master().isEmpty()) {
         long spent = clock.millis() - start;

@@ -4,7 +4,7 @@ import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.health.NodeHealth;
 import io.github.jedisfailover.health.VoterHealth;
-import io.github.jedisfailover.internal.source.Opinions;
+import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
-import io.github.jedisfailover.internal.source.Opinions;
-import io.github.jedisfailover.internal.source.Opinions.Outlook;
+import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.Opinions.Outlook;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;

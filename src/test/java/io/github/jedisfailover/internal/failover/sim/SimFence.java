@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.failover.sim;
 
+import io.github.jedisfailover.internal.discovery.OwnWords;
+import io.github.jedisfailover.internal.discovery.lease.SimulatedLease;
+import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
-import io.github.jedisfailover.internal.source.OwnWords;
-import io.github.jedisfailover.internal.source.lease.SimulatedLease;
-import io.github.jedisfailover.internal.source.lease.VoterWord;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
@@ -56,7 +56,7 @@ final class SimFence {
     }
   }
 
-  private void answer(SimMonitor voter, VoterWord word) {
+  private void answer(SimMonitor voter, VoterStatus word) {
     long askedAt = w.now;
     for (SimMonitor client : w.monitors) {
       if (runs(client) && w.connected(client.address, voter.address)) {

@@ -1,0 +1,47 @@
+package io.github.jedisfailover.internal.discovery.observer.voter;
+
+import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+
+/**
+ * What one voter says about one group.
+ *
+ * @param configEpoch epoch of the failover that made {@code master} the master
+ * @param master the address clients must use
+ * @param masterDown whether the voter cannot reach the master
+ * @param outlook of the next failover; for people
+ * @param process which one at that address it lets clients use
+ * @param votesWithheld why it gives no votes; empty if it does
+ */
+public record VoterAnswer(
+    long configEpoch,
+    NodeAddress master,
+    boolean masterDown,
+    MasterProcess process,
+    List<Replica> replicas,
+    Opinions.Outlook outlook,
+    String votesWithheld) {
+  /** Of a voter that foresees no trouble. */
+  public VoterAnswer(
+      long configEpoch,
+      NodeAddress master,
+      boolean masterDown,
+      MasterProcess process,
+      List<Replica> replicas) {
+    this(configEpoch, master, masterDown, process, replicas, Opinions.Outlook.GOOD, "");
+  }
+
+  public VoterAnswer {
+    replicas = List.copyOf(replicas);
+  }
+
+  /**
+   * One replica as the voter sees it.
+   *
+   * @param linkUp whether it has the data of {@code of}
+   * @param of where it replicates from; {@code null} if unknown
+   */
+  public record Replica(NodeAddress address, boolean reachable, boolean linkUp, NodeAddress of) {}
+}

@@ -1,0 +1,172 @@
+package io.github.jedisfailover.internal.discovery.startup;
+
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.TlsProbe;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.net.SocketTimeoutException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Queries a node or a monitor with the client's settings and diagnoses the reply. Thread-safe. */
+final class ServerCheck implements AutoCloseable {
+  private static final int TIMEOUT_MILLIS = 1_000;
+
+  private final JedisClientConfig login;
+  private final Predicate<Throwable> permanent;
+  private final BriefTalks talks;
+  private volatile boolean closed;
+
+  /**
+   * @param permanent whether a connection failure persists until the settings are changed
+   */
+  ServerCheck(JedisClientConfig login, String client, Predicate<Throwable> permanent) {
+    this.login = login;
+    this.permanent = permanent;
+    this.talks = new BriefTalks(new LinkConfig(login, client, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
+  }
+
+  /** Empty unless the client uses TLS and the server does not. Faster than a failing handshake. */
+  Optional<ServerDiagnosis> missingTls(NodeAddress server) {
+    if (!TlsProbe.serverLacksTls(server, login)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        rejected(
+            server,
+            "the port does not use TLS, but this client does",
+            "Disable TLS in the client, or connect to the server's TLS port",
+            null));
+  }
+
+  ServerDiagnosis node(NodeAddress node) {
+    return check(node, connection -> node(node, connection));
+  }
+
+  /**
+   * @param trouble why a master cannot be used; empty if that is not known
+   */
+  ServerDiagnosis monitor(
+      NodeAddress monitor, String masterName, Function<NodeAddress, String> trouble) {
+    return check(monitor, connection -> monitor(monitor, connection, masterName, trouble));
+  }
+
+  private ServerDiagnosis check(NodeAddress server, Function<Connection, ServerDiagnosis> query) {
+    try {
+      return talks.ask(server, query);
+    } catch (JedisException e) {
+      return failed(server, e);
+    }
+  }
+
+  private ServerDiagnosis failed(NodeAddress server, JedisException e) {
+    String reason = Connections.reason(e);
+    boolean errorReply = e instanceof JedisDataException;
+    if (permanent.test(e)) {
+      String advice =
+          errorReply
+              ? "Check the user and password"
+              : "Check the server's certificate and the client's trust store";
+      return rejected(server, reason, advice, e);
+    }
+    boolean dropped =
+        !errorReply
+            && e.getSuppressed().length == 0
+            && !(e.getCause() instanceof SocketTimeoutException);
+    if (dropped && !closed && TlsProbe.serverRequiresTls(server, login)) {
+      return rejected(
+          server,
+          "the port requires TLS, but this client does not use it",
+          "Enable TLS in the client, or connect to the server's plaintext port",
+          e);
+    }
+    State state = errorReply ? State.OTHER : State.UNREACHABLE;
+    return new ServerDiagnosis(server, state, reason, "", e, Set.of());
+  }
+
+  private static ServerDiagnosis rejected(
+      NodeAddress server, String text, String advice, JedisException failure) {
+    return new ServerDiagnosis(server, State.REJECTED, text, advice, failure, Set.of());
+  }
+
+  private static ServerDiagnosis node(NodeAddress node, Connection connection) {
+    NodeInfo info = NodeInfo.parse(Connections.ask(connection, Command.INFO));
+    if (Connections.isMonitor(info)) {
+      String advice = "List the addresses of the Redis servers in 'nodes'";
+      return new ServerDiagnosis(
+          node, State.WRONG_KIND, Connections.NOT_A_NODE, advice, null, Set.of());
+    }
+    if (Connections.mode(info).equals("cluster")) {
+      return new ServerDiagnosis(node, State.OTHER, "a Redis Cluster node, which is not supported");
+    }
+    String role = info.masterAddress().map(master -> "a replica of " + master).orElse("a master");
+    Set<String> identities = Set.of(info.runId().isEmpty() ? node.toString() : info.runId());
+    return new ServerDiagnosis(
+        node, info.master() ? State.MASTER : State.OTHER, role, "", null, identities);
+  }
+
+  private static ServerDiagnosis monitor(
+      NodeAddress monitor,
+      Connection connection,
+      String masterName,
+      Function<NodeAddress, String> trouble) {
+    connection.sendCommand(Command.SENTINEL, "GET-MASTER-ADDR-BY-NAME", masterName);
+    Object reply = connection.getMany(1).get(0);
+    if (reply instanceof JedisDataException error) {
+      if (!String.valueOf(error.getMessage()).startsWith("ERR unknown command")) {
+        throw error;
+      }
+      return new ServerDiagnosis(monitor, State.WRONG_KIND, "a Redis server, not a monitor");
+    }
+    if (reply instanceof List<?> pair && pair.size() == 2) {
+      String master = Connections.text(pair.get(0)) + ":" + Connections.text(pair.get(1));
+      String why =
+          Parsed.address(Connections.text(pair.get(0)), Connections.text(pair.get(1)))
+              .map(trouble)
+              .orElse("");
+      String text = "reports the master " + master + (why.isEmpty() ? "" : ", which " + why);
+      return new ServerDiagnosis(monitor, State.MASTER, text);
+    }
+    return otherGroups(monitor, connection, masterName);
+  }
+
+  private static ServerDiagnosis otherGroups(
+      NodeAddress monitor, Connection connection, String masterName) {
+    connection.sendCommand(Command.SENTINEL, "MASTERS");
+    List<InstanceFields> masters = InstanceFields.all(connection.getOne());
+    List<String> names = masters.stream().map(m -> m.get("name", "")).sorted().toList();
+    if (names.isEmpty() || names.contains(masterName)) {
+      return new ServerDiagnosis(monitor, State.OTHER, "has not found a master yet");
+    }
+    Set<String> identities = new HashSet<>();
+    masters.forEach(master -> identities.add(master.get("runid", "")));
+    String text = "knows only the master name%s '%s'";
+    return new ServerDiagnosis(
+        monitor,
+        State.OTHER,
+        text.formatted(names.size() == 1 ? "" : "s", String.join("', '", names)),
+        "Set 'masterName' to the name that the monitors use",
+        null,
+        identities);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    talks.close();
+  }
+}

@@ -1,0 +1,114 @@
+package io.github.jedisfailover.internal.discovery.startup;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.connection.TlsProbe;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.discovery.BuiltInSource;
+import io.github.jedisfailover.internal.discovery.RemoteMonitors;
+import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySource;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import redis.clients.jedis.JedisClientConfig;
+
+/**
+ * Checks each node and remote monitor once a second while a starting client waits for its master,
+ * so that the exception can name the cause. Each server has its own thread, because a server that
+ * hangs must not delay the others. Thread-safe.
+ */
+public final class StartupChecks implements AutoCloseable {
+  private static final long PERIOD_MILLIS = 1_000;
+
+  private final FailoverConfig config;
+  private final RemoteMonitors remote;
+  private final Function<NodeAddress, String> trouble;
+  private final ServerCheck nodeCheck;
+  private final ServerCheck monitorCheck;
+  private final Map<NodeAddress, ServerDiagnosis> nodes = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, ServerDiagnosis> monitors = new ConcurrentHashMap<>();
+  private final ClosableGate gate = new ClosableGate();
+
+  /**
+   * Opens no connection.
+   *
+   * @param permanent whether a connection failure persists with the given settings
+   */
+  public StartupChecks(
+      FailoverConfig config,
+      TopologySource source,
+      BiPredicate<Throwable, JedisClientConfig> permanent) {
+    this.config = config;
+    this.remote = source instanceof BuiltInSource ours ? ours.monitors() : RemoteMonitors.NONE;
+    this.trouble = source instanceof BuiltInSource ours ? ours::trouble : master -> "";
+    this.nodeCheck = check(config.clientConfig(), config.clientName(), permanent);
+    this.monitorCheck = check(remote.login(), "observer", permanent);
+  }
+
+  private static ServerCheck check(
+      JedisClientConfig login, String name, BiPredicate<Throwable, JedisClientConfig> permanent) {
+    return new ServerCheck(login, name, failure -> permanent.test(failure, login));
+  }
+
+  /** Whether the client uses TLS and the node does not. */
+  public static boolean lacksTls(NodeAddress node, JedisClientConfig login) {
+    return TlsProbe.serverLacksTls(node, login);
+  }
+
+  /** Starts the checks, which run until this object is closed. */
+  public void start(DaemonThreads threads) {
+    Function<NodeAddress, ServerDiagnosis> ofMonitor =
+        monitor -> monitorCheck.monitor(monitor, config.masterName(), trouble);
+    for (NodeAddress node : config.nodes()) {
+      threads.start("check-" + node, () -> watch(node, nodeCheck, nodeCheck::node, nodes));
+    }
+    for (NodeAddress monitor : remote.addresses()) {
+      threads.start("check-" + monitor, () -> watch(monitor, monitorCheck, ofMonitor, monitors));
+    }
+  }
+
+  private void watch(
+      NodeAddress server,
+      ServerCheck check,
+      Function<NodeAddress, ServerDiagnosis> query,
+      Map<NodeAddress, ServerDiagnosis> results) {
+    try {
+      boolean responded = false; // A server logs each plaintext probe of its TLS port.
+      do {
+        Optional<ServerDiagnosis> noTls = responded ? Optional.empty() : check.missingTls(server);
+        ServerDiagnosis result = noTls.orElseGet(() -> query.apply(server));
+        results.put(server, result);
+        responded = noTls.isEmpty() && result.state() != State.UNREACHABLE;
+      } while (gate.pause(PERIOD_MILLIS));
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } catch (RuntimeException e) { // The application's address mapper or credentials provider.
+      results.put(server, new ServerDiagnosis(server, State.UNREACHABLE, e.toString()));
+    }
+  }
+
+  /** What the latest checks have found. */
+  public StartupDiagnosis diagnosis() {
+    return new StartupDiagnosis(
+        remote, latest(remote.addresses(), monitors), latest(config.nodes(), nodes));
+  }
+
+  private static List<ServerDiagnosis> latest(
+      List<NodeAddress> servers, Map<NodeAddress, ServerDiagnosis> results) {
+    return servers.stream()
+        .map(s -> results.getOrDefault(s, new ServerDiagnosis(s, State.UNREACHABLE, "no reply")))
+        .toList();
+  }
+
+  @Override
+  public void close() {
+    gate.close();
+    nodeCheck.close();
+    monitorCheck.close();
+  }
+}

@@ -1,0 +1,162 @@
+package io.github.jedisfailover.internal.discovery.startup;
+
+import io.github.jedisfailover.internal.discovery.RemoteMonitors;
+import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Explains why a starting client has found no master, and decides whether waiting can help. Pure.
+ *
+ * <p>Waiting can help unless the servers' replies prove a wrong setting: a client may start before
+ * its monitors and nodes, and a monitor can be given another group later.
+ */
+public final class StartupDiagnosis {
+  private final RemoteMonitors remote;
+  private final List<ServerDiagnosis> monitors;
+  private final List<ServerDiagnosis> nodes;
+
+  StartupDiagnosis(
+      RemoteMonitors remote, List<ServerDiagnosis> monitors, List<ServerDiagnosis> nodes) {
+    this.remote = remote;
+    this.monitors = monitors;
+    this.nodes = nodes;
+  }
+
+  /** Whether the start cannot succeed with the present settings. */
+  public boolean isPermanent() {
+    return areNodesUnusable() || areMonitorsUnusable() || isMasterNameWrong();
+  }
+
+  /** A client that gets the topology from monitors does not depend on its list of nodes. */
+  private boolean areNodesUnusable() {
+    return monitors.isEmpty()
+        ? all(nodes, State.REJECTED, State.WRONG_KIND)
+        : all(nodes, State.REJECTED);
+  }
+
+  private boolean areMonitorsUnusable() {
+    return all(monitors, State.REJECTED, State.WRONG_KIND);
+  }
+
+  /** Most monitors watch these very nodes under another name, and none knows this name. */
+  private boolean isMasterNameWrong() {
+    List<String> runIds = nodes.stream().flatMap(node -> node.identities().stream()).toList();
+    long watching =
+        monitors.stream().filter(m -> !Collections.disjoint(m.identities(), runIds)).count();
+    return 2 * watching > monitors.size() && count(monitors, State.MASTER) == 0;
+  }
+
+  /** What failed, the servers' replies and the next steps. */
+  public String message(long timeoutMillis) {
+    List<ServerDiagnosis> shownMonitors = areNodesUnusable() ? List.of() : monitors;
+    List<ServerDiagnosis> shownNodes = areNodesRelevant() ? nodes : List.of();
+    List<String> sentences = new ArrayList<>(List.of(headline(timeoutMillis)));
+    if (!shownMonitors.isEmpty()) {
+      sentences.add(
+          "%d of %d %ss are reachable (%s)"
+              .formatted(
+                  monitors.size() - count(monitors, State.UNREACHABLE),
+                  monitors.size(),
+                  remote.noun(),
+                  joined(monitors)));
+    }
+    if (!shownNodes.isEmpty()) {
+      sentences.add("Nodes: " + joined(nodes));
+    }
+    Stream.concat(shownMonitors.stream(), shownNodes.stream())
+        .map(ServerDiagnosis::advice)
+        .filter(advice -> !advice.isEmpty())
+        .distinct()
+        .forEach(sentences::add);
+    sentences.addAll(advice(shownMonitors, shownNodes));
+    return sentences.stream()
+        .map(
+            s -> s.endsWith(".") || s.endsWith("?") ? s : s + ".") // Redis ends some errors itself.
+        .collect(Collectors.joining(" "));
+  }
+
+  private String headline(long timeoutMillis) {
+    if (areNodesUnusable()) {
+      return "the client cannot use any of the nodes";
+    }
+    if (areMonitorsUnusable()) {
+      return "the client cannot use any of the addresses in '" + remote.setting() + "'";
+    }
+    if (isMasterNameWrong()) {
+      return "the " + remote.noun() + "s watch these nodes under another master name";
+    }
+    boolean named = monitors.isEmpty() || count(monitors, State.MASTER) > 0;
+    String what = named ? "no master found" : "no " + remote.noun() + " reported a master";
+    return what + " within " + timeoutMillis + " ms";
+  }
+
+  /** Healthy nodes would only distract from monitors that do not report a master. */
+  private boolean areNodesRelevant() {
+    return monitors.isEmpty()
+        || count(monitors, State.MASTER) > 0
+        || masters() > 1
+        || nodes.stream().anyMatch(node -> node.identities().isEmpty());
+  }
+
+  private List<String> advice(
+      List<ServerDiagnosis> shownMonitors, List<ServerDiagnosis> shownNodes) {
+    List<String> advice = new ArrayList<>();
+    if (count(shownMonitors, State.WRONG_KIND) > 0) {
+      advice.add(
+          "List the ports of the %ss (usually 26379) in '%s'"
+              .formatted(remote.noun(), remote.setting()));
+    }
+    if (all(shownMonitors, State.UNREACHABLE)) {
+      advice.add(
+          remote.embedded()
+              ? "This client runs no monitor because 'listen' is not set. Set 'listen' in the"
+                  + " applications that should run the monitors, or start those applications first"
+              : "Check the addresses in 'sentinels' and that the Sentinels are running");
+    }
+    if (all(shownNodes, State.UNREACHABLE)) {
+      advice.add("Check the addresses in 'nodes' and that Redis is running");
+    }
+    if (masters() > 1 && count(monitors, State.MASTER) == 0) {
+      advice.add("Several nodes are masters. Make all but one of them replicas with REPLICAOF");
+    }
+    return advice;
+  }
+
+  /** Two addresses may lead to the same server. */
+  private long masters() {
+    return nodes.stream()
+        .filter(node -> node.state() == State.MASTER)
+        .map(ServerDiagnosis::identities)
+        .distinct()
+        .count();
+  }
+
+  /** The first exception of a node, or else of a monitor; {@code null} if there was none. */
+  public JedisException cause() {
+    return Stream.concat(nodes.stream(), monitors.stream())
+        .map(ServerDiagnosis::failure)
+        .filter(Objects::nonNull)
+        .findFirst()
+        .orElse(null);
+  }
+
+  private static boolean all(List<ServerDiagnosis> servers, State... states) {
+    return !servers.isEmpty()
+        && servers.stream().map(ServerDiagnosis::state).allMatch(Arrays.asList(states)::contains);
+  }
+
+  private static long count(List<ServerDiagnosis> servers, State state) {
+    return servers.stream().filter(server -> server.state() == state).count();
+  }
+
+  private static String joined(List<ServerDiagnosis> servers) {
+    return servers.stream().map(ServerDiagnosis::toString).collect(Collectors.joining("; "));
+  }
+}

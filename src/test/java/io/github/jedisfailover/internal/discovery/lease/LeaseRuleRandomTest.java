@@ -1,0 +1,137 @@
+package io.github.jedisfailover.internal.discovery.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.WritePromise;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Random cuts and stalls between a master, its voters and a client: while the client has a lease,
+ * there is no quorum that calls the master down. A failure names its seed.
+ */
+class LeaseRuleRandomTest {
+  private static final int SEEDS = 400;
+  private static final int STEPS = 600;
+  private static final long STEP_MILLIS = 10;
+  private static final NodeAddress MASTER = new NodeAddress("h", 1);
+
+  @Test
+  void noQuorumCallsTheMasterDownDuringALease() {
+    int leases = 0;
+    int downs = 0;
+    for (long seed = 0; seed < SEEDS; seed++) {
+      World world = new World(new Random(seed));
+      for (int i = 0; i < STEPS; i++) {
+        world.step();
+        boolean leased = world.leased();
+        boolean down = world.voters.stream().filter(v -> v.callsDown).count() >= world.quorum;
+        assertThat(leased && down).as("seed %s, step %s", seed, i).isFalse();
+        leases += leased ? 1 : 0;
+        downs += down ? 1 : 0;
+      }
+    }
+    assertThat(leases).as("steps with a lease").isGreaterThan(SEEDS * STEPS / 5);
+    assertThat(downs).as("steps with a quorum").isGreaterThan(SEEDS * STEPS / 20);
+  }
+
+  private static final class World {
+    private final Random random;
+    private final List<Voter> voters = new ArrayList<>();
+    private final int quorum;
+    private final long downAfter;
+    private long now;
+
+    World(Random random) {
+      this.random = random;
+      int count = 1 + random.nextInt(5);
+      quorum = 1 + random.nextInt(count);
+      downAfter = 100 + random.nextInt(900);
+      for (int i = 0; i < count; i++) {
+        voters.add(new Voter());
+      }
+    }
+
+    void step() {
+      now += STEP_MILLIS;
+      voters.forEach(Voter::step);
+    }
+
+    boolean leased() {
+      List<TimedVoterStatus> all =
+          voters.stream().filter(v -> v.heard != null).map(v -> v.heard).toList();
+      return LeaseRule.until(MASTER, all, voters.size(), nanos(now)) > nanos(now);
+    }
+
+    /** Its view of the master, and the client's conversation with it. */
+    private final class Voter {
+      private boolean seesMaster = true;
+      private boolean heardByClient = true;
+      private long pingAt = random.nextInt(200);
+      private long unansweredSince = -1;
+      private boolean callsDown;
+      private long askedAt = -1;
+      private long speaksAt;
+      private long arrivesAt;
+      private VoterStatus word;
+      private TimedVoterStatus heard;
+
+      void step() {
+        seesMaster ^= random.nextInt(120) == 0;
+        heardByClient ^= random.nextInt(120) == 0;
+        if (now >= pingAt) {
+          pingAt = now + downAfter / 3;
+          unansweredSince = unansweredSince < 0 ? now : unansweredSince;
+        }
+        if (seesMaster) {
+          unansweredSince = -1;
+        }
+        callsDown = silence() > downAfter;
+        converse();
+      }
+
+      private long silence() {
+        return unansweredSince < 0 ? 0 : now - unansweredSince;
+      }
+
+      private void converse() {
+        if (askedAt < 0) {
+          askedAt = now;
+          speaksAt = now + random.nextInt(80);
+          arrivesAt = speaksAt + random.nextInt(80);
+          word = null;
+        }
+        if (word == null && now >= speaksAt) {
+          List<String> flags = callsDown ? List.of("s_down", "master") : List.of("master");
+          word =
+              new VoterStatus(
+                  MASTER,
+                  flags,
+                  "",
+                  silence(),
+                  downAfter,
+                  0,
+                  0,
+                  quorum,
+                  voters.size(),
+                  WritePromise.NONE,
+                  false);
+        }
+        if (now >= arrivesAt) {
+          if (heardByClient && word != null) {
+            heard = TimedVoterStatus.after(heard, word, nanos(askedAt), nanos(now));
+          }
+          askedAt = -1;
+        }
+      }
+    }
+  }
+
+  private static long nanos(long millis) {
+    return TimeUnit.MILLISECONDS.toNanos(millis);
+  }
+}

@@ -1,0 +1,60 @@
+package io.github.jedisfailover.internal.discovery.lease;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.WritePromise;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class PromiseRuleTest {
+  private static final NodeAddress MASTER = new NodeAddress("h", 1);
+  private static final long DOWN_AFTER = 1_000;
+
+  private static TimedVoterStatus says(long atMillis, int copies, String obstacle, boolean waits) {
+    WritePromise promise = new WritePromise(copies, obstacle);
+    VoterStatus word =
+        new VoterStatus(MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, waits);
+    return new TimedVoterStatus(word, TimeUnit.MILLISECONDS.toNanos(atMillis), 0, 0);
+  }
+
+  private static TimedVoterStatus says(int copies, String obstacle) {
+    return says(0, copies, obstacle, true);
+  }
+
+  private static WritePromise promise(TimedVoterStatus... all) {
+    return PromiseRule.of(Arrays.asList(all));
+  }
+
+  @Test
+  void whoeverLeadsTheNextFailoverFindsEnoughCopies() {
+    assertThat(promise(says(1, ""), says(2, ""), says(1, "")))
+        .returns(2, WritePromise::copies)
+        .matches(WritePromise::holds);
+  }
+
+  @Test
+  void whatHindersOneHindersAll() {
+    assertThat(promise(says(1, ""), says(1, "too few are level")))
+        .returns("too few are level", WritePromise::obstacle);
+    assertThat(promise(says(1, ""), says(0, "it counts none")))
+        .as("a Sentinel leads as well as others")
+        .returns("it counts none", WritePromise::obstacle);
+  }
+
+  @Test
+  void aVoterThatStoppedAnsweringWhileOthersAnswerDoesNotCount() {
+    assertThat(promise(says(0, "removed"), says(DOWN_AFTER, 1, "", true)))
+        .matches(WritePromise::holds);
+    assertThat(promise()).isEqualTo(PromiseRule.UNHEARD);
+  }
+
+  @Test
+  void theLeaseIsNeededUnlessEveryVoterWaitsForReplicas() {
+    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(1, "")))).isFalse();
+    assertThat(PromiseRule.needsLease(List.of(says(1, ""), says(0, 1, "", false)))).isTrue();
+    assertThat(PromiseRule.needsLease(List.of())).isTrue();
+  }
+}
