@@ -11,9 +11,9 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.MasterChange;
+import io.github.jedisfailover.internal.client.observe.TopologyLog;
 import io.github.jedisfailover.internal.discovery.embedded.EmbeddedSource;
 import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
-import io.github.jedisfailover.internal.observe.Narrator;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
@@ -141,8 +141,8 @@ public final class EmbeddedMonitor implements AutoCloseable {
   }
 
   private TopologyHub hub(String masterName) {
-    Narrator narrator =
-        new Narrator(
+    TopologyLog narrator =
+        new TopologyLog(
             name + " " + masterName,
             threads,
             MonotonicClock.SYSTEM,

@@ -4,7 +4,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.internal.client.ClientRuntime;
-import io.github.jedisfailover.internal.client.GenuineClients;
+import io.github.jedisfailover.internal.client.JedisClientFactory;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.Objects;
 import redis.clients.jedis.JedisClientConfig;
@@ -106,7 +106,7 @@ public final class RedisFailover implements AutoCloseable {
    * @return the client
    */
   public RedisClient redisClient() {
-    return GenuineClients.redisClient(runtime);
+    return JedisClientFactory.redisClient(runtime);
   }
 
   /**
@@ -119,7 +119,7 @@ public final class RedisFailover implements AutoCloseable {
    * @throws IllegalArgumentException if it cannot
    */
   public <T extends UnifiedJedis> T as(Class<T> type) {
-    return GenuineClients.of(type, runtime);
+    return JedisClientFactory.of(type, runtime);
   }
 
   /**

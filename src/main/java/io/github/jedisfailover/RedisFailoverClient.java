@@ -4,7 +4,7 @@ import io.github.jedisfailover.config.PromoteOption;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import io.github.jedisfailover.internal.client.ClientRuntime;
-import io.github.jedisfailover.internal.client.GenuineClients;
+import io.github.jedisfailover.internal.client.JedisClientFactory;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Arrays;
 import java.util.Objects;
@@ -209,7 +209,7 @@ public final class RedisFailoverClient extends RoutedJedis {
    * @throws IllegalArgumentException if it cannot
    */
   public <T extends UnifiedJedis> T as(Class<T> type) {
-    return GenuineClients.of(type, runtime);
+    return JedisClientFactory.of(type, runtime);
   }
 
   /**

@@ -76,10 +76,10 @@ class ArchitectureTest {
               "exceptions",
               "health",
               "internal.execution",
-              "internal.jmx",
-              "internal.observe",
+              "internal.client.observe.jmx",
+              "internal.client.observe",
               "internal.pool",
-              "internal.probe",
+              "internal.client.probe",
               "internal.base.runtime",
               "internal.base.settings",
               "internal.discovery",
@@ -198,19 +198,19 @@ class ArchitectureTest {
           row("internal.program.sentinel.conf.option", "internal.failover"),
           row("internal.program.sentinel.log", "internal.base.runtime", "internal.failover"),
           row("internal.program.sentinel.script", "internal.base.runtime", "internal.failover"),
-          row("internal.shared", "internal.base.runtime"),
+          row("internal.client.pool.multiplex", "internal.base.runtime"),
           row(
               "internal.base.settings",
               "internal.base.jedis",
               "internal.base.text",
               "topology",
               "config"),
-          row("internal.routing", "topology", "config"),
-          row("internal.lag", "internal.base.text", "topology"),
+          row("internal.client.routing", "topology", "config"),
+          row("internal.client.lag", "internal.base.text", "topology"),
           row(
-              "internal.probe",
+              "internal.client.probe",
               "internal.base.connection",
-              "internal.lag",
+              "internal.client.lag",
               "internal.base.runtime",
               "topology"),
           row("internal.failover", "topology"),
@@ -239,12 +239,12 @@ class ArchitectureTest {
               "internal.discovery",
               "topology"),
           row(
-              "internal.subscription",
+              "internal.client.subscription",
               "config",
               "event",
               "internal.execution",
               "internal.pool",
-              "internal.routing",
+              "internal.client.routing",
               "internal.base.runtime",
               "topology"),
           row("internal.monitor.wire", "internal.base.text", "internal.failover", "topology"),
@@ -302,7 +302,7 @@ class ArchitectureTest {
               "internal.program.cli.settle"),
           row(
               "internal.pool",
-              "internal.shared",
+              "internal.client.pool.multiplex",
               "internal.base.text",
               "topology",
               "config",
@@ -319,25 +319,25 @@ class ArchitectureTest {
               "internal.base.connection"),
           row(
               "internal.execution",
-              "internal.routing",
+              "internal.client.routing",
               "internal.pool",
-              "internal.shared",
+              "internal.client.pool.multiplex",
               "internal.base.jedis",
-              "internal.lag",
-              "internal.probe",
+              "internal.client.lag",
+              "internal.client.probe",
               "internal.base.runtime",
               "config",
               "exceptions",
               "metrics",
               "topology",
               "internal.base.meters"),
-          row("internal.jmx", "health", "metrics", "topology"),
+          row("internal.client.observe.jmx", "health", "metrics", "topology"),
           row(
-              "internal.observe",
+              "internal.client.observe",
               "internal.execution",
               "internal.pool",
-              "internal.probe",
-              "internal.lag",
+              "internal.client.probe",
+              "internal.client.lag",
               "internal.discovery",
               "internal.base.runtime",
               "internal.base.settings",
@@ -455,7 +455,7 @@ class ArchitectureTest {
 
   @Test
   void proofsOfTheLagArePure() {
-    pure("internal.lag", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
+    pure("internal.client.lag", List.of(HA + ".topology", HA + ".internal.base.text"), List.of());
   }
 
   @Test
@@ -513,7 +513,7 @@ class ArchitectureTest {
   @Test
   void routingIsPure() {
     pure(
-        "internal.routing",
+        "internal.client.routing",
         List.of(HA + ".topology", HA + ".config", "redis.clients.jedis.args", "java.nio.charset"),
         List.of(
             // A cache of decisions that never change: it neither waits nor is seen from outside.
@@ -602,11 +602,11 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             HA + ".internal.monitor..",
-            HA + ".internal.observe..",
+            HA + ".internal.client.observe..",
             HA + ".internal.pool..",
             HA + ".internal.execution..",
-            HA + ".internal.shared..",
-            HA + ".internal.subscription..",
+            HA + ".internal.client.pool.multiplex..",
+            HA + ".internal.client.subscription..",
             HA + ".internal.discovery.lease..",
             HA + ".internal.discovery.observer..",
             HA + ".internal.discovery.staticnodes..")

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
-import io.github.jedisfailover.internal.routing.StreamBytes;
+import io.github.jedisfailover.internal.client.routing.ReplicationStreamSize;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import io.github.jedisfailover.testing.Partition;
@@ -99,7 +99,9 @@ class TooFewWitnessesIT {
       long bytes =
           lost.stream()
               .mapToLong(
-                  e -> StreamBytes.of(new CommandArguments(Protocol.Command.RPUSH).key(KEY).add(e)))
+                  e ->
+                      ReplicationStreamSize.of(
+                          new CommandArguments(Protocol.Command.RPUSH).key(KEY).add(e)))
               .sum();
       await()
           .untilAsserted(

@@ -35,7 +35,7 @@ class MatrixIT {
               + "(redis.clients.jedis.RedisProtocol)",
           HA + "client.DurableWritesIT#withoutCopiesNothingIsConfirmed",
           HA + "client.DurableQueueIT",
-          HA + "internal.routing.StreamedWritesIT",
+          HA + "internal.client.routing.StreamedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
   /** The same at length, the data rules, and what the servers say of their commands. */
@@ -58,10 +58,10 @@ class MatrixIT {
               "client.SubscriptionIT",
               "internal.monitor.link.RoleChangeIT",
               "internal.program.sentinel.conf.ServerOptionsIT",
-              "internal.routing.ServerFlagsIT",
-              "internal.routing.SideEffectsIT",
+              "internal.client.routing.ServerFlagsIT",
+              "internal.client.routing.SideEffectsIT",
               "client.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",
-              "internal.routing.StreamedWritesIT")
+              "internal.client.routing.StreamedWritesIT")
           .map(HA::concat)
           .toList();
 

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.health.HealthReport;
-import io.github.jedisfailover.internal.jmx.ManagedClient;
+import io.github.jedisfailover.internal.client.observe.jmx.ManagedClient;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;

@@ -5,14 +5,14 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
-import io.github.jedisfailover.internal.lag.Fate;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.ExternalEffects;
+import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.internal.pool.NodePool;
-import io.github.jedisfailover.internal.routing.CommandIntent;
-import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.ExternalEffects;
-import io.github.jedisfailover.internal.routing.QuickReads;
-import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -126,11 +126,11 @@ final class BatchCall {
       }
       doubt = attempt.doubt();
       if (write != null && isCut(attempt)) {
-        Fate fate = fateAfter(lane, attempt);
-        if (fate == Fate.LOST) {
+        WriteOutcome fate = fateAfter(lane, attempt);
+        if (fate == WriteOutcome.LOST) {
           continue;
         }
-        doubt = fate == Fate.KEPT ? write.doubt() : doubt;
+        doubt = fate == WriteOutcome.KEPT ? write.doubt() : doubt;
       }
       if (ledger == null && attempt.failure() == null && !attempt.hasErrors() && doubt == null) {
         rounds.succeeded(lane);
@@ -168,11 +168,11 @@ final class BatchCall {
             && FailureClassifier.classify(failure, null) == Failure.UNKNOWN;
   }
 
-  private Fate fateAfter(Lane lane, BatchAttempt attempt) {
+  private WriteOutcome fateAfter(Lane lane, BatchAttempt attempt) {
     last = attempt.failure() == null ? doubt.cause() : attempt.failure();
     rounds.failed(lane, last, Attempt.book(lane, last, context.trouble()));
-    Fate fate = Settlement.find(context, write, rounds);
-    if (fate == Fate.LOST) {
+    WriteOutcome fate = Settlement.find(context, write, rounds);
+    if (fate == WriteOutcome.LOST) {
       context.watch().metrics().retried("lost", CallWatch.PIPELINE);
     }
     return fate;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.routing.BlockingWait;
+import io.github.jedisfailover.internal.client.routing.BlockingWait;
 import java.util.Optional;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;

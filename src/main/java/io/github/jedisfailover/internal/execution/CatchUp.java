@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.internal.lag.Position;
-import io.github.jedisfailover.internal.lag.Progress;
-import io.github.jedisfailover.internal.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

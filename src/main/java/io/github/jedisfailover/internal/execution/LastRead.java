@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Position;
-import io.github.jedisfailover.internal.lag.Progress;
-import io.github.jedisfailover.internal.lag.Proofs;
+import io.github.jedisfailover.internal.client.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import redis.clients.jedis.Connection;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Progress;
-import io.github.jedisfailover.internal.lag.Proofs;
-import io.github.jedisfailover.internal.probe.Probes;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.topology.NodeAddress;
 
 /**

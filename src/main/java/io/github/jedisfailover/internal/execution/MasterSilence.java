@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.lag.Proofs;
-import io.github.jedisfailover.internal.probe.Probes;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
-import io.github.jedisfailover.internal.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.time.Duration;
 import java.util.function.Function;
 import java.util.function.Supplier;

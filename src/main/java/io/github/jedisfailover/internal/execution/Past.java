@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Need;
+import io.github.jedisfailover.internal.client.lag.Need;
 import redis.clients.jedis.CommandArguments;
 
 /** What has happened that a read must see. Thread-safe. */

@@ -3,16 +3,16 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import io.github.jedisfailover.internal.lag.Fate;
-import io.github.jedisfailover.internal.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
 import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.internal.pool.NodePool;
-import io.github.jedisfailover.internal.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.routing.CommandClassifier;
-import io.github.jedisfailover.internal.routing.CommandIntent;
-import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -350,7 +350,7 @@ final class PinnedTransaction extends AbstractTransaction {
 
   /** The next master may show that it will never have it. */
   private void refuseIfLost(GuardedWrite write, RuntimeException cause) {
-    if (Settlement.find(context, write, "EXEC") == Fate.LOST) {
+    if (Settlement.find(context, write, "EXEC") == WriteOutcome.LOST) {
       throw notApplied("its master failed before replicating it", cause);
     }
   }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;

@@ -6,11 +6,11 @@ import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
-import io.github.jedisfailover.internal.lag.Fate;
-import io.github.jedisfailover.internal.routing.CommandIntent;
-import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.Cursors;
-import io.github.jedisfailover.internal.routing.SideEffects;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.Cursors;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.Optional;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -107,7 +107,7 @@ final class RepeatedCall<T> {
       } catch (RuntimeException e) {
         if (write == null || !isCut(e)) {
           failedAt(lane, e);
-        } else if (fateAfter(lane, e) == Fate.KEPT) {
+        } else if (fateAfter(lane, e) == WriteOutcome.KEPT) {
           return confirmed(e);
         }
       }
@@ -135,21 +135,24 @@ final class RepeatedCall<T> {
    *
    * @throws RuntimeException if the call ends here
    */
-  private Fate fateAfter(Lane lane, RuntimeException failure) {
+  private WriteOutcome fateAfter(Lane lane, RuntimeException failure) {
     Trouble why = Attempt.book(lane, failure, context.trouble());
     last = failure;
     if (blocked.isPresent() && blocked.get().hasWaited(Failure.UNKNOWN, failure)) {
       rounds.forgive(context.clock().nanos() - attemptStart);
     }
     rounds.failed(lane, failure, why);
-    Fate fate = Settlement.find(context, write, rounds);
+    WriteOutcome fate = Settlement.find(context, write, rounds);
     boolean repeats = context.retry().repeats().contains(SideEffects.of(command.getArguments()));
-    if (fate == Fate.UNKNOWN && !repeats) {
+    if (fate == WriteOutcome.UNKNOWN && !repeats) {
       throw outcomeUnknown("on " + lane.pool().address());
     }
-    maybeApplied |= fate == Fate.UNKNOWN;
-    if (fate != Fate.KEPT) {
-      context.watch().metrics().retried(fate == Fate.LOST ? "lost" : "opted-in", category());
+    maybeApplied |= fate == WriteOutcome.UNKNOWN;
+    if (fate != WriteOutcome.KEPT) {
+      context
+          .watch()
+          .metrics()
+          .retried(fate == WriteOutcome.LOST ? "lost" : "opted-in", category());
     }
     return fate;
   }

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.internal.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 
 /** Where a call looks its candidates up. */
 public sealed interface RouteSource permits Routes, ViewRoutes {

@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Proofs;
-import io.github.jedisfailover.internal.routing.CommandClassifier;
-import io.github.jedisfailover.internal.routing.CommandIntent;
-import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.QuickReads;
-import io.github.jedisfailover.internal.routing.RouteTable;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisException;

@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Fate;
-import io.github.jedisfailover.internal.lag.Position;
-import io.github.jedisfailover.internal.lag.Progress;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.ExternalEffects;
-import io.github.jedisfailover.internal.routing.StreamBytes;
+import io.github.jedisfailover.internal.client.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.ExternalEffects;
+import io.github.jedisfailover.internal.client.routing.ReplicationStreamSize;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -29,10 +29,11 @@ record SentWrite(
    * Only another server can show that the write is lost: the same one may have applied it under a
    * new replication ID. Losing the data does not undo a message that was delivered.
    */
-  Fate outcomeAt(NodeAddress node, Progress next) {
+  WriteOutcome outcomeAt(NodeAddress node, Progress next) {
     boolean mayBeLost =
         !node.equals(master) && commands.stream().noneMatch(ExternalEffects::arePossibleIn);
-    LongStream bytes = commands.stream().filter(DataWrites::contain).mapToLong(StreamBytes::of);
-    return Fate.of(mayBeLost ? before : null, bytes, after, next);
+    LongStream bytes =
+        commands.stream().filter(DataWrites::contain).mapToLong(ReplicationStreamSize::of);
+    return WriteOutcome.of(mayBeLost ? before : null, bytes, after, next);
   }
 }

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.lag.Need;
-import io.github.jedisfailover.internal.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Need;
+import io.github.jedisfailover.internal.client.lag.Position;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.CommandArguments;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.lag.Fate;
-import io.github.jedisfailover.internal.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.routing.CommandIntent;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import redis.clients.jedis.Connection;
@@ -24,17 +24,17 @@ final class Settlement {
    *
    * @param rounds of the call, which already know that the last master has failed
    */
-  static Fate find(CallContext context, GuardedWrite write, CandidateRounds rounds) {
+  static WriteOutcome find(CallContext context, GuardedWrite write, CandidateRounds rounds) {
     SentWrite sent = write.sent();
     try {
-      return sent.hasOffset() ? askMasters(context, rounds, write, sent) : Fate.UNKNOWN;
+      return sent.hasOffset() ? askMasters(context, rounds, write, sent) : WriteOutcome.UNKNOWN;
     } catch (JedisException e) {
-      return Fate.UNKNOWN; // The caller was interrupted. The flag stays set.
+      return WriteOutcome.UNKNOWN; // The caller was interrupted. The flag stays set.
     }
   }
 
   /** The same for a write on a borrowed connection, which has no rounds of its own. */
-  static Fate find(CallContext context, GuardedWrite write, String what) {
+  static WriteOutcome find(CallContext context, GuardedWrite write, String what) {
     long timeout = context.config().callTimeout().toNanos();
     CandidateRounds rounds =
         new CandidateRounds(
@@ -61,15 +61,16 @@ final class Settlement {
     write.confirm(reply);
   }
 
-  private static Fate askMasters(
+  private static WriteOutcome askMasters(
       CallContext context, CandidateRounds rounds, GuardedWrite write, SentWrite sent) {
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
       try (Connection connection = Attempt.borrow(lane, rounds)) {
         LentConnection.limit(connection, rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
         Optional<Progress> next = ReplicationInfo.ask(connection);
-        Fate fate = next.map(said -> sent.outcomeAt(node, said)).orElse(Fate.UNKNOWN);
-        if (fate == Fate.KEPT) {
+        WriteOutcome fate =
+            next.map(said -> sent.outcomeAt(node, said)).orElse(WriteOutcome.UNKNOWN);
+        if (fate == WriteOutcome.KEPT) {
           write.recount(lane.pool(), connection);
         }
         if (next.filter(said -> said.kind() != Progress.Kind.MASTER).isEmpty()) {
@@ -78,14 +79,14 @@ final class Settlement {
         throw new JedisConnectionException(node + " is no longer the master");
       } catch (JedisDataException e) {
         if (!FailureClassifier.isRefusal(e.getMessage())) {
-          return Fate.UNKNOWN;
+          return WriteOutcome.UNKNOWN;
         }
         failed(context, rounds, lane, e);
       } catch (JedisConnectionException e) {
         failed(context, rounds, lane, e);
       }
     }
-    return Fate.UNKNOWN;
+    return WriteOutcome.UNKNOWN;
   }
 
   private static void failed(

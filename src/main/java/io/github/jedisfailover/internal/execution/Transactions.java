@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
-import io.github.jedisfailover.internal.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.function.Function;

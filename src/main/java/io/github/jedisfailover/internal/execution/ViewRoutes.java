@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.internal.probe.Probes;
-import io.github.jedisfailover.internal.routing.RoutePlanner;
-import io.github.jedisfailover.internal.routing.RouteTable;
+import io.github.jedisfailover.internal.client.probe.Probes;
+import io.github.jedisfailover.internal.client.routing.RoutePlanner;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.routing.CommandNames;
-import io.github.jedisfailover.internal.routing.DataWrites;
-import io.github.jedisfailover.internal.routing.Pops;
-import io.github.jedisfailover.internal.routing.StreamedWrites;
+import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.Pops;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -32,7 +32,7 @@ final class WriteSet {
     }
     last = command;
     writes++;
-    if (StreamedWrites.contain(command)) {
+    if (AlwaysReplicatedWrites.contain(command)) {
       traced = true;
     } else {
       // A pop is replicated unless it finds nothing, and polling must not add to the AOF.

@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.pool;
 
-import io.github.jedisfailover.internal.shared.Link;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 
 /** A connection of a node's, for those who share it. */
-record SharedLink(NodeConnection connection, LiveConnections live) implements Link {
+record SharedLink(NodeConnection connection, LiveConnections live) implements SharedSocket {
   @Override
   public InputStream input() throws IOException {
     return connection.socket().input();

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.pool;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.shared.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.pool;
 
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.shared.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;
 import java.util.concurrent.atomic.AtomicLongArray;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.pool;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.Pauses;
-import io.github.jedisfailover.internal.shared.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;

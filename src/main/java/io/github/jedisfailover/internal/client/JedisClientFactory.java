@@ -1,0 +1,27 @@
+package io.github.jedisfailover.internal.client;
+
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.UnifiedJedis;
+
+/** Clients of Jedis' own over our machinery, each where the release of Jedis has it. */
+public final class JedisClientFactory {
+  private JedisClientFactory() {}
+
+  public static RedisClient redisClient(ClientRuntime runtime) {
+    return RedisClient.builder()
+        .clientConfig(runtime.clientConfig())
+        .connectionProvider(runtime.provider())
+        .commandExecutor(runtime.own().executor())
+        .build();
+  }
+
+  /**
+   * @throws IllegalArgumentException if it cannot be made over our connections
+   */
+  public static <T extends UnifiedJedis> T of(Class<T> type, ClientRuntime runtime) {
+    return type.getName().equals("redis.clients.jedis.RedisClient")
+        ? type.cast(redisClient(runtime))
+        : JedisFeatures.overProvider(type, runtime.provider(), runtime.clientConfig());
+  }
+}

@@ -1,0 +1,295 @@
+package io.github.jedisfailover.internal.client.observe;
+
+import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.health.NodeHealth;
+import io.github.jedisfailover.health.VoterHealth;
+import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.metrics.PoolFigures;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/** How a client is; pure. One per report. */
+final class HealthRule {
+  private static final Duration LONG_SWITCH = Duration.ofSeconds(10);
+
+  private final Seen seen;
+  private final List<String> down = new ArrayList<>();
+  private final List<String> degraded = new ArrayList<>();
+
+  private HealthRule(Seen seen) {
+    this.seen = seen;
+  }
+
+  /**
+   * What there is to judge.
+   *
+   * @param shared words on the shared connections of each node
+   * @param answersCalls whether calls reach the master although the monitor does not
+   * @param inGrace whether an unavailable master may well be healthy: just after startup, a
+   *     reconnect or a pause of this JVM. The log waits equally long
+   * @param masterTrouble why the master is unavailable, to follow its address; empty if unknown
+   * @param readsMiss what reads may miss, empty if nothing
+   * @param outvoted how long {@link #isOutvoted} was so at each look
+   */
+  record Seen(
+      String client,
+      String masterName,
+      Instant at,
+      boolean closed,
+      TopologySnapshot topology,
+      Opinions opinions,
+      List<PoolFigures> pools,
+      Map<NodeAddress, String> shared,
+      boolean answersCalls,
+      boolean inGrace,
+      String masterTrouble,
+      String readsMiss,
+      Duration outvoted) {}
+
+  /**
+   * Whether a majority of the voters names another master, from a later election than the one that
+   * the client knows. Addresses alone may differ for good, as behind a NAT.
+   */
+  static boolean isOutvoted(TopologySnapshot topology, Opinions opinions) {
+    return 2 * others(topology, opinions).size() > opinions.voters().size();
+  }
+
+  private static List<Opinions.Claim> others(TopologySnapshot topology, Opinions opinions) {
+    Optional<NodeAddress> followed = topology.master().map(NodeView::address);
+    return opinions.voters().stream()
+        .map(Opinions.Voter::names)
+        .filter(Objects::nonNull)
+        .filter(c -> c.epoch() > topology.version().configEpoch())
+        .filter(c -> followed.isPresent() && !followed.get().equals(c.master()))
+        .toList();
+  }
+
+  static HealthReport judge(Seen seen) {
+    return new HealthRule(seen).report();
+  }
+
+  private HealthReport report() {
+    judgeMaster();
+    judgeWhomItFollows();
+    judgeReplicas();
+    judgeVoters();
+    judgeOutlook();
+    List<String> reasons = new ArrayList<>(down);
+    reasons.addAll(degraded);
+    return new HealthReport(
+        seen.client(),
+        seen.masterName(),
+        seen.at(),
+        !down.isEmpty()
+            ? HealthStatus.DOWN
+            : degraded.isEmpty() ? HealthStatus.UP : HealthStatus.DEGRADED,
+        reasons,
+        seen.topology().version().configEpoch(),
+        seen.topology().nodes().stream()
+            .sorted(Comparator.comparing(NodeView::role).thenComparing(NodeView::address))
+            .map(this::node)
+            .toList(),
+        seen.opinions().voters().stream().map(HealthRule::voter).toList());
+  }
+
+  private void judgeMaster() {
+    Optional<NodeView> master = seen.topology().master();
+    if (seen.closed()) {
+      down.add("The client is closed.");
+    } else if (master.isEmpty()) {
+      down.add(
+          "No master of group '"
+              + seen.masterName()
+              + "' is known. Writes block until callTimeout and then fail. Check that the"
+              + " monitors are running and that a reachable node reports role:master in"
+              + " INFO replication.");
+    } else if (!master.get().reachable()) {
+      String node = "Master " + master.get().address() + " ";
+      String trouble = seen.masterTrouble().isEmpty() ? "is unavailable" : seen.masterTrouble();
+      if (seen.answersCalls()) {
+        degraded.add(
+            node
+                + "does not answer the monitor but still serves commands. Check the network"
+                + " between them.");
+      } else if (seen.inGrace()) {
+        degraded.add(node + trouble + ". This has only just begun and may be transient.");
+      } else {
+        down.add(node + trouble + ". Writes block until a master is available. " + outlook());
+      }
+    }
+  }
+
+  /** A switch is on its way to all for a moment. */
+  private void judgeWhomItFollows() {
+    if (seen.closed() || !isOutvoted(seen.topology(), seen.opinions())) {
+      return;
+    }
+    List<Opinions.Claim> others = others(seen.topology(), seen.opinions());
+    String what =
+        "%d of %d monitors report %s as the master since epoch %d, but this client still uses %s"
+            .formatted(
+                others.size(),
+                seen.opinions().voters().size(),
+                others.get(0).master(),
+                others.get(0).epoch(),
+                seen.topology().master().orElseThrow().address());
+    if (seen.outvoted().compareTo(LONG_SWITCH) < 0) {
+      degraded.add(what + ". The client is about to switch.");
+    } else {
+      down.add(what + ". Its writes will be lost. Save the log and restart the application.");
+    }
+  }
+
+  private String outlook() {
+    if (seen.opinions().voters().isEmpty()) {
+      return "No monitor is known that could replace it. Restart the master, or promote"
+          + " a replica manually.";
+    }
+    if (voting() < needed()) {
+      return "Too few monitors can vote for a failover. Start the missing monitors, or"
+          + " choose the master with jedis-failover settle.";
+    }
+    return hasObstacles()
+        ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."
+        : "The monitors start a failover after downAfter.";
+  }
+
+  private boolean hasObstacles() {
+    return !seen.opinions().outlook().obstacles().isEmpty();
+  }
+
+  private void judgeReplicas() {
+    if (!seen.closed() && !seen.readsMiss().isEmpty()) {
+      degraded.add(seen.readsMiss());
+    }
+    List<NodeView> replicas = seen.topology().replicas();
+    if (seen.closed() || replicas.stream().anyMatch(NodeView::fitForReads)) {
+      return;
+    }
+    String what = replicas.isEmpty() ? "No replica is known" : "No replica is healthy";
+    List<String> why = replicas.stream().map(r -> r.address() + " " + stateOf(r)).toList();
+    degraded.add(
+        what
+            + (why.isEmpty() ? "" : " (" + String.join("; ", why) + ")")
+            + (replicas.stream().anyMatch(NodeView::reachable) && !hasObstacles()
+                ? ". A failover may lose recent writes"
+                : ". A failover has no candidate")
+            + ", and only the master can serve reads. Start a replica or fix its replication.");
+  }
+
+  private void judgeVoters() {
+    List<Opinions.Voter> voters = seen.opinions().voters();
+    if (seen.closed()) {
+      return;
+    }
+    for (Opinions.Voter voter : voters) {
+      if (!voter.answers()) {
+        degraded.add(
+            name(voter)
+                + " is unreachable ("
+                + voter.says()
+                + "). Start the application that hosts it, or check the firewall.");
+      } else if (!voter.votes()) {
+        degraded.add(name(voter) + " cannot vote: " + voter.says() + ".");
+      }
+    }
+    degraded.addAll(seen.opinions().dangers());
+    if (voters.isEmpty()) {
+      return;
+    }
+    String count =
+        voting() + " of " + voters.size() + " monitors can vote, and a failover needs " + needed();
+    if (voting() < needed()) {
+      degraded.add(count + ". No failover is possible.");
+    } else if (voting() == needed() && voting() < voters.size() && !hasObstacles()) {
+      degraded.add(count + ". The quorum is at risk if another monitor fails.");
+    }
+  }
+
+  private static String name(Opinions.Voter voter) {
+    return "Monitor " + voter.address() + (voter.self() ? " (this JVM)" : "");
+  }
+
+  /** What the voters found out while all was well. */
+  private void judgeOutlook() {
+    if (!seen.closed()) {
+      Opinions.Outlook outlook = seen.opinions().outlook();
+      outlook.obstacles().forEach(remark -> degraded.add(remark + "."));
+      outlook.limits().forEach(remark -> degraded.add(remark + "."));
+    }
+  }
+
+  private long voting() {
+    return seen.opinions().voters().stream().filter(v -> v.answers() && v.votes()).count();
+  }
+
+  /** The quorum finds the master down, a majority elects who replaces it. */
+  private long needed() {
+    int voters = seen.opinions().voters().size();
+    return Math.max(seen.opinions().quorum(), voters / 2 + 1);
+  }
+
+  private NodeHealth node(NodeView node) {
+    HealthStatus status = HealthStatus.UP;
+    if (!node.reachable()) {
+      status = HealthStatus.DOWN;
+    } else if (!node.fitForReads()) {
+      status = HealthStatus.DEGRADED;
+    }
+    String pool =
+        seen.pools().stream()
+            .filter(p -> p.node().equals(node.address()) && p.role() == node.role())
+            .findFirst()
+            .map(HealthRule::text)
+            .orElse("no pool");
+    return new NodeHealth(
+        node.address(),
+        node.role(),
+        status,
+        stateOf(node) + "; " + pool + seen.shared().getOrDefault(node.address(), ""));
+  }
+
+  private static String text(PoolFigures p) {
+    String most = p.max() < 0 ? "" : ", at most " + p.max();
+    return p.used()
+        + " connections in use, "
+        + p.idle()
+        + " idle"
+        + most
+        + ", "
+        + p.pending()
+        + " callers waiting";
+  }
+
+  static String stateOf(NodeView node) {
+    if (!node.reachable()) {
+      return node.role() == NodeRole.MASTER ? "is unavailable" : "does not answer";
+    }
+    if (node.role() == NodeRole.MASTER) {
+      return "answers";
+    }
+    if (node.syncing()) {
+      return "is in a full resynchronization";
+    }
+    return node.linkUp() ? "replicates from the master" : "has no replication link to the master";
+  }
+
+  private static VoterHealth voter(Opinions.Voter voter) {
+    HealthStatus status =
+        !voter.answers()
+            ? HealthStatus.DOWN
+            : voter.votes() ? HealthStatus.UP : HealthStatus.DEGRADED;
+    return new VoterHealth(voter.address(), voter.self(), status, voter.says());
+  }
+}

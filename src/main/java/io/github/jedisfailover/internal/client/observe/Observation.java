@@ -1,0 +1,205 @@
+package io.github.jedisfailover.internal.client.observe;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.event.FailoverEvent;
+import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.discovery.BuiltInSource;
+import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.execution.CallWatch;
+import io.github.jedisfailover.metrics.CallObserver;
+import io.github.jedisfailover.metrics.ClientFigures;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * All that is told of one client. It exists before the parts that it looks at: they report here.
+ * Thread-safe.
+ */
+public final class Observation implements AutoCloseable {
+  private static final long JUST_NANOS = 1_000_000_000L;
+
+  private final String client;
+  private final EventDispatcher events;
+  private final MonotonicClock clock;
+  private final LiveFigures figures;
+  private final FailoverMetrics metrics;
+  private final CallWatch calls;
+  private final EventMemory memory = new EventMemory();
+  private final TopologyLog narrator;
+  private volatile long lostAt; // written under the hub's lock
+  private volatile long graceEndMillis = Long.MIN_VALUE; // likewise
+  private volatile Parts parts;
+  private volatile Long outvotedSince; // null unless health() has just seen that
+
+  /**
+   * @param port where figures go
+   * @param observer watches calls, beside the port's
+   */
+  public Observation(
+      FailoverConfig config,
+      DaemonThreads threads,
+      EventDispatcher events,
+      MonotonicClock clock,
+      FailoverMetrics port,
+      CallObserver observer) {
+    this.client = config.clientName();
+    this.events = events;
+    this.clock = clock;
+    this.figures = new LiveFigures(config, clock);
+    this.narrator = new TopologyLog(client, threads, clock, this::troubleOf);
+    CallbackGuard guard = new CallbackGuard(client);
+    this.metrics = new GuardedMetrics(port, guard).ofClient(figures);
+    events.addTap(this::heard);
+    this.calls =
+        new CallWatch(
+            client,
+            config.clientConfig().getDatabase(),
+            metrics,
+            CallObservers.all(guard, metrics.calls(), observer),
+            clock,
+            new CallWatch.Listener() {
+              @Override
+              public void resumed(NodeAddress from, NodeAddress to, long gapNanos) {
+                writesResumed(from, to, Duration.ofNanos(gapNanos));
+              }
+
+              @Override
+              public void gap(NodeAddress node, long atMostMillis) {
+                subscriptionGap(node, Duration.ofMillis(atMostMillis));
+              }
+            });
+  }
+
+  /** In the events' own thread: metrics may take their time. */
+  private void heard(FailoverEvent event) {
+    memory.add(event);
+    if (event instanceof FailoverEvent.TopologyChanged changed) {
+      parts.pools().measure();
+      metrics.topologyChanged(changed.before(), changed.after());
+    }
+    if (event instanceof FailoverEvent.ConnectionsCut cut) {
+      metrics.connectionsCut(cut.node(), cut.connections());
+    }
+  }
+
+  /** Under the hub's lock: no I/O, no waiting. */
+  public void changed(TopologySnapshot before, TopologySnapshot after) {
+    Optional<NodeAddress> was = reached(before);
+    Optional<NodeAddress> is = reached(after);
+    if (was.isPresent() && is.isEmpty()) {
+      lostAt = clock.nanos();
+      graceEndMillis = clock.millis() + MasterLogRule.AWAY;
+      calls.masterLost();
+      events.publish(new FailoverEvent.MasterLost(client, clock.wallNow(), was.get()));
+    }
+    if (lostAt == 0 && before.master().isEmpty() && after.master().isPresent()) {
+      graceEndMillis = clock.millis() + MasterLogRule.LOOKED_AT;
+    }
+    if (was.isEmpty() && is.isPresent()) {
+      Duration lostFor = lostAt == 0 ? Duration.ZERO : Duration.ofNanos(clock.nanos() - lostAt);
+      events.publish(new FailoverEvent.MasterFound(client, clock.wallNow(), is.get(), lostFor));
+    }
+    narrator.changed(after);
+  }
+
+  private String troubleOf(NodeAddress master) {
+    Parts now = parts;
+    return now != null && now.source() instanceof BuiltInSource ours ? ours.trouble(master) : "";
+  }
+
+  /** The client is ready, and has told so. */
+  public void begin() {
+    narrator.begin();
+  }
+
+  private static Optional<NodeAddress> reached(TopologySnapshot snapshot) {
+    return snapshot.master().filter(NodeView::reachable).map(NodeView::address);
+  }
+
+  private void writesResumed(NodeAddress from, NodeAddress to, Duration gap) {
+    long epoch = figures.topology().version().configEpoch();
+    narrator.resumed(to, gap);
+    events.publish(new FailoverEvent.WritesResumed(client, clock.wallNow(), from, to, epoch, gap));
+  }
+
+  private void subscriptionGap(NodeAddress node, Duration atMost) {
+    events.publish(new FailoverEvent.SubscriptionResumed(client, clock.wallNow(), node, atMost));
+  }
+
+  /** Where the parts report. */
+  public FailoverMetrics metrics() {
+    return metrics;
+  }
+
+  /** Where calls report. */
+  public CallWatch calls() {
+    return calls;
+  }
+
+  /** From here on there is something to look at. */
+  public void of(Parts made) {
+    parts = made;
+    figures.of(made);
+  }
+
+  public HealthReport health() {
+    Parts now = parts;
+    TopologySnapshot topology = figures.topology();
+    Opinions opinions = Opinions.of(now.source());
+    return HealthRule.judge(
+        new HealthRule.Seen(
+            client,
+            figures.masterName(),
+            clock.wallNow(),
+            now.closed().getAsBoolean(),
+            topology,
+            opinions,
+            figures.pools(),
+            now.pools().describeShared(),
+            answersCalls(),
+            clock.millis() < graceEndMillis,
+            topology.master().map(m -> troubleOf(m.address())).orElse(""),
+            calls.reads().shortfall(),
+            outvotedFor(HealthRule.isOutvoted(topology, opinions))));
+  }
+
+  private Duration outvotedFor(boolean outvoted) {
+    long now = clock.nanos();
+    Long since = outvotedSince;
+    if (!outvoted || since == null) {
+      outvotedSince = outvoted ? now : null;
+      return Duration.ZERO;
+    }
+    return Duration.ofNanos(now - since);
+  }
+
+  /** Since the source lost sight of the master, and just now: what came before proves nothing. */
+  private boolean answersCalls() {
+    long since = calls.sinceLastWrite();
+    return since >= 0 && since < Math.min(JUST_NANOS, clock.nanos() - lostAt);
+  }
+
+  public ClientFigures figures() {
+    return figures;
+  }
+
+  public String dump() {
+    Parts now = parts;
+    return Dump.of(health(), now.settings().get(), figures, now, memory);
+  }
+
+  /** All meters go. */
+  @Override
+  public void close() {
+    calls.close();
+    metrics.detached();
+  }
+}

@@ -1,0 +1,14 @@
+package io.github.jedisfailover.internal.client.pool.multiplex;
+
+import java.util.List;
+import redis.clients.jedis.Connection;
+
+/** Runs calls together, with something of its own behind them. */
+public interface Batch {
+  /**
+   * Sends all, and gives each its reply.
+   *
+   * @throws redis.clients.jedis.exceptions.JedisConnectionException if the connection breaks
+   */
+  void run(Connection connection, List<SharedCall> calls);
+}

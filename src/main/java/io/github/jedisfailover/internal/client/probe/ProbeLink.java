@@ -1,0 +1,140 @@
+package io.github.jedisfailover.internal.client.probe;
+
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Asks one node on a connection of its own, on a thread of its own. */
+final class ProbeLink implements Runnable {
+  private static final Logger log = LoggerFactory.getLogger(ProbeLink.class);
+  private static final long REST_NANOS = 200_000_000L;
+  private static final int MOST_RESTS = 5;
+
+  private final Probes probes;
+  private final NodeAddress node;
+  private final MonotonicClock clock;
+  private final String client;
+  private final WarnPace warnings = new WarnPace();
+  private boolean asked;
+  private long askedNanos;
+  private int failures;
+  private final LinkSocket socket;
+  private Connection connection; // of the thread that asks
+  private volatile boolean closed;
+
+  ProbeLink(
+      Probes probes,
+      NodeAddress node,
+      JedisClientConfig config,
+      MonotonicClock clock,
+      String client) {
+    this.probes = probes;
+    this.node = node;
+    this.socket = new LinkSocket(node, config);
+    this.clock = clock;
+    this.client = client;
+  }
+
+  @Override
+  public void run() {
+    try {
+      while (probes.awaitDue(this)) {
+        ask();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      drop();
+    }
+  }
+
+  /** A node that fails is asked seldom, so that a dead one costs little. */
+  long nanosUntilDue(long paceNanos, long nowNanos) {
+    if (!asked) {
+      return 0;
+    }
+    long pace = Math.max(paceNanos, REST_NANOS * failures);
+    return pace - (nowNanos - askedNanos);
+  }
+
+  private void ask() {
+    Proofs.Reign reign = probes.proofs().reign(); // before the question, or it would vouch too much
+    asked = true;
+    askedNanos = clock.nanos();
+    try {
+      Connection open = connected();
+      askedNanos = clock.nanos();
+      Optional<Progress> progress = ReplicationInfo.ask(open);
+      probes.took(node, clock.nanos() - askedNanos);
+      failures = 0;
+      progress.ifPresentOrElse(
+          said -> probes.told(reign, node, askedNanos, said),
+          () -> warn("the reply has no replication ID"));
+    } catch (JedisDataException e) {
+      failed();
+      warn(e.getMessage());
+    } catch (JedisException e) {
+      failed();
+      log.debug("[{}] cannot read the replication offset of {}", client, node, e);
+    } catch (RuntimeException e) {
+      // of the application's mapper or credentials: this node must be asked again all the same
+      failed();
+      warn(e.toString());
+    }
+  }
+
+  private void failed() {
+    failures = Math.min(failures + 1, MOST_RESTS);
+    probes.silent(node);
+    drop();
+  }
+
+  private Connection connected() {
+    Connection open = connection;
+    if (open == null) {
+      open = socket.connect();
+      connection = open;
+    }
+    return open;
+  }
+
+  private void warn(String why) {
+    if (warnings.due(clock.millis())) {
+      log.warn(
+          "[{}] sessions and reads with a maximum lag skip {} (INFO replication: {})",
+          client,
+          node,
+          why);
+    }
+  }
+
+  private void drop() {
+    connection = null;
+    socket.drop();
+  }
+
+  boolean isClosed() {
+    return closed;
+  }
+
+  /** Ends the thread after its question, which takes a second at most. No I/O. */
+  void retire() {
+    closed = true;
+  }
+
+  /** From any thread: ends a question under way. */
+  void close() {
+    closed = true;
+    socket.cut();
+  }
+}

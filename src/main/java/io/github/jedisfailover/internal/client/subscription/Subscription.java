@@ -1,0 +1,231 @@
+package io.github.jedisfailover.internal.client.subscription;
+
+import io.github.jedisfailover.event.GapListener;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.execution.Attempt;
+import io.github.jedisfailover.internal.execution.CallContext;
+import io.github.jedisfailover.internal.execution.Lane;
+import io.github.jedisfailover.internal.execution.NodeSearch;
+import io.github.jedisfailover.internal.execution.NotConnectedException;
+import io.github.jedisfailover.internal.pool.PubSubLink;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.time.Duration;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.authentication.AuthXManager;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * One subscription, as long as the application wants it: looks like a connection to Jedis' listener
+ * and is one real connection after the other.
+ *
+ * <p>The listener's own loop goes on through all of them. It reads in one thread; any thread may
+ * send.
+ */
+public final class Subscription extends Connection {
+  private static final Log log = Log.of(Subscription.class);
+  private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
+  private static final int SHORTEST_SILENCE_MILLIS = 1_000;
+
+  private final CallContext context;
+  private final NodeSearch search;
+  private final Object listener;
+  private final boolean byReadFrom;
+  private final int turn =
+      System.identityHashCode(this); // so that subscriptions share the replicas
+  private final Heartbeat heartbeat = new Heartbeat();
+  private final Conversation conversation = new Conversation();
+  private volatile boolean hearsMaster; // by what it listens to
+  private volatile boolean moves;
+  // Of the reading thread:
+  private Lane lane;
+  private TopologySnapshot.Version tried;
+  private int attempts; // in vain, one after the other
+  private long heardAt;
+  private long gapSince;
+  private boolean interrupted;
+
+  private Subscription(CallContext context, Object listener) {
+    this.context = context;
+    this.search = new NodeSearch(context);
+    this.listener = listener;
+    this.byReadFrom = context.config().subscribeByReadFrom();
+  }
+
+  private CommandIntent intent() {
+    return byReadFrom && !hearsMaster ? CommandIntent.ANY_NODE : CommandIntent.MASTER_ONLY;
+  }
+
+  /** Connects, within the deadline of a call. */
+  public static Connection open(CallContext context, Object listener) {
+    Subscription made = new Subscription(context, listener);
+    made.search.run(BORROW, made.intent(), made.turn, context.clock().nanos(), made::connect);
+    return made;
+  }
+
+  private void use(Lane node, PubSubLink made) {
+    int silence =
+        Math.max(SHORTEST_SILENCE_MILLIS, context.config().clientConfig().getSocketTimeoutMillis());
+    try {
+      made.onSilence(silence, () -> heartbeat.silence(made, isRouted(node)));
+    } catch (JedisConnectionException e) {
+      made.close();
+      throw e;
+    }
+    heartbeat.reset();
+    lane = node;
+    heardAt = context.clock().nanos();
+    protocol = made.protocol();
+    conversation.continueOn(made);
+  }
+
+  /** A replica that lost its master hears nothing any more, and says nothing of it. */
+  private boolean isRouted(Lane node) {
+    RouteTable<Lane> table = context.routes().table();
+    CommandIntent intent = intent();
+    for (int i = 0; i < table.candidates(intent); i++) {
+      if (node.equals(table.candidate(intent, 0, i))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** The next reply or message, from whichever node it comes. */
+  @Override
+  public Object getUnflushedObject() {
+    tellGap();
+    while (true) {
+      Object own = conversation.ownReply();
+      if (own != null) {
+        return own;
+      }
+      PubSubLink link = conversation.link();
+      if (link == null) {
+        connectOnce();
+        continue;
+      }
+      try {
+        Object reply = link.read();
+        heardAt = context.clock().nanos();
+        Object told = heartbeat.isPong(reply) ? null : conversation.heard(reply);
+        if (told != null) {
+          context.following().heardNews();
+          return told;
+        }
+      } catch (JedisConnectionException e) {
+        lost(link, e);
+      } catch (JedisDataException e) {
+        if (!heartbeat.isRefused()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  private void lost(PubSubLink broken, JedisConnectionException cause) {
+    if (conversation.interrupted() && !interrupted) {
+      interrupted = true;
+      gapSince = heardAt;
+    }
+    broken.close();
+    boolean moved = moves;
+    moves = false;
+    if (!moved && !context.closed().getAsBoolean()) {
+      log.info(
+          "[{}] subscription on {} interrupted: {}",
+          context.config().clientName(),
+          lane.pool().address(),
+          cause.getMessage());
+      Attempt.book(lane, cause, context.trouble());
+    }
+  }
+
+  /**
+   * One look at the nodes, or a short wait after one: the listener may unsubscribe in the meantime,
+   * and a node that breaks each connection at once must not be called without a pause.
+   */
+  private void connectOnce() {
+    if (conversation.endsHere(context.closed().getAsBoolean())) {
+      return;
+    }
+    if (tried != null) {
+      attempts++;
+      context.topology().awaitNewerThan(tried, search.pause(attempts));
+      tried = null;
+      return;
+    }
+    tried = context.routes().table().version();
+    try {
+      search.once(BORROW, intent(), turn, this::connect);
+    } catch (NotConnectedException e) {
+      log.debug("[{}] no subscription yet", context.config().clientName(), e);
+    }
+  }
+
+  private Lane connect(Lane node) {
+    use(node, node.pool().borrowForPubSub());
+    return node;
+  }
+
+  private void tellGap() {
+    if (!interrupted || !conversation.isConfirmed()) {
+      return;
+    }
+    interrupted = false;
+    tried = null;
+    attempts = 0;
+    Duration gap = Duration.ofNanos(context.clock().nanos() - gapSince);
+    log.info(
+        "[{}] subscription resumed on {}. Messages of up to {} ms may have been missed",
+        context.config().clientName(),
+        lane.pool().address(),
+        gap.toMillis());
+    context.watch().subscriptionGap(lane.pool().address(), gap.toMillis());
+    if (listener instanceof GapListener told) {
+      told.onGap(gap);
+    }
+  }
+
+  @Override
+  public void sendCommand(CommandArguments command) {
+    PubSubLink before = conversation.link();
+    if (byReadFrom && !hearsMaster && MasterOnlyChannels.isAskedFor(command)) {
+      hearsMaster = true;
+      if (before != null) {
+        moves = true;
+        before.cut(); // the reader goes on at the master, with all that is wanted
+      }
+    }
+    conversation.say(command);
+  }
+
+  /** Everything is sent at once. */
+  @Override
+  protected void flush() {}
+
+  @Override
+  public void setTimeoutInfinite() {}
+
+  @Override
+  public void rollbackTimeout() {}
+
+  @Override
+  protected AuthXManager getAuthXManager() {
+    return context.config().clientConfig().getAuthXManager();
+  }
+
+  @Override
+  protected boolean isTokenBasedAuthenticationEnabled() {
+    return getAuthXManager() != null;
+  }
+
+  @Override
+  public void close() {
+    conversation.end();
+  }
+}
