@@ -78,7 +78,7 @@ class ArchitectureTest {
               "internal.execution",
               "internal.client.observe.jmx",
               "internal.client.observe",
-              "internal.pool",
+              "internal.client.pool",
               "internal.client.probe",
               "internal.base.runtime",
               "internal.base.settings",
@@ -89,9 +89,20 @@ class ArchitectureTest {
               "internal.discovery.staticnodes",
               "internal.monitor.embedded",
               "internal.discovery.embedded",
-              "internal.discovery.startup"),
+              "internal.discovery.startup",
+              "internal.client.pool.connection"),
           row("internal.base.connection", "internal.base.text", "config", "topology"),
           row("internal.base.meters", "metrics", "topology"),
+          row(
+              "internal.client.pool.connection",
+              "internal.base.runtime",
+              "internal.base.text",
+              "internal.client.pool.multiplex",
+              "internal.client.pool.socket"),
+          row(
+              "internal.client.pool.socket",
+              "internal.base.runtime",
+              "internal.client.pool.multiplex"),
           row(
               "internal.discovery.embedded",
               "config",
@@ -243,7 +254,7 @@ class ArchitectureTest {
               "config",
               "event",
               "internal.execution",
-              "internal.pool",
+              "internal.client.pool",
               "internal.client.routing",
               "internal.base.runtime",
               "topology"),
@@ -301,14 +312,15 @@ class ArchitectureTest {
               "internal.program.cli.deployment",
               "internal.program.cli.settle"),
           row(
-              "internal.pool",
+              "internal.client.pool",
               "internal.client.pool.multiplex",
-              "internal.base.text",
               "topology",
               "config",
               "internal.base.runtime",
               "metrics",
-              "internal.base.meters"),
+              "internal.base.meters",
+              "internal.client.pool.connection",
+              "internal.client.pool.socket"),
           row(
               "internal.discovery",
               "internal.base.text",
@@ -320,7 +332,7 @@ class ArchitectureTest {
           row(
               "internal.execution",
               "internal.client.routing",
-              "internal.pool",
+              "internal.client.pool",
               "internal.client.pool.multiplex",
               "internal.base.jedis",
               "internal.client.lag",
@@ -330,12 +342,13 @@ class ArchitectureTest {
               "exceptions",
               "metrics",
               "topology",
-              "internal.base.meters"),
+              "internal.base.meters",
+              "internal.client.pool.connection"),
           row("internal.client.observe.jmx", "health", "metrics", "topology"),
           row(
               "internal.client.observe",
               "internal.execution",
-              "internal.pool",
+              "internal.client.pool",
               "internal.client.probe",
               "internal.client.lag",
               "internal.discovery",
@@ -603,7 +616,7 @@ class ArchitectureTest {
         .resideInAnyPackage(
             HA + ".internal.monitor..",
             HA + ".internal.client.observe..",
-            HA + ".internal.pool..",
+            HA + ".internal.client.pool..",
             HA + ".internal.execution..",
             HA + ".internal.client.pool.multiplex..",
             HA + ".internal.client.subscription..",
@@ -720,7 +733,7 @@ class ArchitectureTest {
   void resilience4jStaysInsideExecution() {
     noClasses()
         .that()
-        .resideOutsideOfPackages(HA + ".internal.execution..", HA + ".internal.pool..")
+        .resideOutsideOfPackages(HA + ".internal.execution..", HA + ".internal.client.pool..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.github.resilience4j..")

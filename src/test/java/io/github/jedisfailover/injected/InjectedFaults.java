@@ -60,7 +60,8 @@ public final class InjectedFaults {
   private static final String LOG = "log";
 
   static {
-    WOVEN.put("io.github.jedisfailover.internal.pool.NodeSocket.createSocket", RESET);
+    WOVEN.put(
+        "io.github.jedisfailover.internal.client.pool.connection.NodeSocket.createSocket", RESET);
     WOVEN.put("redis.clients.jedis.util.RedisOutputStream.flush", RESET);
     WOVEN.put("redis.clients.jedis.Protocol.read", RESET);
     WOVEN.put("org.apache.commons.pool2.impl.GenericObjectPool.borrowObject", ANY);

@@ -14,6 +14,8 @@ import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.observe.Observation;
 import io.github.jedisfailover.internal.client.observe.Parts;
 import io.github.jedisfailover.internal.client.observe.jmx.JmxRegistration;
+import io.github.jedisfailover.internal.client.pool.NodePools;
+import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
@@ -26,8 +28,6 @@ import io.github.jedisfailover.internal.execution.Terms;
 import io.github.jedisfailover.internal.execution.View;
 import io.github.jedisfailover.internal.execution.Views;
 import io.github.jedisfailover.internal.execution.WriteGuard;
-import io.github.jedisfailover.internal.pool.NodePools;
-import io.github.jedisfailover.internal.pool.TokenUse;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -165,7 +165,7 @@ public final class ClientRuntime implements AutoCloseable {
     ClientRuntime made = null;
     boolean started = false;
     try {
-      TokenUse.begin(tokens);
+      TokenManagerUsers.begin(tokens);
       made = new ClientRuntime(config, choice, listeners, metrics, observer);
       made.start();
       started = true;
@@ -174,7 +174,7 @@ public final class ClientRuntime implements AutoCloseable {
       if (!started && made != null) {
         made.close();
       } else if (!started) {
-        TokenUse.end(tokens);
+        TokenManagerUsers.end(tokens);
       }
     }
   }
@@ -288,7 +288,7 @@ public final class ClientRuntime implements AutoCloseable {
     provider.closeLoans();
     quietly(events);
     quietly(threads);
-    quietly(() -> TokenUse.end(config.clientConfig().getAuthXManager()));
+    quietly(() -> TokenManagerUsers.end(config.clientConfig().getAuthXManager()));
     quietly(observation);
     log.info("[{}] stopped", config.clientName());
   }

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.Cursors;
-import io.github.jedisfailover.internal.pool.LeaseFailedException;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
-import io.github.jedisfailover.internal.pool.NodePool;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;

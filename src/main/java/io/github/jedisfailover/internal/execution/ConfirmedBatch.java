@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.multiplex.Batch;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
-import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.NodePool;
 import java.util.List;
 import redis.clients.jedis.Connection;
 

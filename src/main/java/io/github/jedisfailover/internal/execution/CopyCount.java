@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.client.lag.Position;
-import io.github.jedisfailover.internal.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;

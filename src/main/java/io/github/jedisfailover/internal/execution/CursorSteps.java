@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.exceptions.CursorLostException;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
-import io.github.jedisfailover.internal.pool.NodePool;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;

@@ -4,12 +4,12 @@ import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Need;
+import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.JobsAndLocks;
 import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.WideWrites;
-import io.github.jedisfailover.internal.pool.CommandWitness;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.EnumSet;
 import java.util.List;
@@ -25,7 +25,7 @@ import redis.clients.jedis.args.Rawable;
  * had when their thread was there last, when one of their keys was changed last, and when a job, a
  * lock or a message came from Redis. A WATCH is a visit to the master like any other. Thread-safe.
  */
-public final class Following implements Past, CommandWitness {
+public final class Following implements Past, CommandListener {
   /** Say nothing of anybody's data. */
   private static final Set<Command> ABOUT_THE_CONNECTION =
       EnumSet.of(

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
-import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.NodePool;
-import io.github.jedisfailover.internal.pool.WriteCheck;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.util.Pool;
 

@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.pool.FairLoans;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
-import io.github.jedisfailover.internal.pool.FairLoans;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.NoSuchElementException;

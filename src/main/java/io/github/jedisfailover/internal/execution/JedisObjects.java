@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodeDialler;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
-import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.NodeDialler;
-import io.github.jedisfailover.internal.pool.NodePool;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.PooledObject;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 

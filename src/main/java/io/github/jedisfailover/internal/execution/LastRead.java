@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.execution;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import redis.clients.jedis.Connection;
 

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.MasterLoans;
-import io.github.jedisfailover.internal.pool.NextMaster;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import java.util.Map;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -17,7 +17,7 @@ import redis.clients.jedis.util.Pool;
 public final class MasterConnectionProvider extends PooledConnectionProvider {
   private final RoutedConnections connections;
   private final Connection commands;
-  private final NextMaster next;
+  private final PipelineReplay next;
   private final Runnable onClose;
 
   /**
@@ -28,7 +28,10 @@ public final class MasterConnectionProvider extends PooledConnectionProvider {
    * @param onClose closes the client
    */
   public MasterConnectionProvider(
-      RoutedConnections connections, CommandExecutor executor, NextMaster next, Runnable onClose) {
+      RoutedConnections connections,
+      CommandExecutor executor,
+      PipelineReplay next,
+      Runnable onClose) {
     super(new MasterLoans(connections::getConnection), MasterLoans.config());
     this.connections = connections;
     this.commands = new RoutingConnection(executor);

@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;

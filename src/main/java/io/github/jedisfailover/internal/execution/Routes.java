@@ -1,10 +1,10 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.routing.RoutePlanner;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
-import io.github.jedisfailover.internal.pool.NodePool;
-import io.github.jedisfailover.internal.pool.NodePools;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;

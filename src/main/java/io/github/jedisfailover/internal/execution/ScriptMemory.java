@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
-import io.github.jedisfailover.internal.pool.KnownScripts;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.execution;
 
-import io.github.jedisfailover.internal.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.CommandArguments;

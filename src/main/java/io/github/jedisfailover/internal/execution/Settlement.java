@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
-import io.github.jedisfailover.internal.pool.LentConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import redis.clients.jedis.Connection;

@@ -4,6 +4,10 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.Multiplexing;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
@@ -11,10 +15,6 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.SharedCommands;
-import io.github.jedisfailover.internal.pool.LeaseFailedException;
-import io.github.jedisfailover.internal.pool.LentConnection;
-import io.github.jedisfailover.internal.pool.Sharing;
-import io.github.jedisfailover.internal.pool.UnreadRequestException;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.stream.IntStream;
@@ -79,7 +79,7 @@ final class SharedAttempt<T> {
         || CommandHooks.mayBeIn(command)) {
       return null;
     }
-    Sharing sharing = lane.pool().sharing();
+    Multiplexing sharing = lane.pool().sharing();
     long now = context.clock().nanos();
     long bytes = SharedCommands.bytes(arguments);
     if (bytes > SharedCommands.MOST_BYTES) {
@@ -127,11 +127,11 @@ final class SharedAttempt<T> {
     return millis == 0 ? FOR_EVER_NANOS : millis * 1_000_000L;
   }
 
-  private static boolean isLarge(Sharing sharing, CommandArguments command, long now) {
+  private static boolean isLarge(Multiplexing sharing, CommandArguments command, long now) {
     return sharing.knowsLarge() && keys(command).anyMatch(key -> sharing.isLarge(key, now));
   }
 
-  private static void noteLarge(Sharing sharing, CommandArguments command, long now) {
+  private static void noteLarge(Multiplexing sharing, CommandArguments command, long now) {
     keys(command).forEach(key -> sharing.noteLarge(key, now));
   }
 

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.execution;
 
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.internal.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySource;

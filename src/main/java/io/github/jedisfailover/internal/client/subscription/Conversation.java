@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.client.subscription;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
-import io.github.jedisfailover.internal.pool.PubSubLink;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.client.subscription;
 
-import io.github.jedisfailover.internal.pool.PubSubLink;
+import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

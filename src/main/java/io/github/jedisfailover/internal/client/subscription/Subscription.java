@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.subscription;
 
 import io.github.jedisfailover.event.GapListener;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.execution.Attempt;
@@ -9,7 +10,6 @@ import io.github.jedisfailover.internal.execution.CallContext;
 import io.github.jedisfailover.internal.execution.Lane;
 import io.github.jedisfailover.internal.execution.NodeSearch;
 import io.github.jedisfailover.internal.execution.NotConnectedException;
-import io.github.jedisfailover.internal.pool.PubSubLink;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import redis.clients.jedis.CommandArguments;

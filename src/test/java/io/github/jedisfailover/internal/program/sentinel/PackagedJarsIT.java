@@ -74,7 +74,7 @@ class PackagedJarsIT {
       assertThat(names(jar))
           .contains(PROCESS + "Main.class", "redis/clients/jedis/Connection.class")
           .noneMatch(n -> n.startsWith("io/github/resilience4j/"))
-          .noneMatch(n -> n.startsWith("io/github/jedisfailover/internal/pool/"))
+          .noneMatch(n -> n.startsWith("io/github/jedisfailover/internal/client/pool/"))
           .noneMatch(n -> n.startsWith("META-INF/versions/"));
     }
   }

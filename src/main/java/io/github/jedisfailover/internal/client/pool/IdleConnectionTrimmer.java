@@ -1,0 +1,48 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import java.time.Duration;
+import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.impl.DefaultEvictionPolicy;
+import org.apache.commons.pool2.impl.EvictionConfig;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import redis.clients.jedis.Connection;
+
+/**
+ * Closes idle connections beyond {@code maxIdle} now and then, and not as they come back. Reads
+ * take turns among the replicas, so with many threads each pool has more of them at one moment and
+ * less at the next: Commons Pool would close the surplus and open it again all the time.
+ */
+final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
+  private static final Duration PERIOD = Duration.ofSeconds(30);
+  private static final Duration UNUSED = Duration.ofSeconds(1);
+
+  private final int maxIdle;
+
+  private IdleConnectionTrimmer(int maxIdle) {
+    this.maxIdle = maxIdle;
+  }
+
+  /** Leaves pools alone that have no such surplus, or a policy of the application's own. */
+  static void closeLater(GenericObjectPoolConfig<Connection> config) {
+    int maxIdle = config.getMaxIdle();
+    boolean limited = maxIdle >= 0 && (config.getMaxTotal() < 0 || maxIdle < config.getMaxTotal());
+    boolean own =
+        config.getEvictionPolicy() != null
+            || !DefaultEvictionPolicy.class.getName().equals(config.getEvictionPolicyClassName());
+    if (!limited || own) {
+      return;
+    }
+    config.setMaxIdle(config.getMaxTotal());
+    config.setEvictionPolicy(new IdleConnectionTrimmer(maxIdle));
+    if (config.getDurationBetweenEvictionRuns().compareTo(Duration.ZERO) <= 0) {
+      config.setTimeBetweenEvictionRuns(PERIOD);
+      config.setNumTestsPerEvictionRun(-1); // all
+    }
+  }
+
+  @Override
+  public boolean evict(EvictionConfig config, PooledObject<Connection> idle, int idleCount) {
+    boolean surplus = idleCount > maxIdle && idle.getIdleDuration().compareTo(UNUSED) >= 0;
+    return surplus || super.evict(config, idle, idleCount);
+  }
+}

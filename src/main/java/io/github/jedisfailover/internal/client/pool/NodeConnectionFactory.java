@@ -1,0 +1,280 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
+import java.time.Instant;
+import java.util.function.Supplier;
+import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.PooledObjectFactory;
+import org.apache.commons.pool2.impl.DefaultPooledObject;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.authentication.AuthXManager;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Makes and checks the connections of one pool. */
+final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
+  private static final Log log = Log.of(NodeConnectionFactory.class);
+
+  /**
+   * Given back so lately that the node was there a moment ago: under load nobody pays for the look,
+   * which is a system call.
+   */
+  private static final long JUST_NANOS = 10_000;
+
+  /** How long the present thread waits for a node that it connects to; usually as configured. */
+  private static final ThreadLocal<Integer> PATIENCE = new ThreadLocal<>();
+
+  private final HostAndPort node;
+  private final RunIdGate gate; // null for replicas
+  private final ReplicaSyncGate copies = new ReplicaSyncGate(); // for those
+  private final Supplier<JedisClientConfig> settings;
+  private final LiveConnections live;
+  private final MonotonicClock clock;
+  private final PoolMeter meter;
+  private final CommandListener witness;
+
+  /**
+   * @param gate of a master; {@code null} if the node is read as a replica
+   */
+  NodeConnectionFactory(
+      HostAndPort node,
+      RunIdGate gate,
+      Supplier<JedisClientConfig> config,
+      LiveConnections live,
+      MonotonicClock clock,
+      PoolMeter meter,
+      CommandListener witness) {
+    this.node = node;
+    this.gate = gate;
+    this.settings = config;
+    this.live = live;
+    this.clock = clock;
+    this.meter = meter;
+    this.witness = witness;
+  }
+
+  /** A step that borrows or connects. */
+  interface Step<T, E extends Exception> {
+    T run() throws E;
+  }
+
+  /** Does something with this patience, or with the present one if that is shorter. */
+  static <T, E extends Exception> T within(int millis, Step<T, E> step) throws E {
+    Integer outer = PATIENCE.get();
+    PATIENCE.set(outer == null ? millis : Math.min(outer, millis));
+    try {
+      return step.run();
+    } finally {
+      if (outer == null) {
+        PATIENCE.remove();
+      } else {
+        PATIENCE.set(outer);
+      }
+    }
+  }
+
+  private static JedisClientConfig limited(JedisClientConfig config) {
+    Integer most = PATIENCE.get();
+    return most == null
+        ? config
+        : DefaultJedisClientConfig.builder()
+            .from(config)
+            .connectionTimeoutMillis(sooner(most, config.getConnectionTimeoutMillis()))
+            .socketTimeoutMillis(sooner(most, config.getSocketTimeoutMillis()))
+            .build();
+  }
+
+  private static int sooner(int most, int usual) {
+    return usual == 0 ? most : Math.min(most, usual);
+  }
+
+  @Override
+  public PooledObject<Connection> makeObject() {
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      return new DefaultPooledObject<>(withNewTokens(opened()));
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+  }
+
+  /** The token manager hands each new token to the connections that it knows. */
+  private Connection withNewTokens(Connection made) {
+    AuthXManager tokens = settings.get().getAuthXManager();
+    return tokens == null ? made : tokens.addConnection(made);
+  }
+
+  /** With a token that came while it was used. */
+  private void logInAgain(Connection connection) {
+    try {
+      connection.reAuthenticate(); // does nothing without one
+    } catch (JedisException e) {
+      AuthXManager tokens = settings.get().getAuthXManager();
+      if (tokens != null) {
+        tokens.getListener().onConnectionAuthenticationError(e);
+      }
+      throw e;
+    }
+  }
+
+  private NodeConnection opened() {
+    JedisClientConfig config = limited(settings.get());
+    NodeConnection made =
+        new NodeConnection(new NodeSocket(node, config, live), live.era(), live.ends());
+    live.add(made);
+    boolean ready = false;
+    long begin = meter.begin();
+    try {
+      if (gate != null) {
+        made.server().askPathAtOnce();
+        gate.admit(made, () -> made.open(config));
+      } else {
+        copies.admit(made, () -> made.open(config));
+      }
+      if (PATIENCE.get() != null) {
+        made.setSoTimeout(settings.get().getSocketTimeoutMillis());
+      }
+      made.openedAt(clock.nanos());
+      made.witnessedBy(witness);
+      meter.created(begin);
+      ready = true;
+      return made;
+    } finally {
+      if (!ready) {
+        made.cut();
+        live.remove(made);
+      }
+    }
+  }
+
+  /**
+   * Runs in the borrower's thread. Broken connections come back into the pool (see {@link
+   * NodeConnectionPool}) and end here: the borrower goes on to the next one or dials, within its
+   * own time.
+   */
+  @Override
+  public void activateObject(PooledObject<Connection> pooled) throws StaleConnection {
+    if (!mayBeLent((NodeConnection) pooled.getObject(), pooled)) {
+      throw StaleConnection.INSTANCE;
+    }
+  }
+
+  /**
+   * Whether the connection can be trusted with a command that must not get lost.
+   *
+   * @param loans tells when whatever holds the connection was given back and lent
+   */
+  boolean mayBeLent(NodeConnection connection, PooledObject<?> loans) {
+    if (!isCurrent(connection)) {
+      return false;
+    }
+    long idle = idleNanos(loans);
+    int ends = idle < JUST_NANOS ? connection.endsKnown() : live.ends();
+    if (connection.endsKnown() != ends || live.mayHaveClosed(idle)) {
+      if (!answers(connection)) {
+        live.distrust(connection.era());
+        return false;
+      }
+      connection.outlived(ends);
+    }
+    return true;
+  }
+
+  /** Whether nothing has happened since it was opened that speaks against it. */
+  boolean isCurrent(NodeConnection connection) {
+    boolean shut = gate != null && gate.isShut();
+    return !shut && !connection.isBroken() && connection.era() == live.era();
+  }
+
+  /** Not by Jedis' own check, which logs a failure: a call would wait for the log. */
+  private static boolean answers(NodeConnection connection) {
+    Integer most = PATIENCE.get();
+    int usual = connection.getSoTimeout();
+    try {
+      if (most != null) {
+        connection.setSoTimeout(sooner(most, usual));
+      }
+      boolean there = connection.isConnected() && connection.ping();
+      connection.setSoTimeout(usual);
+      return there;
+    } catch (JedisException e) {
+      return false;
+    }
+  }
+
+  /** Very long if that is not known, as when the wall clock was set back. */
+  private static long idleNanos(PooledObject<?> pooled) {
+    Instant back = pooled.getLastReturnInstant();
+    Instant again = pooled.getLastBorrowInstant();
+    long seconds = again.getEpochSecond() - back.getEpochSecond();
+    long nanos = seconds * 1_000_000_000 + again.getNano() - back.getNano();
+    return nanos < 0 ? Long.MAX_VALUE : nanos;
+  }
+
+  /** Never throws: Commons Pool would answer by dialling in the returning thread. */
+  @Override
+  public void passivateObject(PooledObject<Connection> pooled) {
+    if (((NodeConnection) pooled.getObject()).leftovers().hasSelected()) {
+      ((NodeConnection) pooled.getObject()).spend();
+    }
+    rest(pooled);
+  }
+
+  /** As {@link #passivateObject}, for a holder that selects the database anew. */
+  void rest(PooledObject<Connection> pooled) {
+    NodeConnection connection = (NodeConnection) pooled.getObject();
+    connection.checkedBy(null, false); // it knows what was written
+    if (connection.isBroken()) {
+      return;
+    }
+    if (connection.leftovers().spoil()) {
+      connection.spend();
+      return;
+    }
+    try {
+      logInAgain(connection);
+    } catch (RuntimeException | Error e) {
+      connection.cut();
+    }
+  }
+
+  @Override
+  public boolean validateObject(PooledObject<Connection> pooled) {
+    NodeConnection connection = (NodeConnection) pooled.getObject();
+    if (connection.isBroken() || connection.era() != live.era() || !connection.isConnected()) {
+      return false;
+    }
+    try {
+      logInAgain(connection);
+      return connection.ping();
+    } catch (JedisException e) {
+      log.debug("[{}] an idle connection does not answer", meter.name(), e);
+      return false;
+    }
+  }
+
+  @Override
+  public void destroyObject(PooledObject<Connection> pooled) {
+    NodeConnection connection = (NodeConnection) pooled.getObject();
+    live.remove(connection);
+    connection.cut();
+  }
+
+  /** Thrown often and never shown: no stack. */
+  private static final class StaleConnection extends Exception {
+    private static final long serialVersionUID = 1L;
+    static final StaleConnection INSTANCE = new StaleConnection();
+
+    private StaleConnection() {
+      super("stale", null, false, false);
+    }
+  }
+}

@@ -1,0 +1,435 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
+import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
+import io.github.jedisfailover.metrics.PoolFigures;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import java.time.Duration;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.util.Pool;
+
+/**
+ * The connections to one node in one role, until the node loses the role. Thread-safe.
+ *
+ * <p>Once retired it never lends again, and every connection it ever opened is closed.
+ */
+public final class NodePool {
+  /** The evictor's thread is shared by the whole JVM: closing never waits for it for long. */
+  private static final Duration EVICTOR_PATIENCE = Duration.ofMillis(100);
+
+  /** An attempt near its deadline gets this long: a write that is cut has an unknown outcome. */
+  public static final int SHORTEST_ATTEMPT_MILLIS = 200;
+
+  private final NodeAddress address;
+  private final NodeRole role;
+  private final long generation;
+  private final PoolMeter meter;
+  private final LiveConnections live;
+  private final NodeConnectionPool pool;
+  private final int maxIdle;
+  private final NodeDialler dialler;
+  private final LivenessCheck life;
+  private final Multiplexing sharing;
+  private final SharedSlot shared;
+  private final SharedSlot sharedByDurable;
+  private final FairLoans<Connection> loans;
+  private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
+  private final AtomicInteger held = new AtomicInteger();
+  private volatile long cutAt;
+  private volatile boolean reachable = true;
+
+  /**
+   * Opens no connection.
+   *
+   * @param gate asked before each new connection to a master
+   * @param config of this pool alone: it is changed here
+   * @param clock for the age of connections, and for the watch of a master's end; a replica has no
+   *     watch, its reads move on
+   * @param meter its name and what is measured
+   * @param witness told of the commands that a master runs
+   */
+  NodePool(
+      NodeAddress address,
+      NodeRole role,
+      RunIdGate gate,
+      long generation,
+      Supplier<JedisClientConfig> connections,
+      GenericObjectPoolConfig<Connection> config,
+      MonotonicClock clock,
+      PoolMeter meter,
+      CommandListener witness,
+      TimeoutWatch timeouts,
+      Multiplexing sharing) {
+    this.sharing = sharing;
+    this.meter = meter;
+    this.live = new LiveConnections(role == NodeRole.MASTER ? new EndWatch(clock) : null, timeouts);
+    this.address = address;
+    this.role = role;
+    this.generation = generation;
+    HostAndPort node = new HostAndPort(address.host(), address.port());
+    config.setEvictorShutdownTimeout(EVICTOR_PATIENCE);
+    NodeConnectionFactory factory =
+        new NodeConnectionFactory(
+            node,
+            role == NodeRole.MASTER ? gate : null,
+            connections,
+            live,
+            clock,
+            meter,
+            role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
+    maxIdle = config.getMaxIdle();
+    IdleConnectionTrimmer.closeLater(config);
+    pool = new NodeConnectionPool(this, factory, config);
+    dialler = new NodeDialler(this, factory, live);
+    life = new LivenessCheck(dialler, clock);
+    loans = new FairLoans<>(pool, pool::take, clock);
+    shared = new SharedSlot(this, factory, live, sharing, clock, false);
+    sharedByDurable = new SharedSlot(this, factory, live, sharing, clock, true);
+  }
+
+  public NodeAddress address() {
+    return address;
+  }
+
+  public NodeRole role() {
+    return role;
+  }
+
+  /** Tells pools of the same node apart: each new pool has a higher one. */
+  public long generation() {
+    return generation;
+  }
+
+  public boolean isRetired() {
+    return live.isRetired();
+  }
+
+  /** For Jedis' own iterations, which borrow by themselves. */
+  public Pool<Connection> jedisPool() {
+    return pool;
+  }
+
+  /** For a pool of other objects, each of which holds a connection. */
+  public NodeDialler dialler() {
+    return dialler;
+  }
+
+  /**
+   * Lends a connection; {@code close()} gives it back. Waits as long as the pool's own {@code
+   * maxWait} says.
+   *
+   * @throws LeaseFailedException if there is none: nothing was sent
+   * @throws JedisException if interrupted; the flag stays set
+   */
+  public Connection borrow() {
+    return borrowWithin(pool.getMaxWaitDuration(), null);
+  }
+
+  /**
+   * As {@link #borrow()}.
+   *
+   * @param maxWait longest wait, if shorter than the pool's own
+   */
+  public Connection borrow(Duration maxWait) {
+    return borrow(maxWait, null);
+  }
+
+  private Connection borrow(Duration maxWait, BooleanSupplier worth) {
+    Duration own = pool.getMaxWaitDuration();
+    return borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth);
+  }
+
+  /**
+   * As {@link #borrow(Duration)}, and no longer for the node if there is no idle connection.
+   *
+   * @param dialMillis longest wait for each answer of the node
+   */
+  public Connection borrow(Duration maxWait, int dialMillis) {
+    return borrow(maxWait, dialMillis, null);
+  }
+
+  /**
+   * As {@link #borrow(Duration, int)}, for one that can do without.
+   *
+   * @param worth whether to go on waiting while all connections are in use, asked now and then;
+   *     {@code null} for yes
+   */
+  public Connection borrow(Duration maxWait, int dialMillis, BooleanSupplier worth) {
+    return NodeConnectionFactory.within(dialMillis, () -> borrow(maxWait, worth));
+  }
+
+  /**
+   * @param maxWait negative for ever
+   */
+  private Connection borrowWithin(Duration maxWait, BooleanSupplier worth) {
+    refuseIfRetired();
+    long begin = meter.begin();
+    boolean entered = false;
+    Connection lent = null;
+    try {
+      Duration left = loans.enter(maxWait, worth);
+      entered = true;
+      boolean waited = role == NodeRole.MASTER && left.compareTo(maxWait) < 0;
+      lent = waited ? takeWithin(left) : loans.take(left, refusal);
+      meter.lent(lent, begin);
+      return lent;
+    } catch (Exception e) {
+      throw explained(e);
+    } finally {
+      if (entered && lent == null) {
+        loans.leave();
+      }
+    }
+  }
+
+  /** A caller that has waited for its turn does not get the whole timeout again to connect. */
+  private Connection takeWithin(Duration left) throws Exception {
+    int millis = (int) Math.max(SHORTEST_ATTEMPT_MILLIS, left.toMillis());
+    return NodeConnectionFactory.within(millis, () -> loans.take(left, refusal));
+  }
+
+  /**
+   * The connection that many callers use at once; {@code null} if there is none at the moment.
+   *
+   * @param durable for writes that wait for their copies
+   * @param always else only while there are more callers than the pool has connections for
+   */
+  public SharedConnection shared(boolean durable, boolean always, long now) {
+    return (durable ? sharedByDurable : shared).get(always, now);
+  }
+
+  public Multiplexing sharing() {
+    return sharing;
+  }
+
+  Stream<SharedConnection> allShared() {
+    return Stream.concat(shared.open().stream(), sharedByDurable.open().stream());
+  }
+
+  /** For people, to follow other words; empty while there is none. */
+  String describeShared() {
+    return shared.describe() + sharedByDurable.describe();
+  }
+
+  /** How many connections it lends at most. */
+  int mostLent() {
+    return pool.getMaxTotal() < 0 ? Integer.MAX_VALUE : Math.max(1, pool.getMaxTotal());
+  }
+
+  /** Nobody is let in from here on. Before the pool is known to anybody. */
+  void hold() {
+    loans.hold();
+  }
+
+  void letOneIn() {
+    loans.letIn(1);
+  }
+
+  /** Ends what {@link #hold} began. */
+  void letAllIn() {
+    loans.letIn(Integer.MAX_VALUE);
+  }
+
+  /** Connects; on this thread. */
+  void addIdle() throws Exception {
+    pool.addObject();
+  }
+
+  /** How many connections there ever were at one time. */
+  int mostConnections() {
+    return live.most();
+  }
+
+  /** A connection that was lent is back in the pool, or closed. */
+  void isBack() {
+    loans.leave();
+  }
+
+  /** How many wait for a connection. */
+  int waiting() {
+    return loans.waiting();
+  }
+
+  PoolMeter meter() {
+    return meter;
+  }
+
+  /** As it is now. */
+  PoolFigures figures() {
+    return new PoolFigures(
+        meter.name(),
+        address,
+        role,
+        pool.getNumActive() + dialler.open(),
+        pool.getNumIdle(),
+        pool.getMaxTotal(),
+        maxIdle,
+        pool.getMinIdle(),
+        loans.waiting());
+  }
+
+  /**
+   * Which server process answers on a connection that this pool lent: its run id, or the address if
+   * the user may not run INFO.
+   */
+  public String processOf(Connection lent) {
+    return ((NodeConnection) lent).server().process(address.toString());
+  }
+
+  /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
+  public PubSubLink borrowForPubSub() {
+    NodeConnection connection = (NodeConnection) borrow();
+    connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
+    PubSubLink link = new PubSubLink(connection, () -> held(-1));
+    held(1);
+    return link;
+  }
+
+  /** Counts what keeps its connection for long: whoever finds the pool empty is told. */
+  public void held(int change) {
+    held.addAndGet(change);
+  }
+
+  /** Whether the node answers a newcomer; for callers that found no free connection. */
+  public boolean isAnswering() {
+    return !isRetired() && life.isSeen();
+  }
+
+  void refuseIfRetired() {
+    if (live.isRetired()) {
+      throw retired(null);
+    }
+  }
+
+  private LeaseFailedException retired(Exception cause) {
+    return new LeaseFailedException(
+        LeaseFailedException.Reason.RETIRED,
+        "Pool of " + this + " was closed because the topology changed or the client was closed",
+        cause);
+  }
+
+  JedisException explained(Exception e) {
+    // Closing a pool interrupts its waiters, which looks like an interrupt of the caller: the
+    // retired flag tells the two apart.
+    if (live.isRetired()) {
+      return retired(e);
+    }
+    if (e instanceof InterruptedException) {
+      Thread.currentThread().interrupt();
+      return new JedisException("Interrupted while waiting for a connection to " + address, e);
+    }
+    if (FairLoans.isExhausted(e)) {
+      meter.timedOut();
+      return new LeaseFailedException(
+          LeaseFailedException.Reason.EXHAUSTED,
+          "No free connection to "
+              + address
+              + " ("
+              + pool.getNumActive()
+              + " in use, "
+              + held.get()
+              + " of them by blocking commands and subscriptions)",
+          e);
+    }
+    return new LeaseFailedException(
+        LeaseFailedException.Reason.CONNECT, "Cannot connect to " + address, e);
+  }
+
+  /**
+   * A connection turned out to be closed by the node: its idle neighbours, opened before, may be
+   * dead too and are not lent any more.
+   *
+   * @param failed the connection, lent by this pool
+   */
+  public void distrustConnectionsAsOldAs(Connection failed) {
+    if (failed instanceof NodeConnection connection) {
+      live.distrust(connection.era());
+    }
+  }
+
+  /**
+   * The topology's view of the node. Losing sight of it closes nothing, but the idle connections
+   * may be dead: a write that is sent on one of them would end with an unknown outcome.
+   */
+  void seenReachable(boolean now) {
+    if (reachable && !now) {
+      live.distrust(live.era());
+    }
+    reachable = now;
+  }
+
+  /**
+   * @param renew whether idle connections are not lent any more
+   */
+  void configure(Duration maxWait, boolean renew) {
+    pool.setMaxWait(maxWait);
+    if (renew) {
+      live.distrust(live.era());
+    }
+  }
+
+  /** Lends nothing from here on; does no I/O. {@link #close} follows soon, on another thread. */
+  void retire(long cutAtNanos) {
+    cutAt = cutAtNanos;
+    live.retire();
+    loans.dissolve();
+    allShared().forEach(SharedConnection::seal);
+  }
+
+  /** When the first of the calls began that wait for this master; empty if none does. */
+  public OptionalLong writingSince() {
+    return Stream.concat(
+            Stream.of(live.writingSince()), allShared().map(SharedConnection::writingSince))
+        .flatMapToLong(OptionalLong::stream)
+        .reduce((one, other) -> one - other < 0 ? one : other);
+  }
+
+  /** As last seen. */
+  public boolean isReachable() {
+    return reachable;
+  }
+
+  /** Whether nobody waits for an answer any more, or has waited for long enough. */
+  boolean mayBeCut(long nowNanos) {
+    return nowNanos - cutAt >= 0
+        || pool.getNumActive() + dialler.open() == 0
+            && shared.isClosed()
+            && sharedByDurable.isClosed();
+  }
+
+  /** Closes every socket at once, then the pool, which wakes those that wait for a connection. */
+  int close() {
+    live.retire();
+    allShared().forEach(SharedConnection::seal);
+    int open = live.cutAll();
+    loans.dissolve();
+    pool.close();
+    return open;
+  }
+
+  /** Makes the idle connections use credentials that were renewed. */
+  void revalidateIdle() throws Exception {
+    pool.evict();
+  }
+
+  @Override
+  public String toString() {
+    return address + " (" + role + ", generation " + generation + ")";
+  }
+}

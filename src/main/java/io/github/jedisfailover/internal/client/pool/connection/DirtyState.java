@@ -1,0 +1,137 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.Rawable;
+import redis.clients.jedis.commands.ProtocolCommand;
+
+/**
+ * What the commands of a borrower leave on the connection for whoever has it next: replies to the
+ * wrong caller, another user's rights, another database. Of the borrower.
+ */
+public final class DirtyState {
+  /** What a command does to the connection. */
+  private enum Effect {
+    /** For good, or so that messages and replies may still be under way. */
+    LASTS,
+    UNSUBSCRIBES,
+    SELECTS,
+    WATCHES,
+    UNWATCHES,
+    BEGINS,
+    ENDS,
+    BY_OPTION
+  }
+
+  private static final Map<String, Effect> BY_NAME = new HashMap<>();
+
+  /** Those of Jedis, since each call asks; a version of Jedis may not know all. */
+  private static final Map<Command, Effect> KNOWN = new EnumMap<>(Command.class);
+
+  /** Of {@code CLIENT}; all others tell something, or are of no harm. */
+  private static final Set<String> OPTIONS = Set.of("REPLY", "TRACKING", "NO-EVICT", "NO-TOUCH");
+
+  private static final int LONGEST;
+
+  static {
+    put(Effect.LASTS, "AUTH", "HELLO", "RESET", "QUIT", "MONITOR", "SYNC", "PSYNC");
+    put(Effect.LASTS, "SUBSCRIBE", "PSUBSCRIBE", "SSUBSCRIBE");
+    put(Effect.UNSUBSCRIBES, "UNSUBSCRIBE", "PUNSUBSCRIBE", "SUNSUBSCRIBE");
+    put(Effect.SELECTS, "SELECT");
+    put(Effect.WATCHES, "WATCH");
+    put(Effect.UNWATCHES, "UNWATCH");
+    put(Effect.BEGINS, "MULTI");
+    put(Effect.ENDS, "EXEC", "DISCARD");
+    put(Effect.BY_OPTION, "CLIENT");
+    for (Command command : Command.values()) {
+      Effect effect = BY_NAME.get(command.name());
+      if (effect != null) {
+        KNOWN.put(command, effect);
+      }
+    }
+    LONGEST = BY_NAME.keySet().stream().mapToInt(String::length).max().orElse(0);
+  }
+
+  private boolean lasting;
+  private boolean selected;
+  private boolean watching;
+  private boolean queueing;
+
+  private static void put(Effect effect, String... names) {
+    for (String name : names) {
+      BY_NAME.put(name, effect);
+    }
+  }
+
+  private static Effect effect(CommandArguments command) {
+    ProtocolCommand name = command.getCommand();
+    if (name instanceof Command known) {
+      return KNOWN.get(known);
+    }
+    byte[] raw = name.getRaw();
+    return raw.length > LONGEST ? null : BY_NAME.get(upper(raw));
+  }
+
+  private static String upper(byte[] raw) {
+    return new String(raw, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+  }
+
+  /** Whether it only ends subscriptions, of which there are none on a closed connection. */
+  static boolean unsubscribes(CommandArguments command) {
+    return effect(command) == Effect.UNSUBSCRIBES;
+  }
+
+  void sent(CommandArguments command) {
+    Effect effect = effect(command);
+    if (effect == null) {
+      return;
+    }
+    switch (effect) {
+      case LASTS, UNSUBSCRIBES -> lasting = true;
+      case SELECTS -> selected = true;
+      case WATCHES -> watching = true;
+      case UNWATCHES -> watching = false;
+      case BEGINS -> queueing = true;
+      case ENDS -> {
+        queueing = false;
+        watching = false;
+      }
+      case BY_OPTION -> lasting |= changesReplies(command);
+    }
+  }
+
+  private static boolean changesReplies(CommandArguments client) {
+    int index = 0;
+    for (Rawable argument : client) {
+      if (index++ == 1) { // the first is the name
+        return OPTIONS.contains(upper(argument.getRaw()));
+      }
+    }
+    return false;
+  }
+
+  /** Whether nobody else can use the connection. */
+  public boolean spoil() {
+    return lasting || watching || queueing;
+  }
+
+  /** Whether the next command will only be queued. */
+  boolean isQueueing() {
+    return queueing;
+  }
+
+  public boolean hasSelected() {
+    return selected;
+  }
+
+  /** It is in the database of its pool again. */
+  public void selectedBack() {
+    selected = false;
+  }
+}

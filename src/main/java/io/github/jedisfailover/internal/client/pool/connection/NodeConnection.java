@@ -1,0 +1,465 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.ConnectionPool;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisCredentials;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** A connection that knows its pool, and that another thread can cut. */
+public final class NodeConnection extends Connection {
+  private static final List<String> SERVES_ALL_THE_SAME = List.of("MISCONF", "NOAUTH", "NOPERM");
+
+  private final NodeSocket socket;
+  private final int era;
+  private final AtomicBoolean lent = new AtomicBoolean();
+  private volatile ConnectionPool home;
+  private volatile int endsKnown;
+  private volatile boolean refusedWrite;
+  private volatile long openedNanos;
+  private volatile long writingSince; // 0 if no call for the master is under way
+  private long lentAt; // only touched by the borrower
+  private final UnreadRequestDetector request;
+  private final ServerIdentity server;
+  private final PiggybackCommands questions = new PiggybackCommands(this);
+  private PendingCommands transcript; // null if nobody wants to know
+  private boolean replied; // only touched by the borrower
+  private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
+  private CheckedWrites checked; // null unless somebody looks after its writes
+  private boolean inMany;
+  private int usualTimeout = -1; // unless the present one is shorter
+  private KnownScripts scripts; // null until somebody asks
+  private final DirtyState ownLogin = new DirtyState(); // once, and not for each give-back
+  private DirtyState leftovers = new DirtyState(); // only touched by the borrower
+  private volatile boolean spent;
+  private volatile boolean newToken;
+
+  public NodeConnection(NodeSocket socket, int era, int ends) {
+    super(socket);
+    this.socket = socket;
+    this.request = new UnreadRequestDetector(socket::hasServerEnded);
+    this.server = new ServerIdentity(this, request);
+    this.era = era;
+    this.endsKnown = ends;
+  }
+
+  /** Connects and logs in; in sight of who may have to cut it meanwhile. */
+  public void open(JedisClientConfig config) {
+    initializeFromClientConfig(config);
+  }
+
+  /** Jedis 8 calls it from the constructor too, and what is added twice is asked twice. */
+  @Override
+  protected void initPushConsumers(JedisClientConfig config) {
+    if (config != null) {
+      super.initPushConsumers(config);
+    }
+  }
+
+  public NodeSocket socket() {
+    return socket;
+  }
+
+  public ServerIdentity server() {
+    return server;
+  }
+
+  public PiggybackCommands questions() {
+    return questions;
+  }
+
+  /** See {@link UnreadRequestDetector#leftUnread}. */
+  boolean leftUnread(RuntimeException failure) {
+    return request.leftUnread(failure);
+  }
+
+  @Override
+  public void setCredentials(RedisCredentials credentials) {
+    super.setCredentials(credentials);
+    newToken = true;
+  }
+
+  /** Whether there is another one than that of its first login. */
+  public boolean hasNewToken() {
+    return newToken;
+  }
+
+  public int era() {
+    return era;
+  }
+
+  /** The process that answers now has answered since then: a connection outlives none. */
+  public long openedNanos() {
+    return openedNanos;
+  }
+
+  public void openedAt(long nanos) {
+    openedNanos = nanos;
+    leftovers = new DirtyState(); // what was sent so far made it what it is
+  }
+
+  public DirtyState leftovers() {
+    return leftovers;
+  }
+
+  /** Its last holder has made it useless for others; also for him, but he may still unsubscribe. */
+  public void spend() {
+    spent = true;
+    cut();
+  }
+
+  @Override
+  public <T> T executeCommand(CommandObject<T> command) {
+    CommandObject<T> read = Resp3PairReplies.of(command);
+    return checked == null
+        ? super.executeCommand(read)
+        : checked.whole(() -> super.executeCommand(read));
+  }
+
+  /**
+   * Until it is given back, or somebody else does.
+   *
+   * @param check {@code null} for nobody
+   * @param speaksUp whether the holder does not ask the check himself
+   */
+  public void checkedBy(WriteCheck check, boolean speaksUp) {
+    checked = check == null ? null : new CheckedWrites(check, speaksUp, this, this::readBetween);
+  }
+
+  /** Until it is given back: what is refused for want of the role is run there. */
+  public void followedBy(PipelineReplayBuffer.Replay replay) {
+    unanswered = new PipelineReplayBuffer(replay);
+  }
+
+  /**
+   * When the call began that waits here for the master; 0 if none does.
+   *
+   * @return as the borrower said, until it is given back
+   */
+  long writingSince() {
+    return writingSince;
+  }
+
+  public void writingSince(long nanos) {
+    writingSince = nanos;
+  }
+
+  /** Until it is given back. */
+  public void limit(int millis) {
+    socket.limitWrites(millis);
+    int usual = getSoTimeout();
+    if (usual == 0 || millis < usual) {
+      usualTimeout = usual;
+      setSoTimeout(millis);
+    }
+  }
+
+  /** Who is told of the commands that run here from now on. */
+  public void witnessedBy(CommandListener witness) {
+    transcript = witness == CommandListener.NOBODY ? null : new PendingCommands(witness);
+  }
+
+  /** Until it is given back, its reads count as visits to the master. */
+  public void held() {
+    if (transcript != null) {
+      transcript.held(true);
+    }
+  }
+
+  public KnownScripts scripts() {
+    scripts = scripts == null ? new KnownScripts() : scripts;
+    return scripts;
+  }
+
+  /** When it was lent last; 0 if nobody measures that. */
+  public long lentAt() {
+    return lentAt;
+  }
+
+  public void lentAt(long nanos) {
+    lentAt = nanos;
+  }
+
+  /** The last sign of the node's end that this connection is known to have outlived. */
+  public int endsKnown() {
+    return endsKnown;
+  }
+
+  public void outlived(int ends) {
+    endsKnown = ends;
+  }
+
+  /** Whether it ever heard that its node takes no writes. */
+  public boolean refusedWrite() {
+    return refusedWrite;
+  }
+
+  @Override
+  protected Object readProtocolWithCheckingBroken() {
+    return checked == null ? readBetween() : checked.read();
+  }
+
+  private Object readBetween() {
+    questions.beforeReply();
+    Object reply;
+    try {
+      reply = readReply();
+    } finally {
+      questions.afterReply();
+    }
+    replied = true;
+    if (unanswered != null && !inMany) {
+      unanswered.answeredOne();
+    }
+    return reply;
+  }
+
+  /** Whether the last command has its reply: what fails after that is who reads it. */
+  public boolean hasReplied() {
+    return replied;
+  }
+
+  @Override
+  public void rollbackTimeout() {
+    boolean before = replied;
+    replied = false;
+    super.rollbackTimeout();
+    replied = before;
+  }
+
+  /** The next reply, of which nobody is told who looks after the borrower's commands. */
+  Object received() {
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      Object reply = super.readProtocolWithCheckingBroken();
+      request.answered();
+      return reply;
+    } catch (JedisDataException e) {
+      request.answered();
+      if (String.valueOf(e.getMessage()).startsWith("UNBLOCKED force")) {
+        // Redis closes the connection after this reply. A later write would be sent into nothing.
+        setBroken();
+      }
+      throw e;
+    } catch (JedisConnectionException e) {
+      throw request.unanswered(e);
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+  }
+
+  private Object readReply() {
+    try {
+      Object reply = received();
+      if (transcript != null) {
+        transcript.answered(reply);
+      }
+      return reply;
+    } catch (JedisDataException e) {
+      if (transcript != null) {
+        transcript.answered(null);
+      }
+      if (e.getMessage() != null && e.getMessage().startsWith("READONLY")) {
+        refusedWrite = true;
+      }
+      throw e;
+    } catch (RuntimeException | Error e) {
+      setBroken(); // the rest of the reply would be taken for the next one
+      if (transcript != null) {
+        transcript.broken();
+      }
+      throw e;
+    }
+  }
+
+  /**
+   * One that refuses writes for want of a disk refuses PING too, and serves all the same; so does
+   * one at which the borrower has yet to log in, or whose user may not ask.
+   */
+  @Override
+  public boolean ping() {
+    try {
+      return super.ping();
+    } catch (JedisDataException e) {
+      String reason = String.valueOf(e.getMessage());
+      if (SERVES_ALL_THE_SAME.stream().anyMatch(reason::startsWith)) {
+        return true;
+      }
+      throw e;
+    }
+  }
+
+  /** The login of the connection itself is nobody's leftover. */
+  @Override
+  public String reAuthenticate() {
+    DirtyState others = leftovers;
+    leftovers = ownLogin;
+    try {
+      return super.reAuthenticate();
+    } finally {
+      leftovers = others;
+    }
+  }
+
+  @Override
+  public List<Object> getMany(int count) {
+    return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
+  }
+
+  private List<Object> getUnchecked(int count) {
+    if (unanswered != null) {
+      try {
+        return unanswered.replies(count, this::getAll);
+      } catch (RuntimeException e) {
+        setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
+        throw e;
+      }
+    }
+    boolean asks = count > 0 && server.hasQuestions();
+    return asks ? server.askBehind(count, super::getMany) : super.getMany(count);
+  }
+
+  private void fetchEarly() {
+    try {
+      if (checked == null) {
+        unanswered.fetchEarly(this::getAll);
+      } else {
+        checked.whole(() -> unanswered.fetchEarly(this::getAll));
+      }
+    } catch (RuntimeException e) {
+      setBroken(); // These replies are lost, and later ones would take their places.
+      throw e;
+    }
+  }
+
+  private List<Object> getAll(int count) {
+    inMany = true;
+    try {
+      return super.getMany(count);
+    } finally {
+      inMany = false;
+    }
+  }
+
+  /** See {@link io.github.jedisfailover.internal.client.pool.socket.WatchedSocket#onSilence}. */
+  public void onSilence(Runnable action) {
+    socket.onSilence(action);
+  }
+
+  @Override
+  public void sendCommand(CommandArguments command) {
+    if (spent && DirtyState.unsubscribes(command)) {
+      return; // there is nothing left to end
+    }
+    if (unanswered != null && unanswered.isFull()) {
+      fetchEarly(); // First, because it may flush.
+    }
+    leftovers.sent(command);
+    if (checked != null) {
+      checked.sends(command, leftovers.isQueueing());
+    }
+    replied = false;
+    if (unanswered != null) {
+      unanswered.sends(command);
+    }
+    questions.beforeSending(command);
+    if (transcript != null) {
+      transcript.sent(command);
+    }
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      request.sent();
+      super.sendCommand(command);
+    } catch (RuntimeException | Error e) {
+      setBroken(); // the next command would follow a half one
+      throw e;
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+    questions.afterSending(command);
+  }
+
+  @Override
+  protected void flush() {
+    if (spent) {
+      return;
+    }
+    if (checked != null) {
+      checked.leaves();
+    }
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      super.flush();
+    } catch (RuntimeException | Error e) {
+      setBroken(); // what is left would go out with the next command
+      throw e;
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
+  }
+
+  /** Sends what is no command of the borrower's; {@link #questions} has the answer. */
+  public void ask(CommandArguments what) {
+    request.sent();
+    super.sendCommand(what);
+  }
+
+  public void send(CommandArguments command) {
+    sendCommand(command);
+    flush();
+  }
+
+  /**
+   * Closes the socket under whoever uses it.
+   *
+   * @return whether it was open
+   */
+  public boolean cut() {
+    boolean open = socket.isOpen();
+    setBroken(); // first: a give-back in between must not take it for healthy
+    socket.cut();
+    return open;
+  }
+
+  /** Remembers the lending pool: a second pool may lend it on (see {@code MasterLoans}). */
+  public void lentBy(ConnectionPool pool) {
+    home = pool;
+    unanswered = null;
+    lent.set(true);
+  }
+
+  /**
+   * @return whether it was lent: false if it is given back twice
+   */
+  public boolean isBack() {
+    writingSince = 0;
+    socket.limitWrites(0);
+    if (transcript != null) {
+      transcript.held(false);
+    }
+    if (usualTimeout >= 0 && !isBroken()) {
+      setSoTimeout(usualTimeout);
+      usualTimeout = -1;
+    }
+    return lent.compareAndSet(true, false);
+  }
+
+  /** {@code null} if no pool ever lent it. */
+  public ConnectionPool home() {
+    return home;
+  }
+
+  public void goHome() {
+    ConnectionPool pool = home;
+    if (pool != null) {
+      setHandlingPool(pool);
+      close();
+    }
+  }
+}

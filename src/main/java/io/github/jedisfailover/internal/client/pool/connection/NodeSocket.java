@@ -1,0 +1,197 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import io.github.jedisfailover.internal.client.pool.socket.TlsLayer;
+import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketException;
+import java.net.SocketOption;
+import java.security.GeneralSecurityException;
+import java.util.Optional;
+import java.util.Set;
+import redis.clients.jedis.DefaultJedisSocketFactory;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/**
+ * Makes the one socket of one connection, and closes it from another thread at any moment, also
+ * while it is being connected.
+ *
+ * <p>One only: Jedis silently re-opens a closed socket when the next command is sent, without
+ * authentication, protocol handshake or database. A transaction that was cut in the middle would go
+ * on outside of its MULTI.
+ */
+public final class NodeSocket extends DefaultJedisSocketFactory {
+  private static final int KEEP_ALIVE_SECONDS = 30;
+  private static final int WIDE_BYTES = 256 << 10;
+  private static final Set<String> KEEP_ALIVE = Set.of("TCP_KEEPIDLE", "TCP_KEEPINTERVAL");
+
+  private final JedisClientConfig config;
+  private final LiveConnections live;
+  private volatile boolean used;
+  private volatile boolean cut;
+  private volatile WatchedSocket socket;
+  private volatile Socket outer; // with TLS, if there is any
+
+  public NodeSocket(HostAndPort node, JedisClientConfig config, LiveConnections live) {
+    super(node, config);
+    this.config = config;
+    this.live = live;
+  }
+
+  @Override
+  public Socket createSocket() {
+    if (used || live.isRetired()) {
+      throw new LeaseFailedException(
+          LeaseFailedException.Reason.RETIRED,
+          "Connection to " + getHostAndPort() + " was closed and cannot be reopened",
+          null);
+    }
+    used = true;
+    Socket plain = connect();
+    Socket made = TlsLayer.isAskedFor(config) ? overTls(plain) : plain;
+    // The other order of events: retired while we were not looking at the flag.
+    if (cut || live.isRetired()) {
+      closeQuietly(made);
+      throw new JedisConnectionException("Connection to " + getHostAndPort() + " was aborted");
+    }
+    live.reached(made.getRemoteSocketAddress());
+    outer = made;
+    return made;
+  }
+
+  private Socket overTls(Socket plain) {
+    try {
+      return TlsLayer.over(plain, getSocketHostAndPort(), config);
+    } catch (IOException | GeneralSecurityException e) {
+      closeQuietly(plain);
+      throw new JedisConnectionException("TLS handshake with " + getHostAndPort() + " failed", e);
+    }
+  }
+
+  /** Whether the process at the other end has just ended; waits for signs of it for a moment. */
+  boolean hasServerEnded() {
+    return live.haveEnded();
+  }
+
+  /** Empty if it goes over TLS, which has a say of its own in what was read. */
+  Optional<Socket> plain() {
+    return TlsLayer.isAskedFor(config) ? Optional.empty() : Optional.ofNullable(socket);
+  }
+
+  /** The system takes all that many callers have under way, also while the server reads nothing. */
+  public void widen() throws SocketException {
+    socket.setSendBufferSize(Math.max(WIDE_BYTES, socket.getSendBufferSize()));
+  }
+
+  /** See {@link WatchedSocket#limitWrites}. */
+  void limitWrites(int millis) {
+    WatchedSocket made = socket;
+    if (made != null) {
+      made.limitWrites(millis);
+    }
+  }
+
+  /** Past Jedis' buffer. */
+  InputStream input() throws IOException {
+    return outer.getInputStream();
+  }
+
+  /** The same, and with the time-out of reads. */
+  OutputStream output() throws IOException {
+    socket.limitWrites(socket.getSoTimeout());
+    return outer.getOutputStream();
+  }
+
+  boolean isOpen() {
+    Socket made = socket;
+    return made != null && !made.isClosed();
+  }
+
+  /** Instead of ending the connection; see {@link WatchedSocket#onSilence}. */
+  void onSilence(Runnable action) {
+    try {
+      socket.onSilence(action);
+    } catch (SocketException e) {
+      throw new JedisConnectionException(e);
+    }
+  }
+
+  /** Closes the socket, below TLS; a thread that connects, reads or writes on it fails at once. */
+  void cut() {
+    cut = true;
+    closeQuietly(socket);
+  }
+
+  /** As Jedis connects, but with the socket in sight before it is connected. */
+  private Socket connect() {
+    HostAndPort target = getSocketHostAndPort();
+    JedisConnectionException failure =
+        new JedisConnectionException("Failed to connect to " + target);
+    try {
+      for (InetAddress address : InetAddress.getAllByName(target.getHost())) {
+        Socket made = publish(live.newSocket());
+        if (cut || live.isRetired()) {
+          break;
+        }
+        try {
+          configure(made);
+          InetSocketAddress node = new InetSocketAddress(address, target.getPort());
+          live.reaches(node);
+          made.connect(node, config.getConnectionTimeoutMillis());
+          return made;
+        } catch (IOException e) {
+          closeQuietly(made);
+          failure.addSuppressed(e);
+        }
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+    closeQuietly(socket);
+    throw failure;
+  }
+
+  private void configure(Socket made) throws IOException {
+    made.setReuseAddress(true);
+    keepAlive(made);
+    made.setTcpNoDelay(true);
+    made.setSoLinger(true, 0); // close() never waits for unsent bytes
+    made.setSoTimeout(config.getSocketTimeoutMillis());
+  }
+
+  /** A firewall forgets connections that are silent for long, and tells nobody. */
+  private static void keepAlive(Socket made) throws IOException {
+    made.setKeepAlive(true);
+    for (SocketOption<?> option : made.supportedOptions()) {
+      if (KEEP_ALIVE.contains(option.name())) {
+        setSeconds(made, option);
+      }
+    }
+  }
+
+  @SuppressWarnings("unchecked") // by their names, since a run-time image may lack their class
+  private static void setSeconds(Socket made, SocketOption<?> option) throws IOException {
+    made.setOption((SocketOption<Integer>) option, KEEP_ALIVE_SECONDS);
+  }
+
+  private Socket publish(WatchedSocket made) {
+    socket = made;
+    return made;
+  }
+
+  private static void closeQuietly(Socket socket) {
+    try {
+      if (socket != null) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      // Closing is all we want; a socket that cannot be closed is as good as closed.
+    }
+  }
+}

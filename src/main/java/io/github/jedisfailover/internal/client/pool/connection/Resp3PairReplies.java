@@ -1,0 +1,50 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import java.util.List;
+import redis.clients.jedis.Builder;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.CommandObject;
+
+/**
+ * Scores and values stand beside their members in RESP3, and one after the other in RESP2. A {@code
+ * Jedis} object over a given connection builds its commands for RESP2, whatever is spoken there:
+ * the reply tells. All else that it reads has the same form, or is read by it already.
+ */
+public final class Resp3PairReplies {
+  private static final Builder<?> TUPLES =
+      either(BuilderFactory.TUPLE_LIST, BuilderFactory.TUPLE_LIST_RESP3);
+  private static final Builder<?> TEXTS =
+      either(BuilderFactory.STRING_PAIR_LIST, BuilderFactory.STRING_PAIR_LIST_FROM_PAIRS);
+  private static final Builder<?> BYTES =
+      either(BuilderFactory.BINARY_PAIR_LIST, BuilderFactory.BINARY_PAIR_LIST_FROM_PAIRS);
+
+  private Resp3PairReplies() {}
+
+  private static <T> Builder<T> either(Builder<T> flat, Builder<T> paired) {
+    return new Builder<>() {
+      @Override
+      public T build(Object reply) {
+        boolean pairs =
+            reply instanceof List<?> list && !list.isEmpty() && list.get(0) instanceof List<?>;
+        return (pairs ? paired : flat).build(reply);
+      }
+    };
+  }
+
+  /** The command itself, unless it is one of these. */
+  @SuppressWarnings("unchecked") // both make the same
+  public static <T> CommandObject<T> of(CommandObject<T> command) {
+    Builder<T> own = command.getBuilder();
+    Builder<?> either = null;
+    if (own == BuilderFactory.TUPLE_LIST) {
+      either = TUPLES;
+    } else if (own == BuilderFactory.STRING_PAIR_LIST) {
+      either = TEXTS;
+    } else if (own == BuilderFactory.BINARY_PAIR_LIST) {
+      either = BYTES;
+    }
+    return either == null
+        ? command
+        : new CommandObject<>(command.getArguments(), (Builder<T>) either);
+  }
+}

@@ -1,0 +1,35 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedSocket;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+
+/** A connection of a node's, for those who share it. */
+public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
+    implements SharedSocket {
+  @Override
+  public InputStream input() throws IOException {
+    return connection.socket().input();
+  }
+
+  @Override
+  public OutputStream output() throws IOException {
+    return connection.socket().output();
+  }
+
+  @Override
+  public boolean mayHaveEnded() {
+    return live.ends() != connection.endsKnown();
+  }
+
+  @Override
+  public boolean leftUnread(RuntimeException failure) {
+    return connection.leftUnread(failure);
+  }
+
+  @Override
+  public void cut() {
+    connection.cut();
+  }
+}

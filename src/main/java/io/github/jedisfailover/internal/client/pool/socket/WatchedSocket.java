@@ -1,0 +1,246 @@
+package io.github.jedisfailover.internal.client.pool.socket;
+
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import java.io.FilterOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.Socket;
+import java.net.SocketAddress;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * A socket whose time-outs a {@link TimeoutWatch} keeps. It is closed when one is over, which ends
+ * every connection to Redis anyway: the late reply would be taken for the next one.
+ */
+public final class WatchedSocket extends Socket {
+  private static final long NOTHING = 0;
+  private static final long OVER = 2;
+
+  /** A large value is written in parts, so that a slow network is not taken for a blocked one. */
+  private static final int WRITE_BYTES = 128 << 10;
+
+  /** How long a reader gets to take a reply that has arrived. */
+  private static final long PICK_UP_NANOS = 10_000_000;
+
+  /** When the present step must have ended, always an odd number, or one of the above. */
+  private final AtomicLong due = new AtomicLong(NOTHING);
+
+  /** The same of a write, which another thread may do meanwhile. */
+  private final AtomicLong writeDue = new AtomicLong(NOTHING);
+
+  private final TimeoutWatch watch;
+  private volatile int millis;
+  private volatile int writeLimit; // 0 for the usual one
+  private volatile boolean bySystem; // who keeps the time
+  private volatile Runnable onSilence;
+
+  public WatchedSocket(TimeoutWatch watch) {
+    this.watch = watch;
+    this.bySystem = !watch.isStarted();
+    watch.add(this);
+  }
+
+  /**
+   * For a connection on which nobody asks: what to do, instead of closing it, when nothing came for
+   * the time-out. It throws to give the connection up.
+   */
+  public void onSilence(Runnable action) throws SocketException {
+    onSilence = action;
+    bySystem = true;
+    super.setSoTimeout(millis);
+  }
+
+  @Override
+  public void setSoTimeout(int timeout) throws SocketException {
+    millis = timeout;
+    if (bySystem) {
+      super.setSoTimeout(timeout);
+    }
+  }
+
+  @Override
+  public int getSoTimeout() {
+    return millis;
+  }
+
+  /** Without a time-out of the system's, which would make each later read cost more. */
+  @Override
+  public void connect(SocketAddress node, int timeout) throws IOException {
+    if (bySystem) {
+      super.connect(node, timeout);
+      return;
+    }
+    begin(due, timeout);
+    try {
+      super.connect(node, 0);
+    } catch (IOException e) {
+      throw isOver(due) ? new SocketTimeoutException("Connect timed out") : e;
+    }
+    if (isOver(due)) {
+      throw new SocketTimeoutException("Connect timed out");
+    }
+  }
+
+  @Override
+  public InputStream getInputStream() throws IOException {
+    return new WatchedStream(super.getInputStream());
+  }
+
+  /** Limits how long a write may be blocked; 0 restores the usual limit. */
+  public void limitWrites(int limit) {
+    writeLimit = limit;
+  }
+
+  /**
+   * Jedis lets a write block for as long as the node reads nothing. Here it ends with the call, but
+   * not before the timeout of reads.
+   */
+  @Override
+  public OutputStream getOutputStream() throws IOException {
+    return new FilterOutputStream(super.getOutputStream()) {
+      @Override
+      public void write(byte[] from, int offset, int length) throws IOException {
+        for (int done = 0; done < length; done += WRITE_BYTES) {
+          begin(writeDue, writeMillis());
+          try {
+            out.write(from, offset + done, Math.min(WRITE_BYTES, length - done));
+          } catch (IOException e) {
+            throw isOver(writeDue) ? new SocketTimeoutException("Write timed out") : e;
+          }
+          if (isOver(writeDue)) {
+            throw new SocketTimeoutException("Write timed out");
+          }
+        }
+      }
+    };
+  }
+
+  private int writeMillis() {
+    if (writeLimit > 0) {
+      return writeLimit;
+    }
+    return millis == 0 ? 0 : Math.max(millis, watch.callMillis());
+  }
+
+  private void begin(AtomicLong step, int timeout) {
+    if (timeout > 0) {
+      long end = MonotonicClock.SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(timeout) | 1;
+      step.set(end);
+      watch.expect(end);
+    }
+  }
+
+  /** Ends the present step: from here on it cannot time out. */
+  private static boolean isOver(AtomicLong step) {
+    return step.get() != NOTHING && step.getAndSet(NOTHING) == OVER;
+  }
+
+  /**
+   * @return the nanoseconds that are left, very many if nobody waits
+   */
+  long closeIfDue(long now) {
+    return Math.min(closeIfDue(due, now), closeIfDue(writeDue, now));
+  }
+
+  private long closeIfDue(AtomicLong step, long now) {
+    long end = step.get();
+    if (end == NOTHING || end == OVER) {
+      return Long.MAX_VALUE;
+    }
+    long left = end - now;
+    if (left <= 0 && step == due && hasInput()) {
+      return PICK_UP_NANOS;
+    }
+    if (left <= 0 && step.compareAndSet(end, OVER)) {
+      closeQuietly();
+    }
+    return left <= 0 ? Long.MAX_VALUE : left;
+  }
+
+  private boolean hasInput() {
+    try {
+      return isConnected() && super.getInputStream().available() > 0;
+    } catch (IOException e) {
+      return false;
+    }
+  }
+
+  private void closeQuietly() {
+    try {
+      close();
+    } catch (IOException e) {
+      // as good as closed
+    }
+  }
+
+  @Override
+  public void close() throws IOException {
+    watch.remove(this);
+    super.close();
+  }
+
+  private final class WatchedStream extends InputStream {
+    private final InputStream in;
+
+    WatchedStream(InputStream in) {
+      this.in = in;
+    }
+
+    @Override
+    public int read() throws IOException {
+      byte[] one = new byte[1];
+      return read(one, 0, 1) < 0 ? -1 : one[0] & 0xff;
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      if (bySystem) {
+        return readPatiently(into, offset, length);
+      }
+      begin(due, millis);
+      int count;
+      try {
+        count = in.read(into, offset, length);
+      } catch (IOException e) {
+        throw isOver(due) ? new SocketTimeoutException("Read timed out") : e;
+      }
+      if (isOver(due) && count <= 0) { // Bytes that were read count, as in Jedis.
+        throw new SocketTimeoutException("Read timed out");
+      }
+      return count;
+    }
+
+    private int readPatiently(byte[] into, int offset, int length) throws IOException {
+      while (true) {
+        try {
+          return in.read(into, offset, length);
+        } catch (SocketTimeoutException e) {
+          if (onSilence == null) {
+            throw e;
+          }
+        }
+        try {
+          onSilence.run();
+        } catch (RuntimeException e) {
+          throw new IOException(
+              "the connection was abandoned because the server did not respond",
+              e); // TLS lets only this pass
+        }
+      }
+    }
+
+    @Override
+    public int available() throws IOException {
+      return in.available();
+    }
+
+    @Override
+    public void close() throws IOException {
+      WatchedSocket.this.close();
+    }
+  }
+}

@@ -1,0 +1,138 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.ClientSetInfoConfig;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+
+/** Two listeners that accept and never answer; connections without and with a handshake. */
+class WarmUpTest {
+  private static final DefaultJedisClientConfig NO_HANDSHAKE =
+      DefaultJedisClientConfig.builder()
+          .serverDefaultProtocol()
+          .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
+          .build();
+
+  private static final Duration CALL = Duration.ofSeconds(20);
+
+  private final DaemonThreads threads = new DaemonThreads("warm-up-test");
+  private final TcpServer one = new TcpServer(client -> {});
+  private final TcpServer two = new TcpServer(client -> {});
+  private NodePools pools;
+  private long sequence;
+
+  @AfterEach
+  void stop() {
+    pools.close();
+    one.close();
+    two.close();
+    threads.close();
+  }
+
+  private void open(FailoverConfig.Builder config) {
+    FailoverConfig made =
+        config.nodes(one.address()).clientConfig(NO_HANDSHAKE).callTimeout(CALL).build();
+    pools =
+        new NodePools(
+            made,
+            made.clientConfig(),
+            MonotonicClock.SYSTEM,
+            FailoverMetrics.NONE,
+            (n, c) -> {},
+            CommandListener.NOBODY);
+    pools.start(threads);
+  }
+
+  private NodePool master(TcpServer node) {
+    TopologySnapshot.Version version = new TopologySnapshot.Version(0, ++sequence);
+    NodeView view = NodeView.master(node.address());
+    return pools.apply(new TopologySnapshot(version, List.of(view))).get(node.address());
+  }
+
+  private static void use(NodePool pool, int connections) {
+    List<Connection> lent = Stream.generate(pool::borrow).limit(connections).toList();
+    lent.forEach(Connection::close);
+  }
+
+  @Test
+  void asManyAreOpenedAsTheOldMasterHad() {
+    open(FailoverConfig.builder());
+    NodePool old = master(one);
+    assertThat(old.jedisPool().getNumIdle()).isZero();
+    use(old, 3);
+    NodePool next = master(two);
+    await().until(() -> next.jedisPool().getNumIdle() == 3);
+    use(next, 5);
+    assertThat(next.jedisPool().getCreatedCount()).isEqualTo(5);
+  }
+
+  @Test
+  void notMoreThanSet() {
+    open(FailoverConfig.builder().warmConnections(2));
+    use(master(one), 5);
+    NodePool next = master(two);
+    await().until(() -> next.jedisPool().getNumIdle() == 2);
+    use(next, 5);
+    assertThat(next.jedisPool().getCreatedCount()).isEqualTo(5);
+  }
+
+  @Test
+  void noneIfSoSet() {
+    open(FailoverConfig.builder().warmConnections(0));
+    use(master(one), 5);
+    NodePool next = master(two);
+    use(next, 1);
+    assertThat(next.jedisPool().getCreatedCount()).isEqualTo(1);
+  }
+
+  /** The callers find out for themselves: they are not held back for the time-out. */
+  @Test
+  void aNodeThatRefusesHoldsNobodyBack() {
+    open(FailoverConfig.builder().warmTimeout(Duration.ofMinutes(1)));
+    use(master(one), 5);
+    two.close();
+    NodePool next = master(two);
+    long start = System.nanoTime();
+    assertThat(reason(next)).isEqualTo(LeaseFailedException.Reason.CONNECT);
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(CALL);
+  }
+
+  /** Logging in takes until the socket time-out, which is longer than a test lasts. */
+  @Test
+  void aNodeThatIsSilentHoldsNobodyBackForLong() {
+    open(FailoverConfig.builder().warmTimeout(Duration.ofMillis(100)));
+    use(master(one), 5);
+    pools.configure(
+        FailoverConfig.builder().nodes(one.address()).warmTimeout(Duration.ofMillis(100)).build(),
+        DefaultJedisClientConfig.builder().socketTimeoutMillis(60_000).build());
+    NodePool next = master(two);
+    threads.start("caller", () -> reason(next));
+    int ahead = 4;
+    int watch = 1;
+    await().until(() -> two.accepted() == ahead + watch + 1);
+  }
+
+  private static LeaseFailedException.Reason reason(NodePool pool) {
+    try (Connection connection = pool.borrow()) {
+      throw new AssertionError("lent " + connection);
+    } catch (LeaseFailedException e) {
+      return e.reason();
+    }
+  }
+}

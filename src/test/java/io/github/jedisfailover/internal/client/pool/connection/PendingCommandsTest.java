@@ -1,0 +1,96 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+
+class PendingCommandsTest {
+  private final List<String> ended = new ArrayList<>();
+  private final PendingCommands transcript =
+      new PendingCommands(
+          new CommandListener() {
+            @Override
+            public void ended(CommandArguments command, Object reply) {
+              ended.add(command.getCommand() + "=" + reply);
+            }
+
+            @Override
+            public void heardNews() {
+              ended.add("news");
+            }
+          });
+
+  private void sent(Command... commands) {
+    for (Command command : commands) {
+      transcript.sent(new CommandArguments(command));
+    }
+  }
+
+  private void answered(Object... replies) {
+    for (Object reply : replies) {
+      transcript.answered(reply);
+    }
+  }
+
+  @Test
+  void repliesBelongToTheCommandsInTheirOrder() {
+    sent(Command.SET, Command.GET);
+    answered("OK", "value");
+    answered("a message");
+    assertThat(ended).containsExactly("SET=OK", "GET=value", "news");
+  }
+
+  @Test
+  void whatIsQueuedIsRunByExec() {
+    sent(Command.MULTI, Command.SET, Command.LPOP);
+    answered("OK", "QUEUED", "QUEUED");
+    assertThat(ended).isEmpty();
+    sent(Command.EXEC);
+    answered(List.of("OK", "job"));
+    sent(Command.SET);
+    answered("OK");
+    assertThat(ended).containsExactly("SET=OK", "LPOP=job", "SET=OK");
+  }
+
+  /** A watched key was changed by somebody else. */
+  @Test
+  void anExecWithoutAReplyTellsOfVisitsAllTheSame() {
+    sent(Command.MULTI, Command.SET, Command.EXEC);
+    answered("OK", "QUEUED");
+    transcript.answered(null);
+    assertThat(ended).containsExactly("SET=null");
+  }
+
+  @Test
+  void aLongPipelineOfLongValuesIsRememberedByItsKeysAlone() {
+    List<Integer> sizes = new ArrayList<>();
+    PendingCommands keys = new PendingCommands((command, reply) -> sizes.add(command.size()));
+    for (int i = 0; i < 65; i++) {
+      keys.sent(new CommandArguments(Command.SET).key("key").add("a long value".repeat(30)));
+    }
+    for (int i = 0; i < 65; i++) {
+      keys.answered("OK");
+    }
+    assertThat(sizes.subList(0, 64)).containsOnly(3);
+    assertThat(sizes.get(64)).isEqualTo(2);
+  }
+
+  @Test
+  void whatIsDiscardedWasNotRun() {
+    sent(Command.MULTI, Command.SET, Command.DISCARD);
+    answered("OK", "QUEUED", "OK");
+    assertThat(ended).isEmpty();
+  }
+
+  @Test
+  void afterABreakAllThatWasSentMayHaveBeenRun() {
+    sent(Command.MULTI, Command.SET, Command.EXEC);
+    answered("OK", "QUEUED");
+    transcript.broken();
+    assertThat(ended).containsExactly("SET=null", "EXEC=null");
+  }
+}
