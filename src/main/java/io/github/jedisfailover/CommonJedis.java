@@ -1,9 +1,9 @@
 package io.github.jedisfailover;
 
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.client.execution.adapter.RoutedCommands;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.subscription.Subscription;
-import io.github.jedisfailover.internal.execution.CallContext;
-import io.github.jedisfailover.internal.execution.RoutedCommands;
 import redis.clients.jedis.BinaryJedisPubSub;
 import redis.clients.jedis.CommandKeyArgumentPreProcessor;
 import redis.clients.jedis.Connection;

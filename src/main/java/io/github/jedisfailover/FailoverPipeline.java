@@ -1,8 +1,8 @@
 package io.github.jedisfailover;
 
+import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
+import io.github.jedisfailover.internal.client.execution.batch.QueuedCommand;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
-import io.github.jedisfailover.internal.execution.BatchExecutor;
-import io.github.jedisfailover.internal.execution.QueuedCommand;
 import java.util.ArrayList;
 import java.util.List;
 import redis.clients.jedis.AbstractPipeline;

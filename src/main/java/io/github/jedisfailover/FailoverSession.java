@@ -2,8 +2,8 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.ClientRuntime;
+import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.lag.Position;
-import io.github.jedisfailover.internal.execution.SessionState;
 import java.util.Optional;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.providers.ConnectionProvider;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover;
 
 import io.github.jedisfailover.internal.client.ClientRuntime;
-import io.github.jedisfailover.internal.execution.Terms;
-import io.github.jedisfailover.internal.execution.View;
+import io.github.jedisfailover.internal.client.execution.View;
+import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 
 /**
  * A client with other policies or less patience, for one call or for many; made by {@code
@@ -17,19 +17,19 @@ import io.github.jedisfailover.internal.execution.View;
  * made. Thread-safe.
  */
 public final class FailoverView extends RoutedJedis {
-  private final Terms terms;
+  private final ViewOptions terms;
 
-  FailoverView(ClientRuntime runtime, Terms terms) {
+  FailoverView(ClientRuntime runtime, ViewOptions terms) {
     this(runtime, terms, runtime.views().of(terms));
   }
 
-  private FailoverView(ClientRuntime runtime, Terms terms, View view) {
+  private FailoverView(ClientRuntime runtime, ViewOptions terms, View view) {
     super(runtime, view, view.connections());
     this.terms = terms;
   }
 
   @Override
-  Terms terms() {
+  ViewOptions terms() {
     return terms;
   }
 

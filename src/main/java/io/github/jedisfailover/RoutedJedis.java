@@ -5,8 +5,8 @@ import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.client.ClientRuntime;
-import io.github.jedisfailover.internal.execution.Terms;
-import io.github.jedisfailover.internal.execution.View;
+import io.github.jedisfailover.internal.client.execution.View;
+import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.Objects;
@@ -28,8 +28,8 @@ abstract class RoutedJedis extends CommonJedis {
   }
 
   /** What it does otherwise than the client. */
-  Terms terms() {
-    return Terms.SAME;
+  ViewOptions terms() {
+    return ViewOptions.SAME;
   }
 
   /**
@@ -192,7 +192,7 @@ abstract class RoutedJedis extends CommonJedis {
     return view(terms().durable(Objects.requireNonNull(promise, "promise")));
   }
 
-  private FailoverView view(Terms terms) {
+  private FailoverView view(ViewOptions terms) {
     return alike(new FailoverView(runtime, terms));
   }
 

@@ -11,6 +11,15 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.client.execution.View;
+import io.github.jedisfailover.internal.client.execution.Views;
+import io.github.jedisfailover.internal.client.execution.adapter.MasterConnectionProvider;
+import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
+import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.route.Routes;
 import io.github.jedisfailover.internal.client.observe.Observation;
 import io.github.jedisfailover.internal.client.observe.Parts;
 import io.github.jedisfailover.internal.client.observe.jmx.JmxRegistration;
@@ -19,15 +28,6 @@ import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
-import io.github.jedisfailover.internal.execution.CallContext;
-import io.github.jedisfailover.internal.execution.Following;
-import io.github.jedisfailover.internal.execution.MasterConnectionProvider;
-import io.github.jedisfailover.internal.execution.RoutedConnections;
-import io.github.jedisfailover.internal.execution.Routes;
-import io.github.jedisfailover.internal.execution.Terms;
-import io.github.jedisfailover.internal.execution.View;
-import io.github.jedisfailover.internal.execution.Views;
-import io.github.jedisfailover.internal.execution.WriteGuard;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -55,7 +55,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final DaemonThreads threads;
   private final EventDispatcher events;
   private final TopologySource source;
-  private final Following following;
+  private final CausalReads following;
   private final NodePools pools;
   private final Probes probes;
   private final Routes routes;
@@ -82,7 +82,7 @@ public final class ClientRuntime implements AutoCloseable {
     settings = new LiveSettings(config, events, clock);
     observation = new Observation(config, threads, events, clock, port, observer);
     FailoverMetrics metrics = observation.metrics();
-    following = new Following(clock, settings::config);
+    following = new CausalReads(clock, settings::config);
     pools =
         new NodePools(
             config,
@@ -108,9 +108,9 @@ public final class ClientRuntime implements AutoCloseable {
             clock,
             observation.calls(),
             following,
-            new WriteGuard(source, () -> settings.config().durability()),
+            new DurabilityGuard(source, () -> settings.config().durability()),
             closed::get,
-            Terms.SAME);
+            ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);
     views = new Views(context, routes, probes, connected);
     own = views.ofClient(this::close);

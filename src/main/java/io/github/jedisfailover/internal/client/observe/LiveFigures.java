@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.discovery.Opinions;
-import io.github.jedisfailover.internal.execution.Parking;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;

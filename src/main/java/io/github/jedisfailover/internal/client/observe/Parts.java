@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.probe.Probes;
-import io.github.jedisfailover.internal.execution.CallWatch;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.function.BooleanSupplier;

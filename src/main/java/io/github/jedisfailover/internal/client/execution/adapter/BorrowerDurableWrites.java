@@ -1,0 +1,95 @@
+package io.github.jedisfailover.internal.client.execution.adapter;
+
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import java.util.List;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+
+/**
+ * Looks after the writes of a holder who has a connection to himself and knows only Jedis: its own
+ * pipelines and transactions, and {@code Jedis} objects. Each exchange with the server counts as a
+ * call. Not thread-safe.
+ */
+final class BorrowerDurableWrites implements WriteCheck {
+  private final DurableWrite write;
+  private final CallContext context;
+  private final NodePool node;
+  private long start;
+  private boolean admitted;
+  private boolean begun;
+
+  private BorrowerDurableWrites(CallContext context, NodePool node) {
+    this.context = context;
+    this.node = node;
+    this.write = context.writes().write(context, this::leftNanos);
+  }
+
+  /** Makes the writes on a borrowed connection durable, if the client or view requires that. */
+  static Connection guard(CallContext context, Connection lent) {
+    if (context.writes().isAsked()) {
+      LentConnection.lenderOf(lent).ifPresent(node -> guard(context, node, lent));
+    }
+    return lent;
+  }
+
+  /** The same for a connection that may still have the check of an earlier borrower. */
+  static void guard(CallContext context, NodePool node, Connection lent) {
+    boolean durable = context.writes().isAsked();
+    LentConnection.checkedBy(lent, durable ? new BorrowerDurableWrites(context, node) : null);
+  }
+
+  private long leftNanos() {
+    return context.config().callTimeout().toNanos() - (context.clock().nanos() - start);
+  }
+
+  @Override
+  public boolean concerns(CommandArguments command) {
+    admitted &= command.getCommand() != Command.DISCARD;
+    if (!admitted && DataWrites.contain(command)) {
+      start = context.clock().nanos();
+      write.await(CommandNames.name(command));
+      admitted = true;
+      if (!begun) {
+        write.at(node);
+        begun = true;
+      }
+    }
+    return begun && write.concerns(command);
+  }
+
+  /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
+  @Override
+  public void ask(Connection connection) {
+    start = context.clock().nanos();
+    write.renewLease();
+    write.ask(connection);
+  }
+
+  @Override
+  public void replied(Object reply) {
+    write.replied(reply);
+  }
+
+  @Override
+  public void answered(Connection connection) {
+    write.answered(connection);
+  }
+
+  @Override
+  public void confirm(Object reply) {
+    admitted = false;
+    begun = false;
+    if (reply instanceof List<?> replies) {
+      write.reportRefusals(replies);
+    }
+    WriteOutcomeLookup.confirm(context, write, reply);
+  }
+}

@@ -1,0 +1,193 @@
+package io.github.jedisfailover.internal.client.execution.adapter;
+
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
+import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodeDialler;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.commons.pool2.PooledObject;
+import org.apache.commons.pool2.PooledObjectFactory;
+import org.apache.commons.pool2.impl.DefaultPooledObject;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Makes {@code Jedis} objects for a pool. Each is one connection to one node, and is lent for as
+ * long as that node is what the pool is for. Never waits for a node to appear: inside of Commons
+ * Pool that would hold up whoever waits for the same room.
+ */
+public final class JedisObjects implements PooledObjectFactory<Jedis> {
+  private static final Log log = Log.of(JedisObjects.class);
+
+  private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
+
+  private final AtomicInteger turns = new AtomicInteger();
+  private volatile CallContext context;
+  private volatile NodeSearch search;
+
+  /** A master that refused a write, until it says that it is one. */
+  private volatile NodePool demoted;
+
+  /** The pool exists before what it needs; until then nothing is made. */
+  public void open(CallContext context) {
+    this.context = context;
+    this.search = new NodeSearch(context);
+  }
+
+  @Override
+  public PooledObject<Jedis> makeObject() throws NotConnectedException {
+    NodeSearch nodes = search;
+    if (nodes == null) {
+      throw new NotConnectedException(new JedisConnectionException("No node to connect to"));
+    }
+    return new DefaultPooledObject<>(
+        nodes.once(BORROW, CommandIntent.ANY_NODE, turns.getAndIncrement(), this::connect));
+  }
+
+  private Jedis connect(Lane node) {
+    LentJedis made = new LentJedis(node.pool());
+    if (!isFit(made)) {
+      throw new JedisConnectionException(node.pool().address() + " does not accept writes");
+    }
+    return made;
+  }
+
+  /**
+   * A node that was demoted, and of which that is not known yet, is asked: a borrower would get its
+   * refusal again and again.
+   */
+  private boolean isFit(LentJedis made) {
+    if (demoted != made.node) {
+      return true;
+    }
+    boolean fit = false;
+    try {
+      fit = "master".equals(made.role().get(0));
+    } catch (JedisException e) {
+      fit = String.valueOf(e.getMessage()).startsWith("NOAUTH"); // the borrower logs in, and sees
+      context.trouble().accept(made.node.address());
+    } finally {
+      if (!fit) {
+        made.dialler().end(made.getConnection());
+      }
+    }
+    if (fit) {
+      demoted = null;
+    }
+    return fit;
+  }
+
+  private RouteTable<Lane> table() {
+    CallContext opened = context;
+    return opened == null ? RouteTable.empty() : opened.routes().table();
+  }
+
+  /** In the borrower's thread: a stale object ends here and the borrower goes on to the next. */
+  @Override
+  public void activateObject(PooledObject<Jedis> pooled) throws NotConnectedException {
+    LentJedis jedis = (LentJedis) pooled.getObject();
+    if (jedis.node == demoted
+        || !isFirstChoice(jedis)
+        || !jedis.dialler().mayBeLent(jedis.getConnection(), pooled)) {
+      throw new NotConnectedException(new JedisConnectionException("stale"));
+    }
+    int database = context.config().clientConfig().getDatabase();
+    if (jedis.getDB() != database || jedis.dialler().hasSelected(jedis.getConnection())) {
+      jedis.select(database);
+      jedis.dialler().selectedBack(jedis.getConnection());
+    }
+  }
+
+  private boolean isFirstChoice(LentJedis jedis) {
+    return table().isFirstChoice(lane -> lane.pool() == jedis.node);
+  }
+
+  @Override
+  public boolean validateObject(PooledObject<Jedis> pooled) {
+    LentJedis jedis = (LentJedis) pooled.getObject();
+    return jedis.dialler().answers(jedis.getConnection());
+  }
+
+  @Override
+  public void passivateObject(PooledObject<Jedis> pooled) {
+    LentJedis jedis = (LentJedis) pooled.getObject();
+    jedis.dialler().rest(jedis.getConnection());
+  }
+
+  @Override
+  public void destroyObject(PooledObject<Jedis> pooled) {
+    LentJedis jedis = (LentJedis) pooled.getObject();
+    jedis.dialler().end(jedis.getConnection());
+  }
+
+  /** An object is lent from here on, until {@link #isBack}. */
+  public Jedis lent(Jedis jedis) {
+    LentJedis lent = (LentJedis) jedis;
+    lent.lent.set(true);
+    BorrowerDurableWrites.guard(context, lent.node, LentConnection.held(jedis.getConnection()));
+    return jedis;
+  }
+
+  /**
+   * To be asked before the next borrower can have it.
+   *
+   * @return whether it was lent: false if it is given back twice
+   */
+  public boolean isBack(Jedis jedis) {
+    return jedis instanceof LentJedis known && known.lent.compareAndSet(true, false);
+  }
+
+  /** Makes an object ready to be given back by a user who has done with it. Never throws. */
+  public void settle(Jedis jedis) {
+    try {
+      jedis.resetState();
+      if (jedis instanceof LentJedis lent && lent.dialler().isDemoted(lent.getConnection())) {
+        discard(jedis);
+      }
+    } catch (RuntimeException e) {
+      log.debug("a broken Jedis instance was returned to the pool", e);
+      discard(jedis);
+    }
+  }
+
+  /** Has its socket closed, so that it is never lent again, and the node looked at if it failed. */
+  public void discard(Jedis jedis) {
+    if (jedis instanceof LentJedis lent) {
+      boolean refused = lent.dialler().isDemoted(lent.getConnection());
+      boolean failed = (refused || lent.isBroken()) && !lent.node.isRetired();
+      if (refused && failed) {
+        demoted = lent.node;
+      }
+      lent.dialler().cut(lent.getConnection());
+      if (failed) {
+        lent.dialler().doubt();
+        context.trouble().accept(lent.node.address());
+      }
+    }
+  }
+
+  /** Remembers where it came from, and whether it is lent. */
+  private static final class LentJedis extends Jedis {
+    private final NodePool node;
+    private final AtomicBoolean lent = new AtomicBoolean();
+
+    LentJedis(NodePool node) {
+      super(node.dialler().dial());
+      this.node = node;
+    }
+
+    NodeDialler dialler() {
+      return node.dialler();
+    }
+  }
+}

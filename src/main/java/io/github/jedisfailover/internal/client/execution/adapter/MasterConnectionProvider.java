@@ -1,0 +1,72 @@
+package io.github.jedisfailover.internal.client.execution.adapter;
+
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.PipelineReplay;
+import java.util.Map;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.executors.CommandExecutor;
+import redis.clients.jedis.providers.PooledConnectionProvider;
+import redis.clients.jedis.util.Pool;
+
+/**
+ * The client's {@link RoutedConnections} in the form that a {@code RedisClient} needs: its {@code
+ * getPool()} casts to the pooled provider.
+ */
+public final class MasterConnectionProvider extends PooledConnectionProvider {
+  private final RoutedConnections connections;
+  private final Connection commands;
+  private final PipelineReplay next;
+  private final Runnable onClose;
+
+  /**
+   * Opens no connection.
+   *
+   * @param executor of single commands
+   * @param next runs what a pipeline has sent to a master that was demoted
+   * @param onClose closes the client
+   */
+  public MasterConnectionProvider(
+      RoutedConnections connections,
+      CommandExecutor executor,
+      PipelineReplay next,
+      Runnable onClose) {
+    super(new MasterLoans(connections::getConnection), MasterLoans.config());
+    this.connections = connections;
+    this.commands = new RoutingConnection(executor);
+    this.next = next;
+    this.onClose = onClose;
+  }
+
+  @Override
+  public Connection getConnection() {
+    return LentConnection.followedBy(connections.getConnection(), next);
+  }
+
+  /** For one command, whole. */
+  @Override
+  public Connection getConnection(CommandArguments command) {
+    return commands;
+  }
+
+  @Override
+  public Map<?, Pool<Connection>> getConnectionMap() {
+    return connections.getConnectionMap();
+  }
+
+  @Override
+  public Map<?, Pool<Connection>> getPrimaryNodesConnectionMap() {
+    return connections.getPrimaryNodesConnectionMap();
+  }
+
+  @Override
+  public void close() {
+    onClose.run();
+  }
+
+  /** Ends the pool that {@link #getPool()} shows. */
+  public void closeLoans() {
+    super.close();
+  }
+}

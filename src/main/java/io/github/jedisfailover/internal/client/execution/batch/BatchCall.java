@@ -1,0 +1,402 @@
+package io.github.jedisfailover.internal.client.execution.batch;
+
+import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.execution.call.Attempt;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.CallMessages;
+import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
+import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
+import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
+import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
+import io.github.jedisfailover.internal.client.execution.failure.Causes;
+import io.github.jedisfailover.internal.client.execution.failure.Failure;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.ExternalEffects;
+import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Runs one batch of a pipeline to the end: each command gets its reply or a failure that says what
+ * is known of it. What may be sent again is the {@link BatchLedger}'s decision. Not thread-safe.
+ */
+final class BatchCall {
+  private static final String IN_PART =
+      "Pipeline applied in part: a demoted master refused a write, and ran a later command that"
+          + " must not run twice";
+
+  private final CallContext context;
+  private final ScriptMemory scripts;
+  private final CommandIntent intent;
+  private final List<QueuedCommand<?>> commands;
+  private final CandidateRounds rounds;
+  private final DurableWrite write; // null if no reply need last
+  private BatchLedger ledger; // made when the first attempt leaves something open
+  private RuntimeException last;
+  private String where = "no node";
+  private Error error; // ended the last attempt, and the call
+  private UnconfirmedWrite doubt; // null unless there are replies that may not last
+  private String obstacle; // null unless what is written now would not last
+
+  BatchCall(
+      CallContext context,
+      ScriptMemory scripts,
+      CandidateRounds rounds,
+      CommandIntent intent,
+      List<QueuedCommand<?>> commands) {
+    this.context = context;
+    this.scripts = scripts;
+    this.rounds = rounds;
+    this.intent = intent;
+    this.commands = commands;
+    boolean writes = commands.stream().anyMatch(BatchCall::isWrite);
+    this.write =
+        writes && context.writes().isAsked()
+            ? context.writes().write(context, rounds::remainingNanos)
+            : null;
+    if (write != null) {
+      rounds.ofDurableWrite();
+    }
+  }
+
+  private static boolean isWrite(QueuedCommand<?> command) {
+    return !command.reads() && DataWrites.contain(command.command().getArguments());
+  }
+
+  /** A pipeline of Jedis' own has made the first attempt, and each command has its reply. */
+  void attemptedAt(NodePool node) {
+    ledger().attempted(commands.size(), replies(node, commands));
+  }
+
+  /**
+   * Settles all commands.
+   *
+   * @param trace {@code null} if nobody observes
+   * @throws RuntimeException if not all of them were answered; each tells the details
+   */
+  void run(CallTrace trace) {
+    try {
+      attemptAll(trace);
+    } catch (RuntimeException e) {
+      if (error == null) {
+        throw e;
+      }
+      error.addSuppressed(e);
+      throw error;
+    } finally {
+      rounds.end();
+    }
+  }
+
+  private void attemptAll(CallTrace trace) {
+    List<QueuedCommand<?>> pending = ledger == null ? commands : pending();
+    RuntimeException fatal = null;
+    while (!pending.isEmpty() && fatal == null) {
+      Lane lane;
+      try {
+        lane = rounds.next();
+        obstacle = lane == null || write == null ? obstacle : write.obstacle();
+        if (lane != null && obstacle != null) {
+          rounds.awaitDurability(obstacle, Long.MAX_VALUE);
+          continue;
+        }
+      } catch (JedisException e) { // interrupted
+        fatal = e;
+        continue;
+      }
+      if (lane == null) {
+        break;
+      }
+      where = lane.pool().address().toString();
+      if (trace != null) {
+        trace.at(lane.pool());
+      }
+      BatchAttempt attempt = BatchAttempt.run(lane, pending, scripts, rounds, write);
+      error = attempt.error();
+      if (attempt.failure() instanceof TooStaleException) {
+        rounds.skip(lane);
+        continue;
+      }
+      if (attempt.hasErrors() && pending.stream().anyMatch(c -> isForMaster(lane, c))) {
+        continue;
+      }
+      doubt = attempt.doubt();
+      if (write != null && isCut(attempt)) {
+        WriteOutcome fate = fateAfter(lane, attempt);
+        if (fate == WriteOutcome.LOST) {
+          continue;
+        }
+        doubt = fate == WriteOutcome.KEPT ? write.doubt() : doubt;
+      }
+      if (ledger == null && attempt.failure() == null && !attempt.hasErrors() && doubt == null) {
+        rounds.succeeded(lane);
+        pending.forEach(QueuedCommand::settle);
+        return;
+      }
+      fatal = book(lane, attempt, pending);
+      pending = pending();
+    }
+    settle(fatal);
+  }
+
+  private BatchLedger ledger() {
+    if (ledger == null) {
+      ledger = new BatchLedger(commands.stream().map(this::effect).toList());
+    }
+    return ledger;
+  }
+
+  private List<QueuedCommand<?>> pending() {
+    return Arrays.stream(ledger.pending()).<QueuedCommand<?>>mapToObj(commands::get).toList();
+  }
+
+  private boolean isForMaster(Lane lane, QueuedCommand<?> read) {
+    return read.hasArrived() && rounds.passesToMaster(lane, read.reply());
+  }
+
+  /** Whether the master was lost before it could confirm what it was sent. */
+  private boolean isCut(BatchAttempt attempt) {
+    RuntimeException failure = attempt.failure();
+    return failure == null
+        ? write.isCut()
+        : error == null
+            && attempt.sent() > 0
+            && FailureClassifier.classify(failure, null) == Failure.UNKNOWN;
+  }
+
+  private WriteOutcome fateAfter(Lane lane, BatchAttempt attempt) {
+    last = attempt.failure() == null ? doubt.cause() : attempt.failure();
+    rounds.failed(lane, last, Attempt.book(lane, last, context.trouble()));
+    WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
+    if (fate == WriteOutcome.LOST) {
+      context.watch().metrics().retried("lost", CallWatch.PIPELINE);
+    }
+    return fate;
+  }
+
+  /**
+   * @return a failure that no repeat can mend, or {@code null}
+   */
+  private RuntimeException book(Lane lane, BatchAttempt attempt, List<QueuedCommand<?>> pending) {
+    RuntimeException failure = attempt.failure();
+    Failure kind = failure == null ? null : FailureClassifier.classify(failure, null);
+    List<QueuedCommand<?>> answered = pending.subList(0, attempt.replies());
+    for (QueuedCommand<?> command : answered) {
+      if (said(command) != BatchLedger.Reply.ANSWER && failure == null) {
+        failure = (JedisDataException) command.reply();
+        kind = Failure.REFUSED;
+      }
+    }
+    ledger().attempted(attempt.sent(), replies(lane.pool(), answered));
+    if (failure == null) {
+      rounds.succeeded(lane);
+      return null;
+    }
+    last = failure;
+    NodeFault why = Attempt.book(lane, failure, context.trouble());
+    if (kind == Failure.FATAL) {
+      return failure;
+    }
+    if (pending.stream().anyMatch(c -> !QuickReads.contain(c.command().getArguments()))) {
+      rounds.ofLongRead();
+    }
+    rounds.failed(lane, failure, why);
+    if (ledger.pending().length > 0) {
+      String reason = intent == CommandIntent.ANY_NODE ? "read" : kind.label();
+      context.watch().metrics().retried(reason, CallWatch.PIPELINE);
+    }
+    return null;
+  }
+
+  private BatchLedger.Effect effect(QueuedCommand<?> command) {
+    if (command.reads()) {
+      return BatchLedger.Effect.NONE;
+    }
+    if (ExternalEffects.isMessage(command.command().getArguments())) {
+      return BatchLedger.Effect.MESSAGE;
+    }
+    SideEffect effect = SideEffects.of(command.command().getArguments());
+    if (effect == SideEffect.READ) {
+      return BatchLedger.Effect.NONE; // It runs only at the master, such as PING or SCAN.
+    }
+    return context.retry().repeats().contains(effect)
+        ? BatchLedger.Effect.REPEATABLE
+        : BatchLedger.Effect.ONCE;
+  }
+
+  /**
+   * A demoted master runs a script that does not write, but without the refused writes before it.
+   * That script had no effect unless it published a message, or the node became master again.
+   */
+  private List<BatchLedger.Reply> replies(NodePool node, List<QueuedCommand<?>> answered) {
+    List<BatchLedger.Reply> replies = new ArrayList<>(answered.size());
+    boolean demoted = false;
+    for (QueuedCommand<?> command : answered) {
+      boolean refused = isRefusedByReplica(command);
+      CommandArguments arguments = command.command().getArguments();
+      boolean noEffect =
+          demoted
+              && !refused
+              && scripts.knowsWithoutMessages(arguments)
+              && rounds.awaitReplaced(node);
+      replies.add(noEffect ? BatchLedger.Reply.REFUSAL : reply(command));
+      demoted |= refused;
+    }
+    return replies;
+  }
+
+  private static boolean isRefusedByReplica(QueuedCommand<?> command) {
+    return command.reply() instanceof JedisDataException error
+        && FailureClassifier.isDemotion(error, command.command().getArguments());
+  }
+
+  /** One that may not last tells no more than none. */
+  private BatchLedger.Reply reply(QueuedCommand<?> command) {
+    BatchLedger.Reply said = said(command);
+    boolean rejected =
+        command.reply() instanceof JedisDataException error
+            && FailureClassifier.wasRejected(error, command.command().getArguments());
+    boolean doubtful = doubt != null && !rejected && isWrite(command);
+    return doubtful ? BatchLedger.Reply.DOUBTFUL : said;
+  }
+
+  private BatchLedger.Reply said(QueuedCommand<?> command) {
+    if (!(command.reply() instanceof JedisDataException error)) {
+      return BatchLedger.Reply.ANSWER;
+    }
+    return switch (FailureClassifier.classify(
+        error, scripts.withText(command.command().getArguments()))) {
+      case REFUSED -> BatchLedger.Reply.REFUSAL;
+      case UNKNOWN -> BatchLedger.Reply.DOUBTFUL;
+      case NOT_SENT, FATAL -> BatchLedger.Reply.ANSWER;
+    };
+  }
+
+  private void settle(RuntimeException fatal) {
+    boolean[] gaveUpOn = new boolean[commands.size()];
+    for (int command : ledger().pending()) {
+      gaveUpOn[command] = true;
+    }
+    ledger.giveUp();
+    int answered = 0;
+    int unknown = 0;
+    JedisDataException demotion = null;
+    RuntimeException first = null;
+    for (int i = 0; i < commands.size(); i++) {
+      QueuedCommand<?> command = commands.get(i);
+      RuntimeException failure = null;
+      switch (ledger.verdict(i)) {
+        case UNKNOWN -> {
+          failure = unknown(command);
+          unknown++;
+        }
+        case NOT_APPLIED ->
+            failure = gaveUpOn[i] ? unavailable(command, fatal) : notApplied(command);
+        default -> answered++;
+      }
+      if (failure == null) {
+        demotion = isRefusedByReplica(command) ? (JedisDataException) command.reply() : demotion;
+        command.settle();
+      } else {
+        first = first == null ? failure : first;
+        command.fail(failure);
+      }
+    }
+    report(first, answered, unknown);
+    if (demotion != null) { // Few programs look at the reply to each write.
+      throw context
+          .watch()
+          .unknown(CallWatch.PIPELINE, new OutcomeUnknownException(IN_PART, demotion));
+    }
+  }
+
+  private void report(RuntimeException first, int answered, int unknown) {
+    if (first == null) {
+      return;
+    }
+    rounds.noteTrouble();
+    int notApplied = commands.size() - answered - unknown;
+    String counts =
+        "Pipeline of %d commands: %d answered, %d with unknown outcome, %d certainly not applied;"
+            .formatted(commands.size(), answered, unknown, notApplied);
+    String text =
+        counts + " each Response has its own outcome. First failure: " + first.getMessage();
+    if (unknown > 0) {
+      OutcomeUnknownException failure =
+          doubt == null ? new OutcomeUnknownException(text, last) : doubt.saying(text);
+      throw context.watch().unknown(CallWatch.PIPELINE, failure);
+    }
+    if (first instanceof MasterUnavailableException) {
+      MasterUnavailableException failure = new MasterUnavailableException(text, last);
+      throw context.watch().refused(CallWatch.PIPELINE, failure);
+    }
+    if (first instanceof ReplicaUnavailableException) {
+      ReplicaUnavailableException failure = new ReplicaUnavailableException(text, last);
+      throw context.watch().refused(CallWatch.PIPELINE, failure);
+    }
+    throw first;
+  }
+
+  private OutcomeUnknownException unknown(QueuedCommand<?> command) {
+    String what = name(command) + " in a pipeline on " + where;
+    if (doubt != null && command.hasArrived()) {
+      return doubt.about(what, command.built());
+    }
+    String text = what + ": sent, no reply" + (command.reads() ? "" : "; it may have been applied");
+    return new OutcomeUnknownException(text, last);
+  }
+
+  private NotAppliedException notApplied(QueuedCommand<?> command) {
+    return new NotAppliedException(
+        name(command)
+            + " in a pipeline on "
+            + where
+            + ": not sent, because the outcome of an earlier command is unknown",
+        last);
+  }
+
+  private RuntimeException unavailable(QueuedCommand<?> command, RuntimeException fatal) {
+    if (fatal != null) {
+      return fatal;
+    }
+    if (context.closed().getAsBoolean()) {
+      return RoutingExecutor.closedClient(context);
+    }
+    if (rounds.refusal() != null) {
+      return rounds.refusal();
+    }
+    String what = name(command) + " in a pipeline";
+    if (intent == CommandIntent.MASTER_ONLY || !context.routes().policy().allowsReplica()) {
+      return new MasterUnavailableException(
+          CallMessages.withoutMaster(context, what, rounds, obstacle, last), last);
+    }
+    String text = what + " failed after " + rounds.spent() + ": no node served the read";
+    return new ReplicaUnavailableException(
+        context.messagePrefix() + text + Causes.inParentheses(last), last);
+  }
+
+  private static String name(QueuedCommand<?> command) {
+    return CommandNames.name(command.command().getArguments());
+  }
+}

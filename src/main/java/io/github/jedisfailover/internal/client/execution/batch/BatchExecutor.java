@@ -1,0 +1,151 @@
+package io.github.jedisfailover.internal.client.execution.batch;
+
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.CallRetry;
+import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
+import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
+import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Runs the batches of pipelines. Thread-safe. */
+public final class BatchExecutor {
+  private final CommandClassifier classifier;
+  private final AtomicInteger turns;
+  private final CallContext context;
+  private final ScriptMemory scripts;
+  private final CallRetry retry;
+  private final SessionState session;
+  private final Function<ReadFrom, ReadGuard> guards;
+
+  /**
+   * @param guards of reads by a policy; {@code null} for those that need none
+   */
+  public BatchExecutor(
+      CallContext context, ScriptMemory scripts, Function<ReadFrom, ReadGuard> guards) {
+    this(
+        new CommandClassifier(),
+        new AtomicInteger(),
+        context,
+        scripts,
+        new CallRetry(context),
+        null,
+        guards);
+  }
+
+  private BatchExecutor(
+      CommandClassifier classifier,
+      AtomicInteger turns,
+      CallContext context,
+      ScriptMemory scripts,
+      CallRetry retry,
+      SessionState session,
+      Function<ReadFrom, ReadGuard> guards) {
+    this.classifier = classifier;
+    this.turns = turns;
+    this.context = context;
+    this.scripts = scripts;
+    this.retry = retry;
+    this.session = session;
+    this.guards = guards;
+  }
+
+  /** Shares everything but where reads go and what is repeated. */
+  public BatchExecutor view(CallContext own) {
+    return new BatchExecutor(classifier, turns, own, scripts, retry.of(own), session, guards);
+  }
+
+  /** The same for a session, which is told of each batch that may have written. */
+  public BatchExecutor of(SessionState other) {
+    return new BatchExecutor(classifier, turns, context, scripts, retry, other, guards);
+  }
+
+  /** Sends nothing yet. */
+  public <T> QueuedCommand<T> queue(CommandObject<T> command) {
+    scripts.note(command.getArguments());
+    boolean reads =
+        classifier.classify(command.getArguments()) == CommandIntent.ANY_NODE
+            || scripts.knowsReadOnly(command.getArguments());
+    return new QueuedCommand<>(command, reads ? CommandIntent.ANY_NODE : CommandIntent.MASTER_ONLY);
+  }
+
+  /**
+   * Sends the commands in one go and settles all of them.
+   *
+   * @param commands not empty
+   * @param wanted where all of them may go; under a bound on the lag, and in a session, all of them
+   *     go to the master, since the proof is one of single reads
+   * @throws RuntimeException if not all of them were answered by a node
+   */
+  public void run(List<QueuedCommand<?>> commands, CommandIntent wanted) {
+    run(commands, wanted, call -> {});
+  }
+
+  /** Goes on with commands that have the replies of a demoted master. */
+  public void resume(List<QueuedCommand<?>> commands, NodePool demoted) {
+    run(commands, CommandIntent.MASTER_ONLY, call -> call.attemptedAt(demoted));
+  }
+
+  private void run(
+      List<QueuedCommand<?>> commands, CommandIntent wanted, Consumer<BatchCall> prepare) {
+    ReadFrom policy = context.routes().policy();
+    boolean guarded = session != null || ReadGuard.isNeededFor(policy);
+    CommandIntent intent = guarded ? CommandIntent.MASTER_ONLY : wanted;
+    RouteTable<Lane> table = context.routes().table();
+    boolean turning = intent == CommandIntent.ANY_NODE && table.takesTurns();
+    int turn = turning ? turns.getAndIncrement() : 0;
+    long start = context.clock().nanos();
+    ReadGuard guard = intent == CommandIntent.ANY_NODE ? guards.apply(policy) : null;
+    ReadGuard.Call proof =
+        guard == null
+            ? null
+            : guard.call(commands.stream().map(c -> c.command().getArguments()).toList(), start);
+    CandidateRounds rounds =
+        new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
+    try {
+      BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
+      prepare.accept(call);
+      run(call, commands);
+    } finally {
+      if (session != null && wanted == CommandIntent.MASTER_ONLY) {
+        session.wrote();
+      }
+      if (intent == CommandIntent.MASTER_ONLY) {
+        context.following().visited();
+      } else if (guard == null) {
+        context.following().readElsewhere();
+      }
+    }
+  }
+
+  private void run(BatchCall call, List<QueuedCommand<?>> commands) {
+    if (!context.watch().isObserved()) {
+      call.run(null);
+      return;
+    }
+    CallTrace trace =
+        context.watch().pipeline(commands.stream().map(c -> c.command().getArguments()).toList());
+    try {
+      call.run(trace);
+    } catch (RuntimeException e) {
+      trace.ended(e);
+      throw e;
+    } catch (Error e) {
+      trace.ended(new JedisException(e.toString(), e));
+      throw e;
+    }
+    trace.ended(null);
+  }
+}

@@ -1,0 +1,470 @@
+package io.github.jedisfailover.internal.client.execution.batch;
+
+import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
+import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.failure.EarlyMessages;
+import io.github.jedisfailover.internal.client.execution.failure.Failure;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.Builder;
+import redis.clients.jedis.BuilderFactory;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisNoScriptException;
+
+/**
+ * A transaction on one connection of one master, from its first command to its last: a connection
+ * that is cut is never opened again, so it cannot end up half on another.
+ *
+ * <p>{@code MULTI} and the commands are kept here until {@code exec()}, and {@code EXEC} is sent
+ * only after the node has queued them all: whatever breaks before that was certainly not applied.
+ * Not thread-safe.
+ */
+final class PinnedTransaction extends AbstractTransaction {
+  private static final String ABORTED_BY = "EXECABORT Transaction discarded because of: ";
+
+  private static final String IN_PART =
+      "Transaction applied in part: a demoted master refused the writes of a script, but ran another command that must not run twice";
+  private static final CommandObject<String> UNWATCH =
+      new CommandObject<>(new CommandArguments(Command.UNWATCH), BuilderFactory.STRING);
+
+  private final CallContext context;
+  private final CommandClassifier classifier;
+  private final ScriptMemory scripts;
+  private final Connection connection;
+  private final List<CommandObject<?>> commands = new ArrayList<>();
+  private final List<Response<?>> responses = new ArrayList<>();
+  private boolean inMulti;
+  private boolean watching;
+  private boolean wroteOutside;
+  private boolean closed;
+  private NotAppliedException thrown;
+
+  PinnedTransaction(
+      CallContext context,
+      CommandClassifier classifier,
+      ScriptMemory scripts,
+      CommandObjects commandObjects,
+      Connection connection) {
+    super(commandObjects);
+    this.context = context;
+    this.classifier = classifier;
+    this.scripts = scripts;
+    this.connection = connection;
+    LentConnection.check(connection, null); // each exchange has a look-out of its own
+  }
+
+  @Override
+  public void multi() {
+    if (inMulti) {
+      throw new IllegalStateException("MULTI calls can not be nested");
+    }
+    inMulti = true;
+  }
+
+  boolean inMulti() {
+    return inMulti;
+  }
+
+  /** Whether a command before MULTI may have changed something: then all cannot be done again. */
+  boolean wroteOutside() {
+    return wroteOutside;
+  }
+
+  @Override
+  public String watch(String... keys) {
+    return watch(commandObjects.watch(keys));
+  }
+
+  @Override
+  public String watch(byte[]... keys) {
+    return watch(commandObjects.watch(keys));
+  }
+
+  private String watch(CommandObject<String> command) {
+    watching = true;
+    return atOnce(command, true);
+  }
+
+  @Override
+  public String unwatch() {
+    watching = false;
+    return atOnce(UNWATCH, true);
+  }
+
+  @Override
+  protected <T> Response<T> appendCommand(CommandObject<T> command) {
+    scripts.note(command.getArguments());
+    if (inMulti) {
+      Response<T> response = new Response<>(command.getBuilder());
+      commands.add(command);
+      responses.add(response);
+      return response;
+    }
+    boolean reads = classifier.classify(command.getArguments()) == CommandIntent.ANY_NODE;
+    wroteOutside |= !reads;
+    try {
+      return answered(atOnce(command, reads));
+    } catch (JedisNoScriptException e) {
+      CommandObject<T> healed = scripts.healed(command, e);
+      return healed == null ? answered(e) : appendCommand(healed);
+    } catch (JedisDataException e) {
+      return answered(e);
+    }
+  }
+
+  /** A value or an error, as it is. */
+  @SuppressWarnings("unchecked") // what was built for this command
+  private static <T> Response<T> answered(Object answer) {
+    Response<T> response =
+        new Response<>(
+            new Builder<>() {
+              @Override
+              public T build(Object data) {
+                return (T) data;
+              }
+            });
+    response.set(answer);
+    return response;
+  }
+
+  /** Before MULTI. */
+  private <T> T atOnce(CommandObject<T> command, boolean harmless) {
+    String name = CommandNames.name(command.getArguments());
+    DurableWrite write = guarded(name, DataWrites.contain(command.getArguments()));
+    try {
+      return write == null ? connection.executeCommand(command) : confirmed(write, command);
+    } catch (NotAppliedException | OutcomeUnknownException e) {
+      throw e;
+    } catch (JedisConnectionException e) {
+      noticeTrouble();
+      if (harmless || FailureClassifier.classify(e, null) == Failure.NOT_SENT) {
+        throw notApplied(name + " failed", e);
+      }
+      throw unknown(name + " before MULTI", e);
+    } catch (JedisDataException e) {
+      if (FailureClassifier.classify(e, command.getArguments()) != Failure.REFUSED) {
+        throw e;
+      }
+      noticeTrouble();
+      throw notApplied(name + " was refused", e);
+    }
+  }
+
+  private <T> T confirmed(DurableWrite write, CommandObject<T> command) {
+    try {
+      return write.run(node(), connection, command);
+    } catch (WaitReplyLostException cut) {
+      WriteOutcomeLookup.confirm(context, write, cut.reply());
+      return cut.replay();
+    }
+  }
+
+  /**
+   * Waits until a reply would last.
+   *
+   * @param writes whether there is anything that need last
+   * @return {@code null} if not
+   */
+  private DurableWrite guarded(String what, boolean writes) {
+    if (!writes || !context.writes().isAsked()) {
+      return null;
+    }
+    long deadline = context.clock().nanos() + context.config().callTimeout().toNanos();
+    DurableWrite write = context.writes().write(context, () -> deadline - context.clock().nanos());
+    write.await(what);
+    return write;
+  }
+
+  private NodePool node() {
+    return LentConnection.lenderOf(connection).orElseThrow();
+  }
+
+  @Override
+  public List<Object> exec() {
+    if (!inMulti) {
+      throw new IllegalStateException("EXEC without MULTI");
+    }
+    inMulti = false;
+    watching = false; // EXEC and DISCARD end it too
+    CallTrace trace = trace();
+    try {
+      List<Object> answers = executed();
+      if (trace != null) {
+        trace.ended(null);
+      }
+      return answers;
+    } catch (RuntimeException e) {
+      if (trace != null) {
+        trace.ended(e);
+      }
+      throw e;
+    } finally {
+      forgetQueued(); // the next multi() begins anew
+    }
+  }
+
+  /** {@code null} unless somebody observes. */
+  private CallTrace trace() {
+    if (!context.watch().isObserved()) {
+      return null;
+    }
+    CallTrace trace =
+        context.watch().batch("MULTI", commands.stream().map(CommandObject::getArguments).toList());
+    LentConnection.lenderOf(connection).ifPresent(trace::at);
+    return trace;
+  }
+
+  private List<Object> executed() {
+    long start = context.clock().nanos();
+    DurableWrite write =
+        guarded("MULTI", commands.stream().anyMatch(c -> DataWrites.contain(c.getArguments())));
+    LentConnection.writes(connection, start);
+    try {
+      if (write != null) {
+        write.begin(node(), connection);
+      }
+      List<JedisDataException> errors = queueAtNode();
+      refuseIfRefused(errors);
+      connection.sendCommand(Command.EXEC); // stays in the buffer until the reply is asked for
+      List<?> replies = executed(errors, write);
+      refuseIfDemoted(replies);
+      LentConnection.lenderOf(connection).ifPresent(node -> context.watch().wrote(node, start));
+      List<Object> answers = answers(replies);
+      if (write != null) {
+        if (write.isCut()) {
+          refuseIfLost(write, null);
+        }
+        write.confirm(answers, "EXEC", CallWatch.TRANSACTION);
+      }
+      return answers;
+    } catch (NotAppliedException | OutcomeUnknownException e) {
+      context.watch().troubled(start);
+      throw e;
+    } catch (JedisConnectionException e) {
+      context.watch().troubled(start);
+      noticeTrouble();
+      throw notApplied("the connection broke before EXEC was sent", e);
+    } finally {
+      LentConnection.writes(connection, 0);
+      LentConnection.check(connection, null);
+    }
+  }
+
+  private void forgetQueued() {
+    commands.clear();
+    responses.clear();
+  }
+
+  private List<JedisDataException> queueAtNode() {
+    ScriptMemory.Speller speller = scripts.speller();
+    connection.sendCommand(Command.MULTI);
+    for (CommandObject<?> command : commands) {
+      connection.sendCommand(speller.spell(command.getArguments()));
+    }
+    List<JedisDataException> errors = new ArrayList<>();
+    for (int i = 0; i <= commands.size(); i++) {
+      try {
+        connection.getOne(); // OK or QUEUED
+      } catch (JedisDataException e) {
+        errors.add(e);
+      }
+    }
+    return errors;
+  }
+
+  /** Nothing runs before EXEC, so here a script is refused like any other command. */
+  private void refuseIfRefused(List<JedisDataException> errors) {
+    for (JedisDataException error : errors) {
+      if (FailureClassifier.isRefusal(error.getMessage())) {
+        connection.setBroken(); // closing it is the one DISCARD that cannot fail
+        noticeTrouble();
+        throw notApplied("the node refused it", error);
+      }
+    }
+  }
+
+  /**
+   * A replica queues scripts, and refuses their writes only within EXEC. It has then changed no
+   * data, but it may have delivered messages.
+   */
+  private void refuseIfDemoted(List<?> replies) {
+    JedisDataException refusal = null;
+    for (int i = 0; replies != null && i < replies.size(); i++) {
+      if (replies.get(i) instanceof JedisDataException error
+          && FailureClassifier.isDemotion(error, commands.get(i).getArguments())) {
+        refusal = error;
+      }
+    }
+    if (refusal == null) {
+      return;
+    }
+    Optional<Progress> role = role();
+    if (role.filter(said -> said.kind() == Progress.Kind.MASTER).isPresent()) {
+      return; // A script has returned the server's sentence.
+    }
+    noticeTrouble();
+    for (int i = 0; i < replies.size(); i++) {
+      if (!hadNoEffect(commands.get(i).getArguments(), replies.get(i), role.isPresent())) {
+        throw context
+            .watch()
+            .unknown(CallWatch.TRANSACTION, new OutcomeUnknownException(IN_PART, refusal));
+      }
+    }
+    throw notApplied("the node refused its writes", refusal);
+  }
+
+  private boolean hadNoEffect(CommandArguments command, Object reply, boolean knownReplica) {
+    if (reply instanceof JedisDataException error && FailureClassifier.isDemotion(error, command)) {
+      return !EarlyMessages.arePossibleIn(scripts.withText(command));
+    }
+    return SideEffects.of(command) == SideEffect.READ
+        || knownReplica && scripts.knowsWithoutMessages(command);
+  }
+
+  private Optional<Progress> role() {
+    try {
+      return ReplicationInfo.ask(connection);
+    } catch (JedisException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** The next master may show that it will never have it. */
+  private void refuseIfLost(DurableWrite write, RuntimeException cause) {
+    if (WriteOutcomeLookup.find(context, write, "EXEC") == WriteOutcome.LOST) {
+      throw notApplied("its master failed before replicating it", cause);
+    }
+  }
+
+  private List<?> executed(List<JedisDataException> queueErrors, DurableWrite write) {
+    try {
+      return (List<?>) connection.getOne();
+    } catch (JedisDataException e) {
+      String message = String.valueOf(e.getMessage());
+      if (message.startsWith(ABORTED_BY)
+          && FailureClassifier.isRefusal(message.substring(ABORTED_BY.length()))) {
+        noticeTrouble();
+        throw notApplied("the node refused it", e);
+      }
+      queueErrors.forEach(e::addSuppressed);
+      throw e;
+    } catch (JedisConnectionException e) {
+      noticeTrouble();
+      if (write != null) {
+        refuseIfLost(write, e);
+      }
+      throw unknown("EXEC", e);
+    }
+  }
+
+  /** As Jedis: {@code null} if a watched key changed, errors of single commands in the list. */
+  private List<Object> answers(List<?> replies) {
+    if (replies == null) {
+      return null;
+    }
+    List<Object> answers = new ArrayList<>(replies.size());
+    for (int i = 0; i < replies.size(); i++) {
+      Response<?> response = responses.get(i);
+      response.set(replies.get(i));
+      try {
+        answers.add(response.get());
+      } catch (JedisDataException e) {
+        answers.add(e);
+      }
+    }
+    return answers;
+  }
+
+  @Override
+  public String discard() {
+    if (!inMulti) {
+      throw new IllegalStateException("DISCARD without MULTI");
+    }
+    inMulti = false;
+    forgetQueued();
+    if (watching) {
+      unwatch();
+    }
+    return "OK"; // what the server would say; it has not heard of the transaction
+  }
+
+  /** Gives the connection back; what was not executed is discarded. */
+  @Override
+  public void close() {
+    if (closed) {
+      return;
+    }
+    closed = true;
+    inMulti = false;
+    try {
+      if (watching && !connection.isBroken()) {
+        connection.executeCommand(UNWATCH);
+      }
+    } catch (JedisConnectionException | JedisDataException e) {
+      connection.setBroken(); // a watch must not come to the next borrower
+    } finally {
+      connection.close();
+    }
+  }
+
+  private NotAppliedException notApplied(String why, RuntimeException cause) {
+    thrown =
+        new NotAppliedException(
+            "Transaction of "
+                + commands.size()
+                + " commands certainly not applied: "
+                + why
+                + (cause == null ? "" : " (" + cause.getMessage() + ")"),
+            cause);
+    return thrown;
+  }
+
+  /** Whether a failure is about this transaction. */
+  boolean hasThrown(NotAppliedException failure) {
+    return failure == thrown;
+  }
+
+  private OutcomeUnknownException unknown(String what, RuntimeException cause) {
+    String text = what + " of a transaction: sent, no reply; it may have been applied";
+    OutcomeUnknownException failure = new OutcomeUnknownException(text, cause);
+    return context.watch().unknown(CallWatch.TRANSACTION, failure);
+  }
+
+  private void noticeTrouble() {
+    Lane master = context.routes().table().master();
+    if (master != null) {
+      master.pool().distrustConnectionsAsOldAs(connection);
+      context.trouble().accept(master.pool().address());
+    }
+  }
+}

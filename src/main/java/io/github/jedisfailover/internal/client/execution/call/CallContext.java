@@ -1,0 +1,89 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
+import io.github.jedisfailover.internal.client.execution.durability.CallScope;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.route.RouteSource;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologyView;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * What all calls of one client share.
+ *
+ * @param settings deadlines and policies in force
+ * @param retries how a call is repeated, of the client or of a view
+ * @param routes the route table in force, of the client or of a view
+ * @param topology to wait for news
+ * @param trouble told of each node that failed a call; never blocks
+ * @param clock for deadlines
+ * @param watch notes what becomes of calls
+ * @param following told of what is learned from Redis
+ * @param writes has callers told of a write what will last
+ * @param closed whether the client was closed
+ * @param terms of a view, or the client's own
+ */
+public record CallContext(
+    Supplier<FailoverConfig> settings,
+    Supplier<RetryPolicy> retries,
+    RouteSource routes,
+    TopologyView topology,
+    Consumer<NodeAddress> trouble,
+    MonotonicClock clock,
+    CallWatch watch,
+    CausalReads following,
+    DurabilityGuard writes,
+    BooleanSupplier closed,
+    ViewOptions terms)
+    implements CallScope {
+  /** Deadlines and policies in force now. */
+  @Override
+  public FailoverConfig config() {
+    return settings.get();
+  }
+
+  /** How a call that begins now is repeated. */
+  public RetryPolicy retry() {
+    return retries.get();
+  }
+
+  /** The same for calls that look their candidates up elsewhere. */
+  public CallContext with(RouteSource others) {
+    return new CallContext(
+        settings, retries, others, topology, trouble, clock, watch, following, writes, closed,
+        terms);
+  }
+
+  /** The same for the calls of a view. */
+  public CallContext on(ViewOptions own) {
+    return new CallContext(
+        own.within() == null ? settings : new LimitedSettings(settings, own.within()),
+        own.repeats() == null ? retries : own::repeats,
+        routes,
+        topology,
+        trouble,
+        clock,
+        watch,
+        following,
+        own.durability() == null ? writes : writes.keeping(own.durability()),
+        closed,
+        own);
+  }
+
+  /** Whether each attempt ends with the call, and not when the node's time is over. */
+  @Override
+  public boolean isLimited() {
+    return terms.within() != null;
+  }
+
+  @Override
+  public boolean failsFast() {
+    return terms.failsFast();
+  }
+}

@@ -1,0 +1,177 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.execution.failure.Causes;
+import io.github.jedisfailover.internal.client.execution.failure.Failure;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Finds the node on which something begins that then stays there: what does not go through the
+ * executor. Tries the candidates in order and waits for news of the topology, at most the deadline
+ * of a call. Thread-safe.
+ */
+public final class NodeSearch {
+  private final CallContext context;
+  private final CallRetry retry;
+
+  public NodeSearch(CallContext context) {
+    this.context = context;
+    this.retry = new CallRetry(context);
+  }
+
+  /**
+   * @param command what the step sends, and may send twice
+   * @param turn moves the start among nodes that take turns
+   * @param start when the call began
+   */
+  public <R> R run(
+      CommandArguments command,
+      CommandIntent intent,
+      int turn,
+      long start,
+      Function<Lane, R> step) {
+    Search<R> search = new Search<>(command, intent, turn, start, step);
+    try {
+      R found = search.among(search.rounds::next, search.rounds::failed);
+      if (found != null) {
+        return found;
+      }
+    } finally {
+      search.rounds.end();
+    }
+    if (context.closed().getAsBoolean()) {
+      throw RoutingExecutor.closedClient(context);
+    }
+    throw context.watch().refused(CallWatch.BORROW, search.unavailable());
+  }
+
+  /**
+   * The same for somebody who has a deadline of his own, or none: asks each node once, and waits
+   * for nothing.
+   *
+   * @throws NotConnectedException if it could be done nowhere
+   */
+  public <R> R once(
+      CommandArguments command, CommandIntent intent, int turn, Function<Lane, R> step)
+      throws NotConnectedException {
+    Search<R> search = new Search<>(command, intent, turn, context.clock().nanos(), step);
+    R found = search.among(search.rounds::candidate, search.rounds::leave);
+    if (found == null) {
+      throw new NotConnectedException(search.failure());
+    }
+    return found;
+  }
+
+  /**
+   * How long to wait for news after an attempt that was in vain.
+   *
+   * @param attempt from 1 on
+   */
+  public Duration pause(int attempt) {
+    return Duration.ofMillis(Math.max(1, CallRetry.pause(context.retry(), attempt)));
+  }
+
+  private interface Booking {
+    void book(Lane lane, RuntimeException failure, NodeFault why);
+  }
+
+  /** One search. Not thread-safe. */
+  private final class Search<R> {
+    private final CommandArguments command;
+    private final Function<Lane, R> step;
+    private final CandidateRounds rounds;
+    private RuntimeException last;
+
+    Search(
+        CommandArguments command,
+        CommandIntent intent,
+        int turn,
+        long start,
+        Function<Lane, R> step) {
+      this.command = command;
+      this.step = step;
+      this.rounds =
+          new CandidateRounds(
+              context,
+              retry,
+              intent,
+              turn,
+              context.routes().table(),
+              start,
+              null,
+              () -> CallWatch.BORROW);
+    }
+
+    /** {@code null} if no node is left. */
+    R among(Supplier<Lane> nodes, Booking failures) {
+      R result = null;
+      Lane lane = nodes.get();
+      while (lane != null && result == null) {
+        result = tryAt(lane, failures);
+        lane = result == null && rounds.refusal() == null ? nodes.get() : null;
+      }
+      return result;
+    }
+
+    private R tryAt(Lane lane, Booking failures) {
+      try {
+        R result = step.apply(lane);
+        lane.answered();
+        return result;
+      } catch (RuntimeException e) {
+        NodeFault why = Attempt.book(lane, e, context.trouble());
+        if (rounds.passesToMaster(lane, e)) {
+          last = e;
+          return null;
+        }
+        if (FailureClassifier.classify(e, command) == Failure.FATAL) {
+          throw e;
+        }
+        last = e;
+        failures.book(lane, e, why);
+        return null;
+      } catch (Error e) {
+        lane.released();
+        throw e;
+      }
+    }
+
+    RuntimeException failure() {
+      if (rounds.refusal() != null) {
+        return rounds.refusal();
+      }
+      return last == null ? new JedisConnectionException("No node to connect to") : last;
+    }
+
+    JedisException unavailable() {
+      if (rounds.refusal() != null) {
+        return rounds.refusal();
+      }
+      String group = context.messagePrefix() + "no connection to a ";
+      String within = " within " + rounds.spent();
+      return rounds.intent() == CommandIntent.MASTER_ONLY
+          ? new MasterUnavailableException(
+              group + "master" + within + CallMessages.outage(context, last), last)
+          : new ReplicaUnavailableException(
+              group
+                  + "node that read policy "
+                  + context.routes().policy()
+                  + " allows"
+                  + within
+                  + Causes.inParentheses(last),
+              last);
+    }
+  }
+}

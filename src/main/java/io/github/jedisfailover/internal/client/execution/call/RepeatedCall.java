@@ -1,0 +1,312 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.exceptions.CursorLostException;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.failure.Causes;
+import io.github.jedisfailover.internal.client.execution.failure.Failure;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
+import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.Cursors;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
+import java.util.Optional;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * A call that the first attempt did not settle: tries, one after the other, what the policy allows,
+ * until the call's deadline. Not thread-safe: one per call.
+ *
+ * @param <T> the reply
+ */
+final class RepeatedCall<T> {
+  private final CallContext context;
+  private final ScriptMemory scripts;
+  private final SessionState session;
+  private final CommandObject<T> command;
+  private final CandidateRounds rounds;
+  private final Optional<Blocked<T>> blocked;
+  private final CallTrace trace;
+  private final DurableWrite write;
+  private long attemptStart;
+  private RuntimeException last;
+  private boolean maybeApplied;
+  private String obstacle; // null unless the write would not last now
+
+  /**
+   * @param session {@code null} for none
+   * @param start when the call, and its first attempt, began
+   * @param trace {@code null} if nobody observes
+   * @param write {@code null} if the reply need not last
+   */
+  RepeatedCall(
+      CallContext context,
+      ScriptMemory scripts,
+      SessionState session,
+      CommandObject<T> command,
+      CandidateRounds rounds,
+      long start,
+      CallTrace trace,
+      DurableWrite write) {
+    this.context = context;
+    this.scripts = scripts;
+    this.session = session;
+    this.command = command;
+    this.rounds = rounds;
+    this.attemptStart = start;
+    this.trace = trace;
+    this.write = write;
+    this.blocked = Blocked.of(command, start);
+  }
+
+  T run() {
+    try {
+      return tried();
+    } catch (OutcomeUnknownException | CursorLostException | JedisDataException e) {
+      throw e;
+    } catch (JedisException e) {
+      // An interrupt, for example, must not hide that an earlier attempt may have been applied.
+      throw maybeApplied ? outcomeUnknown("(" + e.getMessage() + ")") : e;
+    } finally {
+      rounds.end();
+    }
+  }
+
+  private T tried() {
+    while (true) {
+      if (isOver()) {
+        return blocked.get().nothing();
+      }
+      Lane lane = nextLane();
+      obstacle = lane == null || write == null ? null : write.obstacle();
+      if (lane == null) {
+        rounds.awaitNews(searchNanos());
+        continue;
+      }
+      if (obstacle != null) {
+        rounds.awaitDurability(obstacle, searchNanos());
+        continue;
+      }
+      attemptStart = context.clock().nanos();
+      if (trace != null) {
+        trace.at(lane.pool());
+      }
+      try {
+        T reply = attempt(lane);
+        if (blocked.isPresent()) {
+          rounds.forgive(context.clock().nanos() - attemptStart);
+        }
+        rounds.succeeded(lane);
+        return reply;
+      } catch (TooStaleException e) {
+        last = e;
+        rounds.skip(lane);
+      } catch (RuntimeException e) {
+        if (write == null || !isCut(e)) {
+          failedAt(lane, e);
+        } else if (fateAfter(lane, e) == WriteOutcome.KEPT) {
+          return confirmed(e);
+        }
+      }
+    }
+  }
+
+  private T attempt(Lane lane) {
+    SharedAttempt<T> shared =
+        rounds.guard() != null && rounds.guard().needsProbe(lane)
+            ? null
+            : SharedAttempt.of(
+                context, session, lane, command, rounds.intent(), rounds.start(), write);
+    return shared == null
+        ? Attempt.run(lane, rest(), rounds, write)
+        : shared.run(rounds.guard(), write);
+  }
+
+  private boolean isCut(RuntimeException failure) {
+    return FailureClassifier.classify(failure, command.getArguments()) == Failure.UNKNOWN;
+  }
+
+  /**
+   * Of a write that is to last, and whose master did not live to confirm it: the next one may show
+   * what became of it.
+   *
+   * @throws RuntimeException if the call ends here
+   */
+  private WriteOutcome fateAfter(Lane lane, RuntimeException failure) {
+    NodeFault why = Attempt.book(lane, failure, context.trouble());
+    last = failure;
+    if (blocked.isPresent() && blocked.get().hasWaited(Failure.UNKNOWN, failure)) {
+      rounds.forgive(context.clock().nanos() - attemptStart);
+    }
+    rounds.failed(lane, failure, why);
+    WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
+    boolean repeats = context.retry().repeats().contains(SideEffects.of(command.getArguments()));
+    if (fate == WriteOutcome.UNKNOWN && !repeats) {
+      throw outcomeUnknown("on " + lane.pool().address());
+    }
+    maybeApplied |= fate == WriteOutcome.UNKNOWN;
+    if (fate != WriteOutcome.KEPT) {
+      context
+          .watch()
+          .metrics()
+          .retried(fate == WriteOutcome.LOST ? "lost" : "opted-in", category());
+    }
+    return fate;
+  }
+
+  private T confirmed(RuntimeException failure) {
+    if (!(failure instanceof WaitReplyLostException cut)) {
+      throw outcomeUnknown("on a master that has failed");
+    }
+    write.confirm(cut.reply());
+    return cut.replay();
+  }
+
+  /**
+   * Books a failed attempt.
+   *
+   * @throws RuntimeException if the call ends here
+   */
+  void failedAt(Lane lane, RuntimeException failure) {
+    if (failure instanceof NotMultiplexedException) {
+      lane.released();
+      return;
+    }
+    Failure kind = FailureClassifier.classify(failure, scripts.withText(command.getArguments()));
+    if (kind == Failure.FATAL && failure instanceof JedisDataException) {
+      lane.answered(); // A script's own error says nothing about the node, whatever its text.
+      if (!rounds.passesToMaster(lane, failure)) {
+        throw failure;
+      }
+      last = failure;
+      return;
+    }
+    NodeFault why = Attempt.book(lane, failure, context.trouble());
+    if (kind == Failure.FATAL) {
+      throw failure;
+    }
+    last = failure;
+    if (blocked.isPresent() && blocked.get().hasWaited(kind, failure)) {
+      rounds.forgive(context.clock().nanos() - attemptStart);
+    }
+    String reason = kind.label();
+    if (rounds.intent() == CommandIntent.ANY_NODE) {
+      reason = "read";
+    } else if (kind == Failure.UNKNOWN) {
+      SideEffect effect = SideEffects.of(command.getArguments());
+      maybeApplied |= effect != SideEffect.READ;
+      reason = effect == SideEffect.READ ? "read" : "opted-in";
+      if (effect == SideEffect.NEVER && Cursors.index(command.getArguments()) > 0) {
+        String lost = "was lost with the connection to " + lane.pool().address();
+        throw CursorSteps.lost(command.getArguments(), lost, failure);
+      }
+      if (!context.retry().repeats().contains(effect)) {
+        throw outcomeUnknown("on " + lane.pool().address());
+      }
+    }
+    if (!rounds.failed(lane, failure, why)) {
+      throw givenUp();
+    }
+    context.watch().metrics().retried(reason, category());
+  }
+
+  private String category() {
+    boolean reads = rounds.intent() == CommandIntent.ANY_NODE;
+    return CallWatch.category(reads ? SideEffect.READ : SideEffects.of(command.getArguments()));
+  }
+
+  private boolean isOver() {
+    return blocked.isPresent() && blocked.get().isOver(context.clock().nanos());
+  }
+
+  private CommandObject<T> rest() {
+    return blocked.isPresent() ? blocked.get().rest(attemptStart) : command;
+  }
+
+  private long searchNanos() {
+    return blocked.isPresent()
+        ? blocked.get().searchNanos(context.clock().nanos())
+        : Long.MAX_VALUE;
+  }
+
+  private Lane nextLane() {
+    if (context.closed().getAsBoolean()) {
+      throw maybeApplied
+          ? outcomeUnknown("while the client was closing")
+          : RoutingExecutor.closedClient(context);
+    }
+    if (rounds.isOver()) {
+      throw givenUp();
+    }
+    return rounds.candidate();
+  }
+
+  private JedisException givenUp() {
+    rounds.noteTrouble();
+    if (maybeApplied) {
+      return outcomeUnknown("after " + rounds.spent());
+    }
+    if (rounds.refusal() != null) {
+      return refused(rounds.refusal());
+    }
+    String name = CommandNames.name(command.getArguments());
+    ReadFrom policy = context.routes().policy();
+    if (rounds.intent() == CommandIntent.MASTER_ONLY || !policy.allowsReplica()) {
+      String text = CallMessages.withoutMaster(context, name, rounds, obstacle, last);
+      return refused(new MasterUnavailableException(text, last));
+    }
+    String text = context.messagePrefix() + name + " failed after " + rounds.spent();
+    return refused(new ReplicaUnavailableException(text + whyNoNode(policy), last));
+  }
+
+  private JedisException refused(JedisException failure) {
+    return context.watch().refused(category(), failure);
+  }
+
+  private String whyNoNode(ReadFrom policy) {
+    if (rounds.mayStillRun()) {
+      return ": the read timed out. It is not retried on another node because it may still be running";
+    }
+    int left = rounds.round().candidates(rounds.intent());
+    String unproven = ". Nodes that are not known to have caught up were skipped";
+    String nodes =
+        ": no node served the read"
+            + Causes.inParentheses(last)
+            + ". Read policy "
+            + policy
+            + " allows "
+            + left
+            + (left == 1 ? " node" : " nodes");
+    return rounds.guard() == null ? nodes : nodes + unproven;
+  }
+
+  private OutcomeUnknownException outcomeUnknown(String where) {
+    rounds.noteTrouble();
+    String name = CommandNames.name(command.getArguments());
+    boolean answered = last instanceof WaitReplyLostException;
+    String what = answered ? last.getMessage() : "sent, no reply; it may have been applied";
+    Object reply = answered ? ((WaitReplyLostException) last).reply() : null;
+    RuntimeException cause = reply instanceof JedisDataException error ? error : last;
+    Object value = reply instanceof JedisDataException ? null : reply;
+    return context
+        .watch()
+        .unknown(
+            category(),
+            new OutcomeUnknownException(name + " " + where + ": " + what, cause, value));
+  }
+}

@@ -1,0 +1,38 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.NodeBreaker;
+import java.lang.invoke.MethodHandles;
+import java.util.List;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/**
+ * Runs what only a failed attempt needs, on objects of its own. The first time takes some 50 ms of
+ * loading and linking, which a call would else spend in the middle of a failover.
+ */
+public final class RetryWarmUp {
+  private static final List<Class<?>> NEED_A_NODE =
+      List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class);
+
+  private RetryWarmUp() {}
+
+  public static void play(CallContext context) {
+    RuntimeException failure = new JedisConnectionException("rehearsal");
+    FailureClassifier.classify(failure, null);
+    FailureClassifier.trouble(failure);
+    new CallRetry(context).newCall().failed(failure);
+    NodeBreaker breaker = new NodeBreaker("rehearsal");
+    breaker.failed(failure, true);
+    breaker.admits();
+    NEED_A_NODE.forEach(RetryWarmUp::link);
+  }
+
+  private static void link(Class<?> type) {
+    try {
+      MethodHandles.lookup().ensureInitialized(type);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException(type + " is in another package", e);
+    }
+  }
+}

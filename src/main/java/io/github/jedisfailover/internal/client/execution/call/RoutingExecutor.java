@@ -1,0 +1,253 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
+import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.routing.CommandClassifier;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import java.util.concurrent.atomic.AtomicInteger;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.exceptions.JedisException;
+import redis.clients.jedis.exceptions.JedisNoScriptException;
+import redis.clients.jedis.executors.CommandExecutor;
+
+/**
+ * Runs every command of the client. The first attempt is a look-up, a borrow and a call; whatever
+ * fails goes on in {@link RepeatedCall}, and so does a read with a guard. Thread-safe.
+ */
+public final class RoutingExecutor implements CommandExecutor {
+  private final CommandClassifier classifier;
+  private final AtomicInteger turns;
+  private final CallContext context;
+  private final ScriptMemory scripts;
+  private final CallRetry retry;
+  private final ReadGuard guard;
+  private final DurabilityGuard writes;
+  private final SessionState session;
+  private final Runnable onClose;
+  private final boolean impatient; // each attempt needs more than a look-up and a call
+
+  /**
+   * @param onClose closes the client; {@code UnifiedJedis.close()} closes nothing but its executor
+   */
+  public RoutingExecutor(CallContext context, ScriptMemory scripts, Runnable onClose) {
+    this(
+        new CommandClassifier(),
+        new AtomicInteger(),
+        context,
+        scripts,
+        new CallRetry(context),
+        null,
+        null,
+        onClose);
+  }
+
+  private RoutingExecutor(
+      CommandClassifier classifier,
+      AtomicInteger turns,
+      CallContext context,
+      ScriptMemory scripts,
+      CallRetry retry,
+      ReadGuard guard,
+      SessionState session,
+      Runnable onClose) {
+    this.classifier = classifier;
+    this.turns = turns;
+    this.context = context;
+    this.scripts = scripts;
+    this.retry = retry;
+    this.guard = guard;
+    this.writes = context.writes();
+    this.session = session;
+    this.onClose = onClose;
+    this.impatient = context.isLimited() || context.failsFast();
+  }
+
+  /**
+   * Shares everything but where reads go and what is repeated.
+   *
+   * @param reads {@code null} if they need no guard
+   * @param writes told of each command at the master besides the client; {@code null} for nobody
+   */
+  public RoutingExecutor view(
+      CallContext own, ReadGuard reads, SessionState writes, Runnable whenClosed) {
+    return new RoutingExecutor(
+        classifier, turns, own, scripts, retry.of(own), reads, writes, whenClosed);
+  }
+
+  @Override
+  public <T> T executeCommand(CommandObject<T> asked) {
+    CallTrace trace = context.watch().begin(asked.getArguments());
+    try {
+      return trace == null ? execute(asked, null) : observed(asked, trace);
+    } catch (ReplyBuilderException e) {
+      throw e.thrown();
+    }
+  }
+
+  private <T> T observed(CommandObject<T> asked, CallTrace trace) {
+    T reply;
+    try {
+      reply = execute(asked, trace);
+    } catch (RuntimeException e) {
+      trace.ended(e instanceof ReplyBuilderException own ? own.thrown() : e);
+      throw e;
+    } catch (Error e) {
+      trace.ended(new JedisException(e.toString(), e));
+      throw e;
+    }
+    trace.ended(null);
+    return reply;
+  }
+
+  /**
+   * @param trace {@code null} if nobody observes
+   */
+  private <T> T execute(CommandObject<T> asked, CallTrace trace) {
+    long start = context.clock().nanos();
+    CommandObject<T> command = Blocked.patient(asked);
+    scripts.note(command.getArguments());
+    CommandIntent intent = classifier.classify(command.getArguments());
+    if (intent == CommandIntent.MASTER_ONLY && scripts.knowsReadOnly(command.getArguments())) {
+      intent = CommandIntent.ANY_NODE; // a replica without the script is told its text
+    }
+    try {
+      while (true) {
+        try {
+          return guard != null && intent == CommandIntent.ANY_NODE
+              ? read(command, start, trace)
+              : run(command, intent, start, trace);
+        } catch (JedisNoScriptException e) {
+          command = scripts.healed(command, e); // the node ran nothing
+          if (command == null) {
+            throw e;
+          }
+        }
+      }
+    } finally {
+      if (session != null && intent == CommandIntent.MASTER_ONLY) {
+        session.wrote();
+      } else if (intent == CommandIntent.ANY_NODE && (guard == null || !guard.follows())) {
+        context.following().readElsewhere();
+      }
+    }
+  }
+
+  private <T> T run(CommandObject<T> command, CommandIntent intent, long start, CallTrace trace) {
+    if (intent == CommandIntent.MASTER_ONLY && writes.isAsked()) {
+      return repeated(command, intent, 0, context.routes().table(), start, null, trace).run();
+    }
+    RouteTable<Lane> table = context.routes().table();
+    int turn = intent == CommandIntent.ANY_NODE && table.takesTurns() ? turns.getAndIncrement() : 0;
+    Lane lane = impatient ? null : table.candidate(intent, turn, 0);
+    if (lane == null || !lane.admits()) {
+      return repeated(command, intent, turn, table, start, null, trace).run();
+    }
+    if (trace != null) {
+      trace.at(lane.pool());
+    }
+    try {
+      SharedAttempt<T> shared =
+          SharedAttempt.of(context, session, lane, command, intent, start, null);
+      if (intent != CommandIntent.MASTER_ONLY) {
+        return shared == null ? Attempt.run(lane, command) : shared.run(null);
+      }
+      T reply = shared == null ? Attempt.write(lane, command, start) : shared.run(null);
+      boolean blocks = command.getArguments().isBlocking(); // it was to wait, not the master late
+      context.watch().wrote(lane.pool(), blocks ? context.clock().nanos() : start);
+      return reply;
+    } catch (RuntimeException e) {
+      RepeatedCall<T> call = repeated(command, intent, turn, table, start, null, trace);
+      call.failedAt(lane, e);
+      return call.run();
+    }
+  }
+
+  private <T> T read(CommandObject<T> command, long start, CallTrace trace) {
+    context.watch().reads().read();
+    RouteTable<Lane> table = context.routes().table();
+    int turn = table.takesTurns() ? guard.turn(turns) : 0;
+    Lane lane =
+        guard.isPlain() && !impatient ? table.candidate(CommandIntent.ANY_NODE, turn, 0) : null;
+    long since = lane == null ? 0 : guard.since(command.getArguments());
+    boolean any = lane != null && guard.needsNoProof(lane, since);
+    Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
+    if (!any && proof == null || !lane.admits()) {
+      return guarded(command, turn, table, start, trace).run();
+    }
+    if (trace != null) {
+      trace.at(lane.pool());
+    }
+    try {
+      SharedAttempt<T> shared =
+          SharedAttempt.of(context, session, lane, command, CommandIntent.ANY_NODE, start, null);
+      if (shared != null) {
+        return shared.run(proof);
+      }
+      return any ? Attempt.run(lane, command) : Attempt.run(lane, command, proof);
+    } catch (TooStaleException e) {
+      return guarded(command, turn, table, start, trace).run();
+    } catch (RuntimeException e) {
+      guard.failed(lane, e);
+      RepeatedCall<T> call = guarded(command, turn, table, start, trace);
+      call.failedAt(lane, e);
+      return call.run();
+    }
+  }
+
+  private <T> RepeatedCall<T> guarded(
+      CommandObject<T> command, int turn, RouteTable<Lane> table, long start, CallTrace trace) {
+    ReadGuard.Call call = guard.call(command.getArguments(), start);
+    return repeated(command, CommandIntent.ANY_NODE, turn, table, start, call, trace);
+  }
+
+  private <T> RepeatedCall<T> repeated(
+      CommandObject<T> command,
+      CommandIntent intent,
+      int turn,
+      RouteTable<Lane> table,
+      long start,
+      ReadGuard.Call read,
+      CallTrace trace) {
+    CandidateRounds rounds =
+        new CandidateRounds(
+            context,
+            retry,
+            intent,
+            turn,
+            table,
+            start,
+            read,
+            () -> CommandNames.name(command.getArguments()));
+    if (intent == CommandIntent.ANY_NODE && !QuickReads.contain(command.getArguments())) {
+      rounds.ofLongRead();
+    }
+    DurableWrite write = null;
+    if (intent == CommandIntent.MASTER_ONLY
+        && writes.isAsked()
+        && DataWrites.contain(command.getArguments())) {
+      write = writes.write(context, rounds::remainingNanos);
+      rounds.ofDurableWrite();
+    }
+    return new RepeatedCall<>(context, scripts, session, command, rounds, start, trace, write);
+  }
+
+  @Override
+  public void close() {
+    onClose.run();
+  }
+
+  public static JedisException closedClient(CallContext context) {
+    return new JedisException("Client '" + context.config().clientName() + "' is closed");
+  }
+}

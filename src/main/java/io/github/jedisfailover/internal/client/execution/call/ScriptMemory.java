@@ -1,0 +1,197 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.Locale;
+import java.util.Set;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.args.Rawable;
+import redis.clients.jedis.commands.ProtocolCommand;
+import redis.clients.jedis.exceptions.JedisNoScriptException;
+
+/**
+ * The texts of the scripts that this client has loaded or evaluated: a node that was just promoted,
+ * or started again, does not have them. Bounded; thread-safe.
+ */
+public final class ScriptMemory {
+  /** Somebody else may flush the scripts of a node: a pipeline notices that after this time. */
+  private static final long BELIEVED_NANOS = 1_000_000_000L;
+
+  // Apart, so that programs which put values into their texts do not push out what was loaded.
+  private final ScriptTexts loaded = new ScriptTexts();
+  private final ScriptTexts evaluated = new ScriptTexts();
+  private final MonotonicClock clock;
+  private volatile long flushedAt;
+
+  public ScriptMemory(MonotonicClock clock) {
+    this.clock = clock;
+    this.flushedAt = clock.nanos();
+  }
+
+  /** Looks at a command that is about to be sent; cheap for those that are no scripts. */
+  public void note(CommandArguments arguments) {
+    ProtocolCommand command = arguments.getCommand();
+    if (command == Command.EVAL || command == Command.EVAL_RO) {
+      if (arguments.size() > 1) {
+        evaluated.remember(CommandNames.at(arguments, 1).getRaw());
+      }
+    } else if (command == Command.SCRIPT && arguments.size() > 1) {
+      noteScript(arguments);
+    }
+  }
+
+  private void noteScript(CommandArguments arguments) {
+    String word = new String(CommandNames.at(arguments, 1).getRaw(), StandardCharsets.ISO_8859_1);
+    if (word.equalsIgnoreCase("LOAD") && arguments.size() > 2) {
+      loaded.remember(CommandNames.at(arguments, 2).getRaw());
+    } else if (word.equalsIgnoreCase("FLUSH")) {
+      loaded.clear();
+      evaluated.clear();
+      flushedAt = clock.nanos();
+    }
+  }
+
+  /** Whether it is a script by its digest, with a text known here, that only reads. */
+  public boolean knowsReadOnly(CommandArguments arguments) {
+    return arguments.getCommand() == Command.EVALSHA_RO && text(arguments) != null;
+  }
+
+  /** Turns an EVALSHA into an EVAL if its text is known. Any other command stays as it is. */
+  public CommandArguments withText(CommandArguments arguments) {
+    byte[] text = arguments.getCommand() == Command.EVALSHA ? text(arguments) : null;
+    return text == null ? arguments : spelt(arguments, text);
+  }
+
+  /** Whether it is a script with a known text, and neither text nor arguments name PUBLISH. */
+  public boolean knowsWithoutMessages(CommandArguments arguments) {
+    CommandArguments withText = withText(arguments);
+    boolean without = withText.getCommand() == Command.EVAL;
+    for (Iterator<Rawable> all = withText.iterator(); without && all.hasNext(); ) {
+      String argument = new String(all.next().getRaw(), StandardCharsets.ISO_8859_1);
+      without = !argument.toLowerCase(Locale.ROOT).contains("publish");
+    }
+    return without;
+  }
+
+  /**
+   * The same call with the script's text, if the failure says that the node does not know it.
+   *
+   * @return {@code null} if the text is not known here either, or the failure is another
+   */
+  public <T> CommandObject<T> healed(CommandObject<T> command, JedisNoScriptException failure) {
+    CommandArguments arguments = command.getArguments();
+    byte[] text = byDigest(arguments) ? text(arguments) : null;
+    CommandArguments withText = text == null ? null : spelt(arguments, text);
+    return withText != null && FailureClassifier.isUnknownScript(failure, withText)
+        ? new CommandObject<>(withText, command.getBuilder())
+        : null;
+  }
+
+  /** For one attempt at a transaction, where a script cannot be healed afterwards. */
+  public Speller speller() {
+    return new Speller(null);
+  }
+
+  /** For one attempt at a pipeline: the same, but for what the node was told of late. */
+  public Speller speller(Connection connection) {
+    return new Speller(connection);
+  }
+
+  private byte[] text(CommandArguments arguments) {
+    return arguments.size() < 2 ? null : text(digest(arguments));
+  }
+
+  private byte[] text(String digest) {
+    byte[] text = loaded.text(digest);
+    return text != null ? text : evaluated.text(digest);
+  }
+
+  private static String digest(CommandArguments byDigest) {
+    return new String(CommandNames.at(byDigest, 1).getRaw(), StandardCharsets.ISO_8859_1)
+        .toLowerCase(Locale.ROOT);
+  }
+
+  private static boolean byDigest(CommandArguments arguments) {
+    ProtocolCommand command = arguments.getCommand();
+    return command == Command.EVALSHA || command == Command.EVALSHA_RO;
+  }
+
+  /** Keys are taken as they are: a prefix was put before them already. */
+  private static CommandArguments spelt(CommandArguments arguments, byte[] text) {
+    boolean reads = arguments.getCommand() == Command.EVALSHA_RO;
+    CommandArguments spelt = new CommandArguments(reads ? Command.EVAL_RO : Command.EVAL).add(text);
+    int i = 0;
+    for (Rawable argument : arguments) {
+      if (i > 1) {
+        spelt.add(argument);
+      }
+      i++;
+    }
+    return spelt;
+  }
+
+  static String digest(byte[] text) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-1").digest(text));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JVM has SHA-1", e);
+    }
+  }
+
+  /** Writes the first use of each script with its text, so that the later ones find it. */
+  public final class Speller {
+    private final Connection connection;
+    private Set<String> told; // null until there is a script
+    private KnownScripts known; // null if nothing may be taken for known
+
+    private Speller(Connection connection) {
+      this.connection = connection;
+    }
+
+    public CommandArguments spell(CommandArguments arguments) {
+      if (!byDigest(arguments) || arguments.size() < 2) {
+        return arguments;
+      }
+      String digest = digest(arguments);
+      byte[] text = text(digest);
+      if (text == null) {
+        return arguments;
+      }
+      if (told == null) {
+        told = new HashSet<>();
+        known = connection == null ? null : LentConnection.scriptsAt(connection);
+      }
+      return isKnown(digest) || !told.add(digest) ? arguments : spelt(arguments, text);
+    }
+
+    private boolean isKnown(String digest) {
+      long notBefore = clock.nanos() - BELIEVED_NANOS;
+      return known != null && known.has(digest, notBefore - flushedAt < 0 ? flushedAt : notBefore);
+    }
+
+    /**
+     * All was answered.
+     *
+     * @param errors whether there was one, which may have been about a script
+     */
+    public void answered(boolean errors) {
+      if (known != null && errors) {
+        known.forget();
+      } else if (known != null && !told.isEmpty()) {
+        known.told(told, clock.nanos());
+      }
+    }
+  }
+}

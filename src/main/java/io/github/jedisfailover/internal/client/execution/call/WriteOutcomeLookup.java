@@ -1,0 +1,100 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.durability.SentWrite;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.WriteOutcome;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Optional;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Looks up the outcome of a durable write whose master failed before acknowledging it. It compares
+ * the offsets around the write with the replication state of the next master.
+ */
+public final class WriteOutcomeLookup {
+  private WriteOutcomeLookup() {}
+
+  /**
+   * Waits for a master that shows the outcome, at most until the call's deadline.
+   *
+   * @param rounds of the call, which already know that the last master has failed
+   */
+  public static WriteOutcome find(CallContext context, DurableWrite write, CandidateRounds rounds) {
+    SentWrite sent = write.sent();
+    try {
+      return sent.hasOffset() ? askMasters(context, rounds, write, sent) : WriteOutcome.UNKNOWN;
+    } catch (JedisException e) {
+      return WriteOutcome.UNKNOWN; // The caller was interrupted. The flag stays set.
+    }
+  }
+
+  /** The same for a write on a borrowed connection, which has no rounds of its own. */
+  public static WriteOutcome find(CallContext context, DurableWrite write, String what) {
+    long timeout = context.config().callTimeout().toNanos();
+    CandidateRounds rounds =
+        new CandidateRounds(
+            context,
+            new CallRetry(context),
+            CommandIntent.MASTER_ONLY,
+            0,
+            context.routes().table(),
+            context.clock().nanos() + write.leftNanos() - timeout,
+            null,
+            () -> what);
+    try {
+      return find(context, write, rounds);
+    } finally {
+      rounds.end();
+    }
+  }
+
+  /** As {@link DurableWrite#confirm(Object)}, but first asks the next master if that is needed. */
+  public static void confirm(CallContext context, DurableWrite write, Object reply) {
+    if (write.isCutAfter(reply)) {
+      find(context, write, write.name());
+    }
+    write.confirm(reply);
+  }
+
+  private static WriteOutcome askMasters(
+      CallContext context, CandidateRounds rounds, DurableWrite write, SentWrite sent) {
+    for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
+      try (Connection connection = Attempt.borrow(lane, rounds)) {
+        LentConnection.limit(connection, rounds.patienceMillis());
+        NodeAddress node = lane.pool().address();
+        Optional<Progress> next = ReplicationInfo.ask(connection);
+        WriteOutcome fate =
+            next.map(said -> sent.outcomeAt(node, said)).orElse(WriteOutcome.UNKNOWN);
+        if (fate == WriteOutcome.KEPT) {
+          write.recount(lane.pool(), connection);
+        }
+        if (next.filter(said -> said.kind() != Progress.Kind.MASTER).isEmpty()) {
+          return fate;
+        }
+        throw new JedisConnectionException(node + " is no longer the master");
+      } catch (JedisDataException e) {
+        if (!FailureClassifier.isRefusal(e.getMessage())) {
+          return WriteOutcome.UNKNOWN;
+        }
+        failed(context, rounds, lane, e);
+      } catch (JedisConnectionException e) {
+        failed(context, rounds, lane, e);
+      }
+    }
+    return WriteOutcome.UNKNOWN;
+  }
+
+  private static void failed(
+      CallContext context, CandidateRounds rounds, Lane lane, RuntimeException failure) {
+    rounds.failed(lane, failure, Attempt.book(lane, failure, context.trouble()));
+  }
+}

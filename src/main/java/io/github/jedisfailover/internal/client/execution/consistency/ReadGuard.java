@@ -1,0 +1,533 @@
+package io.github.jedisfailover.internal.client.execution.consistency;
+
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.lag.Need;
+import io.github.jedisfailover.internal.client.lag.Position;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException.Reason;
+import io.github.jedisfailover.internal.client.probe.Probes;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.internal.client.routing.ExpensiveReads;
+import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Lets a read to a replica only if the replica is proven to have what the read must see. The master
+ * needs no proof, and gives one: a read that goes there asks for its offset in the same packet, and
+ * the next read asks a replica in the same way. Only bounds on the lag need probes of their own.
+ * Thread-safe.
+ */
+public final class ReadGuard {
+  /** A replica that lacked something is not asked again sooner. */
+  private static final long LACKS_NANOS = 1_000_000;
+
+  private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
+
+  /** A master that has answered within this time is not probed before a slow read. */
+  private static final long RECENT_NANOS = 500_000;
+
+  private static final CommandArguments PING = new CommandArguments(Protocol.Command.PING);
+
+  private final Probes probes;
+  private final MonotonicClock clock;
+  private final MasterSilence master;
+  private final InfoRefusals refusals;
+  private final Need bounds;
+  private final Duration pace;
+  private final ReadRequirement past;
+
+  public ReadGuard(
+      Probes probes,
+      MonotonicClock clock,
+      MasterSilence master,
+      InfoRefusals refusals,
+      ReadFrom policy,
+      ReadRequirement past) {
+    this.refusals = refusals;
+    this.probes = probes;
+    this.clock = clock;
+    this.master = master;
+    this.past = past;
+    bounds =
+        Need.within(
+            policy.maxLag().map(Duration::toNanos).orElse(-1L), policy.maxLagBytes().orElse(-1));
+    Duration forBound = policy.maxLag().map(Probes::paceFor).orElse(Probes.SESSION_PACE);
+    boolean also = policy.maxLagBytes().isPresent();
+    pace = also && forBound.compareTo(Probes.SESSION_PACE) > 0 ? Probes.SESSION_PACE : forBound;
+  }
+
+  public static boolean isNeededFor(ReadFrom policy) {
+    return policy.maxLag().isPresent() || policy.maxLagBytes().isPresent();
+  }
+
+  /** Whether a moment is all that a read needs: then there is a quick way, without an object. */
+  public boolean isPlain() {
+    return past instanceof CausalReads following && bounds.isNothing() && !following.isMonotonic();
+  }
+
+  /** Whether its reads are ordered with the thread's other reads and writes. */
+  public boolean follows() {
+    return past instanceof CausalReads;
+  }
+
+  /** Whose turn it is: a thread whose reads never go back in time stays with one replica. */
+  public int turn(AtomicInteger turns) {
+    boolean stays = past instanceof CausalReads following && following.isMonotonic();
+    return stays ? CausalReads.thisThread() : turns.getAndIncrement();
+  }
+
+  /** Since when a replica must have all; only if {@link #isPlain}. */
+  public long since(CommandArguments read) {
+    return ((CausalReads) past).since(read);
+  }
+
+  /**
+   * What proves that a replica has all since then; {@code null} if nothing does. Good for
+   * connections that {@link #speaksFor}.
+   */
+  public Proofs.Standing proof(Lane lane, long since) {
+    NodeAddress node = lane.pool().address();
+    Proofs proofs = probes.proofs();
+    Proofs.Standing known = proofs.standing(node);
+    if (isSince(known, since)) {
+      return known;
+    }
+    Proofs.Standing heir = proofs.heir(node);
+    return isSince(heir, since) ? heir : null;
+  }
+
+  private static boolean isSince(Proofs.Standing known, long since) {
+    return known != null && known.proven() && known.provenNanos() - since >= 0;
+  }
+
+  /** Whether any state of the node will do. A master that says nothing is left to writes. */
+  public boolean needsNoProof(Lane lane, long since) {
+    return isMaster(lane) ? !master.isSilent() : since == LastWriteTimes.NEVER;
+  }
+
+  /** An attempt without a question has failed. */
+  public void failed(Lane lane, RuntimeException failure) {
+    if (isMaster(lane) && failure.getCause() instanceof SocketTimeoutException) {
+      master.wasSilent();
+    }
+  }
+
+  /**
+   * A proof is of the process that answered. A connection that was made later may lead to another
+   * one, which started again without its data.
+   */
+  public static boolean speaksFor(Proofs.Standing proof, Connection connection) {
+    return proof != null && LentConnection.wasOpenAt(connection, proof.askedNanos());
+  }
+
+  /**
+   * For one read.
+   *
+   * @param start when the call began
+   */
+  public Call call(CommandArguments read, long start) {
+    Need need = past == null ? bounds : past.need(bounds, read);
+    if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
+      probes.demand(pace);
+    }
+    return new Call(need, start, !QuickReads.contain(read), ExpensiveReads.contain(read));
+  }
+
+  /** For reads that one node is to serve together. */
+  public Call call(List<CommandArguments> reads, long start) {
+    long since = LastWriteTimes.NEVER;
+    boolean slow = false;
+    boolean expensive = false;
+    for (CommandArguments read : reads) {
+      slow |= !QuickReads.contain(read);
+      expensive |= ExpensiveReads.contain(read);
+      since = LastWriteTimes.later(since, since(read));
+    }
+    return new Call(
+        since == LastWriteTimes.NEVER ? bounds : bounds.since(since), start, slow, expensive);
+  }
+
+  /** One read, with all its attempts. Not thread-safe. */
+  public final class Call {
+    private final long start;
+    private final boolean slow;
+    private final boolean expensive;
+    private Need need;
+    private boolean takesAny;
+    private final RefusedMaster lost = new RefusedMaster(probes);
+    private final LastRead footing; // null if it may go back in time
+    // Of the question under way:
+    private boolean asks;
+    private long askedNanos;
+    private Proofs.Reign reign;
+    private Proofs.Standing proof;
+    private boolean stays;
+
+    /**
+     * @param need what it must see
+     * @param slow whether the read itself may keep a node busy
+     * @param expensive whether that is likely
+     */
+    private Call(Need need, long start, boolean slow, boolean expensive) {
+      this.expensive = expensive;
+      this.slow = slow;
+      this.need = need;
+      this.start = start;
+      this.footing = past instanceof CausalReads following ? following.footing() : null;
+    }
+
+    /** Whether it goes to the master when no replica has what it needs, whatever the policy. */
+    public boolean fallsBackToMaster() {
+      return past != null && (past.isStrict() || needsMaster() && !master.isSilent());
+    }
+
+    /**
+     * No master has answered in time. A read that is not strict goes on without: it sees what the
+     * replicas have.
+     *
+     * @return whether that may help
+     */
+    public boolean waive() {
+      if (lost.areCompared()) {
+        return true;
+      }
+      if (!isWaivable()) {
+        boolean more = past instanceof CausalReads && !takesAny && master.isSilent();
+        takesAny = true; // nobody else is left
+        return more;
+      }
+      if (!master.isSilent()) {
+        long waited = Math.min(clock.nanos() - start, ((CausalReads) past).silence());
+        if (waited < PATIENCE_NANOS || !master.wasSilent()) {
+          return false; // it may only be busy, or all its connections are
+        }
+      }
+      need = bounds;
+      if (footing != null) {
+        footing.leave();
+      }
+      return true;
+    }
+
+    /**
+     * Nobody listens at its address.
+     *
+     * @param nanos before that was found out
+     * @param replicas how many there are
+     */
+    public void masterIsGone(long nanos, int replicas) {
+      if (mayMiss()) {
+        lost.isGone(nanos, replicas);
+      }
+    }
+
+    /** Whether it may miss what is lost with a master. */
+    private boolean mayMiss() {
+      return past instanceof CausalReads && bounds.isNothing();
+    }
+
+    /**
+     * Whether to wait for a connection to the master while all are in use. Calls that wait for a
+     * silent one hold them until the next master is there.
+     */
+    public boolean isWorthWaiting(Lane lane) {
+      OptionalLong since = lane.pool().writingSince();
+      if (past instanceof CausalReads following
+          && following.silence() >= PATIENCE_NANOS
+          && since.isPresent()
+          && clock.nanos() - since.getAsLong() >= PATIENCE_NANOS) {
+        master.wasSilent();
+      }
+      return !master.isSilent();
+    }
+
+    private boolean isWaivable() {
+      return past != null && !past.isStrict() && needsMaster();
+    }
+
+    private boolean needsMaster() {
+      return need.since() || footing != null && !footing.isNone();
+    }
+
+    /** How long to wait for news at most, in nanoseconds, before {@link #waive} is asked again. */
+    public long patienceNanos() {
+      long left = PATIENCE_NANOS - (clock.nanos() - start);
+      return isWaivable() ? Math.max(1_000_000, left) : Long.MAX_VALUE;
+    }
+
+    public boolean admits(Lane lane) {
+      if (isMaster(lane)) {
+        return takesAny || !(past instanceof CausalReads) || !master.isSilent();
+      }
+      if (past != null && past.isOpen()) {
+        return false;
+      }
+      NodeAddress node = lane.pool().address();
+      Proofs proofs = probes.proofs();
+      long now = clock.nanos();
+      if (footing != null && !footing.mayMove(node, proofs)) {
+        return false;
+      }
+      if (need.isNothing() || proofs.satisfies(proof(proofs, node, now), need, now)) {
+        return true;
+      }
+      if (!bounds.isNothing()) {
+        probes.demand(pace);
+        return false;
+      }
+      return refusals.concern(node)
+          ? now - need.sinceNanos() >= InfoRefusals.UNPROVEN_NANOS
+          : mayHaveAll(proofs, node, now);
+    }
+
+    private Proofs.Standing proof(Proofs proofs, NodeAddress node, long now) {
+      Proofs.Standing known = proofs.standing(node);
+      boolean inherits = mayMiss() && !proofs.satisfies(known, need, now);
+      return inherits && proofs.heir(node) != null ? proofs.heir(node) : known;
+    }
+
+    /** Whether to ask it: the master has told how far that is, or a token did. */
+    private boolean mayHaveAll(Proofs proofs, NodeAddress node, long now) {
+      boolean told =
+          lost.isGone() || need.position() != null || proofs.knowsMasterSince(need.sinceNanos());
+      Proofs.Standing known = proofs.standing(node);
+      boolean lacked =
+          known != null
+              && known.askedNanos() - need.sinceNanos() > 0
+              && now - known.askedNanos() < LACKS_NANOS;
+      return told && !lacked;
+    }
+
+    /**
+     * Runs it on a connection of the lane.
+     *
+     * @throws TooStaleException if the node is not proven to have what is needed, or not to the end
+     *     of the read
+     */
+    public <T> T run(Lane lane, Connection connection, CommandObject<T> command) {
+      probe(lane, connection);
+      CommandArguments question = question(lane, connection);
+      CommandArguments last = lastQuestion(lane);
+      T reply;
+      try {
+        int patience = questionMillis(lane);
+        reply =
+            running(
+                lane,
+                () -> LentConnection.executeBetween(connection, question, patience, command, last));
+      } catch (JedisConnectionException e) {
+        failed(lane, e, LentConnection.answerOn(connection));
+        throw e;
+      }
+      confirm(
+          lane,
+          last == null
+              ? LentConnection.answerOn(connection)
+              : LentConnection.lastAnswerOn(connection));
+      return reply;
+    }
+
+    /**
+     * Whether a question must go ahead of this read, in a packet of its own. Redis replies only
+     * after it has run all commands of a packet. A question beside a slow read therefore cannot
+     * show that the master is alive, nor spare a replica that is behind an expensive read.
+     */
+    public boolean needsProbe(Lane lane) {
+      if (!isMaster(lane)) {
+        return expensive && !need.isNothing();
+      }
+      return slow
+          && patienceMillis(lane) > 0
+          && past instanceof CausalReads following
+          && following.silence() > RECENT_NANOS;
+    }
+
+    /**
+     * Sends that question if it is needed, and waits for the answer.
+     *
+     * @throws TooStaleException if the replica is behind
+     * @throws LeaseFailedException if there is no answer; the read was not sent
+     */
+    public void probe(Lane lane, Connection connection) {
+      if (!needsProbe(lane)) {
+        return;
+      }
+      askedNanos = clock.nanos();
+      CommandArguments question = isMaster(lane) ? PING : question(lane, connection);
+      if (question == null) {
+        return;
+      }
+      Object answer;
+      try {
+        LentConnection.ask(connection, question);
+        answer = LentConnection.answerWithin(connection, patienceMillis(lane));
+      } catch (JedisConnectionException e) {
+        failed(lane, e, null);
+        throw new LeaseFailedException(
+            Reason.CONNECT, "The offset check before a read got no reply", e.getCause());
+      }
+      if (!isMaster(lane)) {
+        confirm(lane, answer);
+      }
+    }
+
+    /** Waits for the read. While an expensive one runs at the master, its silence means nothing. */
+    public <T> T running(Lane lane, Supplier<T> read) {
+      return expensive && isMaster(lane) ? master.whileBusy(read) : read.get();
+    }
+
+    /**
+     * What is to be asked after the read, in the same packet, so that the answer tells how much it
+     * can have seen; {@code null} for nothing. Its answer counts instead of the first.
+     */
+    public CommandArguments lastQuestion(Lane lane) {
+      return footing != null && isMaster(lane) ? ReplicationInfo.QUESTION : null;
+    }
+
+    /**
+     * What is to be asked ahead of the read, in the same packet: how far the node is, or only
+     * whether it is there.
+     *
+     * @return {@code null} for nothing; else its answer is for {@link #confirm}
+     */
+    public CommandArguments question(Lane lane, Connection connection) {
+      asks = false;
+      askedNanos = 0;
+      if (need.isNothing() && footing == null) {
+        return isMaster(lane) && takesAny && !slow ? PING : null;
+      }
+      Proofs proofs = probes.proofs();
+      reign = proofs.reign();
+      askedNanos = clock.nanos();
+      if (isMaster(lane)) {
+        asks = footing != null || need.since() && master.isDue();
+        CommandArguments ping = isWaivable() && !slow ? PING : null;
+        return asks && footing == null ? ReplicationInfo.QUESTION : ping;
+      }
+      NodeAddress node = lane.pool().address();
+      proof = proof(proofs, node, askedNanos);
+      stays = footing == null || footing.isKept(node, connection);
+      boolean known =
+          stays
+              && (need.isNothing()
+                  || speaksFor(proof, connection) && proofs.satisfies(proof, need, askedNanos));
+      asks = !known && !(bounds.isNothing() && refusals.concern(node));
+      return asks ? ReplicationInfo.QUESTION : null;
+    }
+
+    /** Longest wait for the answer to the question; 0 for the usual time-out. */
+    public int questionMillis(Lane lane) {
+      return slow ? 0 : patienceMillis(lane);
+    }
+
+    /** Longest wait for a sign of life of the node; 0 for the usual time-out. */
+    public int patienceMillis(Lane lane) {
+      return isMaster(lane) && (isWaivable() || takesAny) ? master.patienceMillis() : 0;
+    }
+
+    /**
+     * No reply has come.
+     *
+     * @param answer to the question, {@code null} if that has not come either
+     */
+    public void failed(Lane lane, RuntimeException failure, Object answer) {
+      if (isMaster(lane)
+          && isWaivable()
+          && answer == null
+          && failure.getCause() instanceof SocketTimeoutException
+          && clock.nanos() - askedNanos >= PATIENCE_NANOS) {
+        master.wasSilent();
+      }
+    }
+
+    /**
+     * The reply has come: whether it may be given to the caller.
+     *
+     * @param answer to the question
+     * @throws TooStaleException if not
+     */
+    public void confirm(Lane lane, Object answer) {
+      NodeAddress node = lane.pool().address();
+      Optional<Progress> said = asks ? said(lane, answer) : Optional.empty();
+      said.ifPresent(progress -> probes.told(reign, node, askedNanos, progress));
+      if (isMaster(lane)) {
+        if (askedNanos != 0) {
+          master.answered(clock.nanos() - askedNanos);
+        }
+        if (past instanceof CausalReads following) {
+          following.heard();
+        }
+        if (said.isPresent() && said.get().kind() != Progress.Kind.MASTER) {
+          throw new TooStaleException(node); // it may lack what the next master has taken
+        }
+      } else if (asks) {
+        said.ifPresent(progress -> lost.told(reign, node, askedNanos, progress));
+        Proofs proofs = probes.proofs();
+        proof = said.map(progress -> proofs.proofOf(askedNanos, progress)).orElse(null);
+        Proofs.Standing heir = said.map(progress -> proofs.heir(node, progress)).orElse(null);
+        if (heir == null || !mayMiss() || !proofs.satisfies(heir, need, clock.nanos())) {
+          refuseUnless(proofs.satisfies(proof, need, clock.nanos()), node);
+          refuseUnless(stays || said.isPresent() && footing.isIn(said.get(), proof), node);
+        }
+      } else if (need.maxLagNanos() >= 0) {
+        // By the proof that it began with: a newer one may be of the process that took its place.
+        refuseUnless(clock.nanos() - proof.provenNanos() <= need.maxLagNanos(), node);
+      }
+      if (footing != null) {
+        Position reached = isMaster(lane) ? said.map(Progress::position).orElse(null) : null;
+        footing.move(node, clock.nanos(), reached);
+      }
+    }
+
+    /** The reply may have taken long, and a bound is to hold when the caller gets it. */
+    private static void refuseUnless(boolean proven, NodeAddress node) {
+      if (!proven) {
+        throw new TooStaleException(node);
+      }
+    }
+
+    private Optional<Progress> said(Lane lane, Object answer) {
+      Optional<Progress> said = ReplicationInfo.read(answer);
+      boolean error = answer instanceof JedisDataException;
+      if (said.isEmpty() && !(error && isRefusal((JedisDataException) answer))) {
+        String why = error ? ((JedisDataException) answer).getMessage() : "no offset";
+        if (isMaster(lane)) {
+          refusals.byMaster(why);
+        } else {
+          refusals.byReplica(lane.pool().address(), why);
+        }
+      }
+      return said;
+    }
+  }
+
+  private static boolean isMaster(Lane lane) {
+    return lane.pool().role() == NodeRole.MASTER;
+  }
+
+  /** Loading its data, say: it will tell later. */
+  private static boolean isRefusal(JedisDataException answer) {
+    return FailureClassifier.isRefusal(answer.getMessage());
+  }
+}

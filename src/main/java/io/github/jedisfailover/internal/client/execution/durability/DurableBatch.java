@@ -1,0 +1,44 @@
+package io.github.jedisfailover.internal.client.execution.durability;
+
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.multiplex.Batch;
+import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
+import java.util.List;
+import redis.clients.jedis.Connection;
+
+/** The replicated writes of many callers, with one question for copies behind them. */
+public final class DurableBatch implements Batch {
+  private final CallScope context;
+  private final NodePool master;
+  private DurableWrite all;
+
+  public DurableBatch(CallScope context, NodePool master) {
+    this.context = context;
+    this.master = master;
+  }
+
+  @Override
+  public void run(Connection connection, List<SharedCall> calls) {
+    all = new DurableWrite(context.writes(), context, Durability.REPLICATED, () -> Long.MAX_VALUE);
+    all.at(master);
+    all.notePosition(connection);
+    for (SharedCall call : calls) {
+      all.concerns(call.command());
+      LentConnection.ask(connection, call.command());
+    }
+    all.ask(connection);
+    for (SharedCall call : calls) {
+      Object reply = LentConnection.answerWithin(connection, 0);
+      call.replied(reply);
+      all.replied(reply);
+    }
+    all.answered(connection);
+  }
+
+  /** What is known of all of them; {@code null} if it was never run. */
+  public DurableWrite outcome() {
+    return all;
+  }
+}

@@ -1,0 +1,97 @@
+package io.github.jedisfailover.internal.client.execution.durability;
+
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.Pops;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Summarizes the writes of one attempt and their replies in constant memory, and decides whether
+ * {@code WAIT} needs a trace (see {@link WaitCommand}). Pure, and not thread-safe.
+ */
+final class WriteSummary {
+  private CommandArguments last;
+  private long writes;
+  private long refused;
+  private boolean traced = true;
+  private boolean mayBlock;
+  private boolean traceMissing;
+
+  /**
+   * Takes each command before it is sent.
+   *
+   * @return whether it is a write
+   */
+  boolean add(CommandArguments command) {
+    if (!DataWrites.contain(command)) {
+      traced &= command.getCommand() != Command.EXEC; // Its reply hides the errors of its writes.
+      return false;
+    }
+    last = command;
+    writes++;
+    if (AlwaysReplicatedWrites.contain(command)) {
+      traced = true;
+    } else {
+      // A pop is replicated unless it finds nothing, and polling must not add to the AOF.
+      String name = CommandNames.name(command);
+      traced &= Pops.contain(name);
+      mayBlock |= Pops.mayBlock(name);
+    }
+    return true;
+  }
+
+  /** Takes each reply, including errors. */
+  void replied(Object reply) {
+    if (reply instanceof JedisDataException error) {
+      refused += isDemotion(error) ? 1 : 0;
+      traceMissing |= writes > 1 || !FailureClassifier.wasRejected(error, last);
+    } else {
+      // Redis replicates the pop of a blocked client without moving the offset that WAIT uses.
+      traceMissing |= mayBlock && !Pops.tookNothing(reply);
+    }
+  }
+
+  /** Whether the reply is the refusal of a replica. */
+  boolean isDemotion(JedisDataException error) {
+    return FailureClassifier.isDemotion(error, last);
+  }
+
+  /** Whether a command may have waited at the server. */
+  boolean mayBlock() {
+    return mayBlock;
+  }
+
+  /** Whether {@code WAIT} is expected to cover these writes without a trace. */
+  boolean isTraced() {
+    return traced;
+  }
+
+  /** Whether the replies show that this expectation may have been wrong. */
+  boolean needsLateTrace() {
+    return traced && traceMissing;
+  }
+
+  /** Whether the master may have executed a write. */
+  boolean mayHaveRun() {
+    return writes > refused;
+  }
+
+  /** Whether the master has rejected the writes, so that its reply needs no acknowledgement. */
+  boolean wereRejected(Object reply) {
+    if (!mayHaveRun()) {
+      return true;
+    }
+    return writes == 1
+        && reply instanceof JedisDataException error
+        && FailureClassifier.wasRejected(error, last);
+  }
+
+  /** The last write; only valid if {@link #mayHaveRun}. */
+  CommandArguments last() {
+    return last;
+  }
+}

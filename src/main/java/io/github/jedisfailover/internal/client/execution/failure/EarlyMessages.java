@@ -1,0 +1,47 @@
+package io.github.jedisfailover.internal.client.execution.failure;
+
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.regex.Pattern;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+
+/**
+ * Decides whether a script may publish a message before its first write. A replica delivers that
+ * message and then refuses the write, so a retry would deliver it twice. Pure.
+ */
+public final class EarlyMessages {
+  private static final String PUBLISH = "publish";
+
+  /** With these, a call may run before one that stands earlier in the text. */
+  private static final Pattern JUMPS = Pattern.compile("\\b(for|while|repeat|function)\\b");
+
+  private static final Pattern CALL = Pattern.compile("call\\s*\\(");
+
+  private EarlyMessages() {}
+
+  /** Returns {@code false} for a script whose text is not in the command. */
+  public static boolean arePossibleIn(CommandArguments script) {
+    if (script.getCommand() != Command.EVAL) {
+      return false;
+    }
+    String text = CommandNames.exact(script, 1).toLowerCase(Locale.ROOT);
+    int first = text.indexOf(PUBLISH);
+    if (first >= 0 && (JUMPS.matcher(text).find() || CALL.matcher(text).find(first))) {
+      return true;
+    }
+    int index = 0;
+    for (var argument : script) { // The script may get the command's name as an argument.
+      if (index++ > 1 && isPublish(argument.getRaw())) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private static boolean isPublish(byte[] argument) {
+    return argument.length <= PUBLISH.length() + 1
+        && new String(argument, StandardCharsets.ISO_8859_1).matches("(?i)s?publish");
+  }
+}

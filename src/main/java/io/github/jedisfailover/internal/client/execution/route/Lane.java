@@ -1,0 +1,52 @@
+package io.github.jedisfailover.internal.client.execution.route;
+
+import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+
+/**
+ * A node as a call sees it: its pool and, for a replica, its breaker.
+ *
+ * @param pool lends the connections
+ * @param breaker keeps reads away while the node is sick; {@code null} for a master, which nothing
+ *     can stand in for
+ */
+public record Lane(NodePool pool, NodeBreaker breaker) {
+  static Lane to(NodeView node, NodePool pool) {
+    return new Lane(pool, node.role() == NodeRole.MASTER ? null : new NodeBreaker(pool.toString()));
+  }
+
+  public boolean admits() {
+    return breaker == null || breaker.admits();
+  }
+
+  /** The node answered, if only with an error. */
+  public void answered() {
+    if (breaker != null) {
+      breaker.answered();
+    }
+  }
+
+  /** The call that was let in says nothing of the node. */
+  public void released() {
+    if (breaker != null) {
+      breaker.released();
+    }
+  }
+
+  public void failed(Throwable failure, NodeFault why) {
+    if (breaker != null) {
+      breaker.failed(failure, why == NodeFault.GONE);
+    }
+  }
+
+  public boolean isReplica() {
+    return breaker != null;
+  }
+
+  /** A replica that answers, if only late, or would if we had a connection left. */
+  public boolean isReplicaThatIsThere() {
+    return breaker != null && !breaker.isGone();
+  }
+}

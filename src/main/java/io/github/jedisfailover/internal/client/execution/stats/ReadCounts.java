@@ -1,0 +1,63 @@
+package io.github.jedisfailover.internal.client.execution.stats;
+
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+
+/** How many reads replicas might have served, and why the master served some. Thread-safe. */
+public final class ReadCounts {
+  private final FailoverMetrics metrics;
+  private final LongAdder all = new LongAdder();
+  private volatile BooleanSupplier masterIsSilent = () -> false;
+  private final LongAdder unproven = new LongAdder();
+  private final LongAdder withoutReplica = new LongAdder();
+
+  private final RetryBudget again;
+
+  ReadCounts(FailoverMetrics metrics, MonotonicClock clock) {
+    this.metrics = metrics;
+    this.again = new RetryBudget(clock);
+  }
+
+  /** Whether a long read that got no answer in time may run at another node. */
+  public boolean mayRunAgain() {
+    return again.take(all.sum());
+  }
+
+  /** What reads may miss for now, for people; empty if nothing. */
+  public String shortfall() {
+    return masterIsSilent.getAsBoolean()
+        ? "The master does not answer reads. Replicas serve them and may miss recent writes."
+        : "";
+  }
+
+  public void watch(BooleanSupplier silence) {
+    masterIsSilent = silence;
+  }
+
+  public void read() {
+    all.increment();
+  }
+
+  /**
+   * @param passedOver whether there was a replica that was not proven to have what was needed
+   */
+  public void atMaster(boolean passedOver) {
+    (passedOver ? unproven : withoutReplica).increment();
+    metrics.measured(FailoverMeter.MASTER_READS, 1, passedOver ? "no-proof" : "no-replica");
+  }
+
+  @Override
+  public String toString() {
+    long reads = all.sum();
+    return ("%d eligible for replicas; the master served %d because no replica was known to have"
+            + " caught up (%.0f %%) and %d because no replica answered")
+        .formatted(
+            reads,
+            unproven.sum(),
+            100.0 * unproven.sum() / Math.max(1, reads),
+            withoutReplica.sum());
+  }
+}
