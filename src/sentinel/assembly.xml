@@ -18,7 +18,7 @@
         <include>io/github/jedisfailover/metrics/**</include>
         <include>io/github/jedisfailover/topology/**</include>
         <include>io/github/jedisfailover/internal/base/connection/**</include>
-        <include>io/github/jedisfailover/internal/failover/**</include>
+        <include>io/github/jedisfailover/internal/monitor/core/**</include>
         <include>io/github/jedisfailover/internal/monitor/listener/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/program/sentinel/**</include>

@@ -225,7 +225,7 @@ class ArchitectureTest {
               "internal.base.runtime",
               "internal.discovery",
               "internal.discovery.lease",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor.embedded",
               "topology"),
           row(
@@ -252,7 +252,7 @@ class ArchitectureTest {
               "internal.base.meters",
               "internal.base.runtime",
               "internal.base.text",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor",
               "internal.monitor.link",
               "internal.monitor.listener",
@@ -264,7 +264,7 @@ class ArchitectureTest {
               "internal.monitor.listener",
               "config",
               "internal.base.connection",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor.listener.acl",
               "internal.monitor.listener.commands",
               "internal.base.runtime",
@@ -274,14 +274,14 @@ class ArchitectureTest {
               "internal.monitor.listener.clients"),
           row(
               "internal.monitor.listener.clients",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor.listener.acl",
               "internal.monitor.wire",
               "topology"),
           row(
               "internal.monitor.listener.commands",
               "internal.base.text",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor.listener.acl",
               "internal.monitor.wire",
               "topology",
@@ -290,7 +290,7 @@ class ArchitectureTest {
           row(
               "internal.monitor.link",
               "internal.base.connection",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.base.runtime",
               "internal.base.text",
               "internal.monitor.wire",
@@ -321,9 +321,9 @@ class ArchitectureTest {
               "internal.program.cli.deployment",
               "internal.program.doctor",
               "topology"),
-          row("internal.program.sentinel.conf.option", "internal.failover"),
-          row("internal.program.sentinel.log", "internal.base.runtime", "internal.failover"),
-          row("internal.program.sentinel.script", "internal.base.runtime", "internal.failover"),
+          row("internal.program.sentinel.conf.option", "internal.monitor.core"),
+          row("internal.program.sentinel.log", "internal.base.runtime", "internal.monitor.core"),
+          row("internal.program.sentinel.script", "internal.base.runtime", "internal.monitor.core"),
           row("internal.client.pool.multiplex", "internal.base.runtime"),
           row(
               "internal.base.settings",
@@ -339,7 +339,7 @@ class ArchitectureTest {
               "internal.client.lag",
               "internal.base.runtime",
               "topology"),
-          row("internal.failover", "topology"),
+          row("internal.monitor.core", "topology"),
           row("internal.monitor.listener.acl"),
           row(
               "internal.discovery.observer",
@@ -360,7 +360,7 @@ class ArchitectureTest {
           row(
               "internal.discovery.staticnodes",
               "config",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.base.runtime",
               "internal.discovery",
               "topology"),
@@ -378,10 +378,10 @@ class ArchitectureTest {
               "internal.client.execution.failure",
               "internal.client.execution.route",
               "internal.client.execution.stats"),
-          row("internal.monitor.wire", "internal.base.text", "internal.failover", "topology"),
+          row("internal.monitor.wire", "internal.base.text", "internal.monitor.core", "topology"),
           row(
               "internal.program.sentinel.conf",
-              "internal.failover",
+              "internal.monitor.core",
               "topology",
               "internal.program.sentinel.conf.option"),
           row(
@@ -391,7 +391,7 @@ class ArchitectureTest {
               "internal.program.sentinel.conf.option"),
           row(
               "internal.monitor",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.base.runtime",
               "config",
               "topology",
@@ -401,7 +401,7 @@ class ArchitectureTest {
               "internal.monitor.link"),
           row(
               "internal.program.sentinel",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.program.sentinel.conf",
               "internal.monitor",
               "internal.program.sentinel.tls",
@@ -444,7 +444,7 @@ class ArchitectureTest {
           row(
               "internal.discovery",
               "internal.base.text",
-              "internal.failover",
+              "internal.monitor.core",
               "internal.monitor.wire",
               "config",
               "topology",
@@ -481,7 +481,11 @@ class ArchitectureTest {
               "metrics",
               "topology",
               "internal.client.execution.stats"),
-          row("internal.monitor.store", "internal.failover", "internal.base.runtime", "topology"),
+          row(
+              "internal.monitor.store",
+              "internal.monitor.core",
+              "internal.base.runtime",
+              "topology"),
           row("internal.testkit", "internal.base.runtime"),
           row("internal.base.text", "topology"),
           row(
@@ -595,7 +599,7 @@ class ArchitectureTest {
 
   @Test
   void theMonitorCoreIsPure() {
-    pure("internal.failover", List.of(HA + ".topology"), List.of());
+    pure("internal.monitor.core", List.of(HA + ".topology"), List.of());
   }
 
   @Test
@@ -617,7 +621,7 @@ class ArchitectureTest {
         "internal.monitor.wire",
         List.of(
             HA + ".topology",
-            HA + ".internal.failover",
+            HA + ".internal.monitor.core",
             HA + ".internal.base.text",
             "java.nio.charset"),
         List.of("java.io.ByteArrayOutputStream", "java.io.OutputStream"));
@@ -629,7 +633,7 @@ class ArchitectureTest {
         "internal.monitor.listener.commands",
         List.of(
             HA + ".topology",
-            HA + ".internal.failover",
+            HA + ".internal.monitor.core",
             HA + ".internal.monitor.wire",
             HA + ".internal.monitor.listener.acl",
             HA + ".internal.base.text",
@@ -641,7 +645,7 @@ class ArchitectureTest {
   void theConfigFileFormatIsPure() {
     pure(
         "internal.program.sentinel.conf",
-        List.of(HA + ".topology", HA + ".internal.failover"),
+        List.of(HA + ".topology", HA + ".internal.monitor.core"),
         List.of());
   }
 

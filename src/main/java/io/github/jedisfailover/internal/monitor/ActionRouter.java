@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.listener.RespListener;
 import java.io.IOException;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import java.io.IOException;
 
 /** Carries out what the core asks for; called on the core's thread, so it never waits for peers. */

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.config.SentinelDeparture;
-import io.github.jedisfailover.internal.failover.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;

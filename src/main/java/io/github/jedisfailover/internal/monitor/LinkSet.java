@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.NodeLink;

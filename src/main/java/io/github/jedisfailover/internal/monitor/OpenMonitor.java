@@ -3,10 +3,10 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.MonitorCore;
-import io.github.jedisfailover.internal.failover.Rehearsal;
+import io.github.jedisfailover.internal.monitor.core.CoreWarmUp;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.MonitorCore;
 import io.github.jedisfailover.internal.monitor.listener.ListenerSetup;
 import io.github.jedisfailover.internal.monitor.listener.RespListener;
 import io.github.jedisfailover.internal.monitor.listener.RunningCore;
@@ -82,7 +82,7 @@ public final class OpenMonitor implements AutoCloseable {
     boolean goesOn = DaemonThreads.pause(STARTED_MILLIS);
     long end = clock.millis() + REHEARSED_MILLIS;
     for (int i = 0; goesOn && i < REHEARSALS; i++) {
-      Rehearsal.play(copies);
+      CoreWarmUp.play(copies);
       goesOn = !threads.isClosed() && clock.millis() < end;
     }
   }

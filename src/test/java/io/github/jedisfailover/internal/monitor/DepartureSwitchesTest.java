@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.config.SentinelDeparture;
-import io.github.jedisfailover.internal.failover.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.EnumSet;

@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.link.Link;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.link.LinkTiming;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.discovery.embedded;
 
 import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
-import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.topology.NodeAddress;

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.discovery.embedded;
 
 import io.github.jedisfailover.internal.discovery.Opinions;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Readiness;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
 import io.github.jedisfailover.internal.discovery.lease.PromiseRule;
 import io.github.jedisfailover.internal.discovery.lease.RemoteVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterLease;
-import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.MasterProcess;

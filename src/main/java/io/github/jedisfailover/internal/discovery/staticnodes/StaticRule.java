@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.discovery.staticnodes;
 
 import io.github.jedisfailover.internal.discovery.NodeWord;
-import io.github.jedisfailover.internal.failover.BootRule;
-import io.github.jedisfailover.internal.failover.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;

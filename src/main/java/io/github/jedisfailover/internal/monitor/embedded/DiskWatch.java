@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import java.io.IOException;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.failover.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 
 /**
  * Tells what the core reports: listeners and a log of their own in Sentinel's words, people in

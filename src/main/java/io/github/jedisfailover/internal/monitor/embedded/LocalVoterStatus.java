@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.listener.RunningCore;
 import java.time.Duration;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.failover.BootRule;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.IpText;
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

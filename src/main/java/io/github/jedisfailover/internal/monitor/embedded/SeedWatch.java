@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;

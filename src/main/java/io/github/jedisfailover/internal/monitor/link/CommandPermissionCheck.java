@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.failover.Need;
-import io.github.jedisfailover.internal.failover.Need.Refusal;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -25,25 +25,25 @@ final class CommandPermissionCheck {
 
   private static final List<Question> QUESTIONS =
       List.of(
-          new Question(Need.STATE, Command.INFO, "replication"),
-          new Question(Need.ROLE, Command.SLAVEOF, WRONG, WRONG),
-          new Question(Need.KEPT, Command.CONFIG, "REWRITE"),
-          new Question(Need.CLIENTS, Command.CLIENT, "KILL", "TYPE", WRONG),
-          new Question(Need.PAUSE, Command.CLIENT, "PAUSE", WRONG),
-          new Question(Need.SCRIPTS, Command.SCRIPT, "KILL"));
+          new Question(RequiredCommand.STATE, Command.INFO, "replication"),
+          new Question(RequiredCommand.ROLE, Command.SLAVEOF, WRONG, WRONG),
+          new Question(RequiredCommand.KEPT, Command.CONFIG, "REWRITE"),
+          new Question(RequiredCommand.CLIENTS, Command.CLIENT, "KILL", "TYPE", WRONG),
+          new Question(RequiredCommand.PAUSE, Command.CLIENT, "PAUSE", WRONG),
+          new Question(RequiredCommand.SCRIPTS, Command.SCRIPT, "KILL"));
 
   private final Function<Command, ProtocolCommand> called;
 
   /** Users made for Sentinels have no right to it, and each refusal is a line in the ACL log. */
   private boolean discards = true;
 
-  private record Question(Need need, Command command, List<String> words) {
-    Question(Need need, Command command, String... words) {
+  private record Question(RequiredCommand need, Command command, List<String> words) {
+    Question(RequiredCommand need, Command command, String... words) {
       this(need, command, List.of(words));
     }
 
     boolean needsTransaction() {
-      return need == Need.KEPT || need == Need.SCRIPTS;
+      return need == RequiredCommand.KEPT || need == RequiredCommand.SCRIPTS;
     }
   }
 
@@ -55,9 +55,9 @@ final class CommandPermissionCheck {
   }
 
   /** Empty if the node cannot tell now. */
-  Optional<Map<Need, Refusal>> ask(Connection connection) {
+  Optional<Map<RequiredCommand, Refusal>> ask(Connection connection) {
     boolean transaction = beginsTransaction(connection);
-    Map<Need, Refusal> refusals = new EnumMap<>(Need.class);
+    Map<RequiredCommand, Refusal> refusals = new EnumMap<>(RequiredCommand.class);
     boolean putOff = false;
     for (Question q : QUESTIONS) {
       if (transaction || !q.needsTransaction()) {
@@ -69,9 +69,9 @@ final class CommandPermissionCheck {
     if (transaction) {
       endTransaction(connection);
     }
-    if (refusals.containsKey(Need.ROLE)
+    if (refusals.containsKey(RequiredCommand.ROLE)
         && CommandRejections.of(answer(connection, Command.REPLICAOF, WRONG, WRONG)).isEmpty()) {
-      refusals.remove(Need.ROLE);
+      refusals.remove(RequiredCommand.ROLE);
     }
     return putOff ? Optional.empty() : Optional.of(refusals);
   }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.failover.Need.Refusal;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.Locale;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.failover.CopyNews;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashSet;
 import java.util.List;
@@ -13,9 +13,9 @@ final class CopiesReplyParser {
   private CopiesReplyParser() {}
 
   /**
-   * @return {@link CopyNews#NONE} if it is not that of a voter of ours
+   * @return {@link SyncReplicaReport#NONE} if it is not that of a voter of ours
    */
-  static CopyNews news(Object reply) {
+  static SyncReplicaReport news(Object reply) {
     boolean wellFormed =
         reply instanceof List<?> parts
             && parts.size() == 5
@@ -25,7 +25,7 @@ final class CopiesReplyParser {
             && parts.get(3) instanceof List<?>
             && parts.get(4) instanceof List<?>;
     if (!wellFormed) {
-      return CopyNews.NONE;
+      return SyncReplicaReport.NONE;
     }
     List<?> parts = (List<?>) reply;
     List<?> nodes = (List<?>) parts.get(3);
@@ -38,6 +38,6 @@ final class CopiesReplyParser {
     ((List<?>) parts.get(4)).forEach(runId -> level.add(Connections.text(runId)));
     int copies = (int) Math.min(Integer.MAX_VALUE, (Long) parts.get(0));
     String history = Connections.text(parts.get(2));
-    return new CopyNews(copies, (Long) parts.get(1), history, attached, level);
+    return new SyncReplicaReport(copies, (Long) parts.get(1), history, attached, level);
   }
 }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.util.Arrays;

@@ -4,7 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import java.util.function.Consumer;

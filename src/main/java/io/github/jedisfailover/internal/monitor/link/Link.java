@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 
 /** One far end of the monitor. Never blocks its callers. */
 public interface Link extends AutoCloseable {

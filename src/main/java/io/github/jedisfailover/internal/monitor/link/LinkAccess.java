@@ -5,7 +5,7 @@ import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

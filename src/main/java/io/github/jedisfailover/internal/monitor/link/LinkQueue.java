@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
-import io.github.jedisfailover.internal.failover.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;

@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.failover.Need;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.link.RoleChange.Order;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -178,7 +178,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
       then.accept(change);
     }
     tell(taken, change.refused());
-    change.forGood().ifPresent(why -> wouldRefuse(Map.of(Need.ROLE, why)));
+    change.forGood().ifPresent(why -> wouldRefuse(Map.of(RequiredCommand.ROLE, why)));
     readInfo(connection);
     return taken;
   }
@@ -210,7 +210,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
     refusedBefore = taken ? "" : refused;
   }
 
-  private void wouldRefuse(Map<Need, Need.Refusal> refusals) {
+  private void wouldRefuse(Map<RequiredCommand, RequiredCommand.Refusal> refusals) {
     core.accept(new CoreInput.OrdersTried(target, refusals));
   }
 }

@@ -5,12 +5,12 @@ import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.failover.CopyNews;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.RecordReply;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.wire.Epochs;
 import io.github.jedisfailover.internal.monitor.wire.RecordCodec;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -89,7 +89,7 @@ public final class PeerLink implements CommandLink.Dialogue {
    * Redis Sentinels and older versions do not know the question: they count none. Empty from one
    * that has just begun, and does not know the group yet.
    */
-  private Optional<CopyNews> copies(Connection connection, CoreAction.AskCopies ask) {
+  private Optional<SyncReplicaReport> copies(Connection connection, CoreAction.AskCopies ask) {
     try {
       connection.sendCommand(
           access.command(Command.SENTINEL, ask.masterName()), "COPIES", ask.masterName());
@@ -97,7 +97,7 @@ public final class PeerLink implements CommandLink.Dialogue {
     } catch (JedisDataException e) {
       log.debug(
           "[{}] Monitor {} rejected SENTINEL COPIES: {}", owner, target.address(), e.getMessage());
-      return lacksGroup(e) ? Optional.empty() : Optional.of(CopyNews.NONE);
+      return lacksGroup(e) ? Optional.empty() : Optional.of(SyncReplicaReport.NONE);
     }
   }
 

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
-import io.github.jedisfailover.internal.failover.Need.Refusal;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

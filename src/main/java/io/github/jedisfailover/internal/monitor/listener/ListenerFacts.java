@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener;
 
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import io.github.jedisfailover.internal.monitor.listener.commands.ServedNames;
 import java.nio.file.Path;
 import java.util.List;

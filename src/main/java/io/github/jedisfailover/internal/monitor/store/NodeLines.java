@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.monitor.store;
 
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.GroupRecord.Member;
-import io.github.jedisfailover.internal.failover.GroupRecord.Role;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Role;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.store;
 
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.wire;
 
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.failover.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import java.util.OptionalLong;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.wire;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
-import io.github.jedisfailover.internal.failover.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 
 /** Reads a reply to INFO as Sentinel does. */
 public final class InfoParser {

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfRewriter;

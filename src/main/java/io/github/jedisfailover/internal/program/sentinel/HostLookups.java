@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Optional;

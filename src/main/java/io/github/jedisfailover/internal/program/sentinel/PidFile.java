@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,14 +1,14 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.connection.LinkOutlet;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.GlobalSettings;
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.MasterSettings;
-import io.github.jedisfailover.internal.failover.Period;
-import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.failover.Target;
 import io.github.jedisfailover.internal.monitor.MonitorHost;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import io.github.jedisfailover.internal.program.sentinel.script.ScriptRunner;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 
 /** The process around a {@link SentinelRuntime}. Called on any thread; never blocks for long. */
 public interface SentinelHost {

@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.SavedText;
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
-import io.github.jedisfailover.internal.failover.Departures;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.CommandLine;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.failover.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.UnknownHostException;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.link;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.github.jedisfailover.internal.failover.CopyNews;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ class CopiesReplyParserTest {
     Set<NodeAddress> attached =
         Set.of(new NodeAddress("10.0.0.2", 6379), new NodeAddress("::1", 1));
     assertThat(CopiesReplyParser.news(reply))
-        .isEqualTo(new CopyNews(1, 7, "abc", attached, Set.of("run")));
+        .isEqualTo(new SyncReplicaReport(1, 7, "abc", attached, Set.of("run")));
   }
 
   @Test
@@ -41,8 +41,8 @@ class CopiesReplyParserTest {
           .as("%s", reply)
           .doesNotThrowAnyException();
     }
-    assertThat(CopiesReplyParser.news(null)).isEqualTo(CopyNews.NONE);
-    assertThat(CopiesReplyParser.news(List.of(1L, 7L))).isEqualTo(CopyNews.NONE);
+    assertThat(CopiesReplyParser.news(null)).isEqualTo(SyncReplicaReport.NONE);
+    assertThat(CopiesReplyParser.news(List.of(1L, 7L))).isEqualTo(SyncReplicaReport.NONE);
   }
 
   private static Object any(Random random, int depth) {

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.CoreInput.LinkDown.Sign;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Hello;
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

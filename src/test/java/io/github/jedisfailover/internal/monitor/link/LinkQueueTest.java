@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 

@@ -5,12 +5,12 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.RecordReply;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.CoreInput;
-import io.github.jedisfailover.internal.failover.Need;
-import io.github.jedisfailover.internal.failover.Need.Refusal;
-import io.github.jedisfailover.internal.failover.Target;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Release;
@@ -67,7 +67,7 @@ class RoleChangeIT {
     servers.close();
   }
 
-  private Map<Need, Refusal> tried() {
+  private Map<RequiredCommand, Refusal> tried() {
     inputs.clear();
     link.offer(new CoreAction.TryOrders(target));
     await().atMost(LIMIT).until(() -> !inputs.isEmpty());
@@ -105,7 +105,8 @@ class RoleChangeIT {
     open("watch");
     redis.command("ACL", "SETUSER", "watch", "-slaveof", "-replicaof");
     link.offer(new CoreAction.MakeMaster(target, true));
-    CoreInput told = new CoreInput.OrdersTried(target, Map.of(Need.ROLE, Refusal.FORBIDDEN));
+    CoreInput told =
+        new CoreInput.OrdersTried(target, Map.of(RequiredCommand.ROLE, Refusal.FORBIDDEN));
     await().atMost(LIMIT).until(() -> inputs.contains(told));
     assertThat(redis.command("INFO", "commandstats").toString()).doesNotContain("client|kill");
   }
@@ -174,13 +175,13 @@ class RoleChangeIT {
   void tellsWhatWouldBeRefusedAndChangesNothing() {
     open("watch", "--rename-command", "SCRIPT", "");
     Release.assume7(redis, WITHOUT);
-    assertThat(tried()).containsExactly(Map.entry(Need.SCRIPTS, Refusal.UNKNOWN));
+    assertThat(tried()).containsExactly(Map.entry(RequiredCommand.SCRIPTS, Refusal.UNKNOWN));
     redis.command("ACL", "SETUSER", "watch", "-slaveof", "-config|rewrite", "-client|pause");
     assertThat(tried())
         .as("REPLICAOF is enough")
-        .containsOnlyKeys(Need.KEPT, Need.PAUSE, Need.SCRIPTS);
+        .containsOnlyKeys(RequiredCommand.KEPT, RequiredCommand.PAUSE, RequiredCommand.SCRIPTS);
     redis.command("ACL", "SETUSER", "watch", "-replicaof", "-multi");
-    assertThat(tried()).containsOnlyKeys(Need.ROLE, Need.PAUSE);
+    assertThat(tried()).containsOnlyKeys(RequiredCommand.ROLE, RequiredCommand.PAUSE);
 
     link.offer(new CoreAction.Ping(target));
     await().atMost(LIMIT).until(() -> inputs.contains(new CoreInput.Pong(target, "PONG")));

@@ -2,10 +2,10 @@ package io.github.jedisfailover.internal.monitor.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.GroupRecord.Member;
-import io.github.jedisfailover.internal.failover.GroupRecord.Role;
-import io.github.jedisfailover.internal.failover.PersistentState.Nodes;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Role;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState.Nodes;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

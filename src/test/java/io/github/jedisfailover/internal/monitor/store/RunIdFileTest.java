@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.monitor.store;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.PersistentState;
-import io.github.jedisfailover.internal.failover.PersistentState.Nodes;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState.Nodes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

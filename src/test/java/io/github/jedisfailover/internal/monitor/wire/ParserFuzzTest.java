@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.monitor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Hello;
-import io.github.jedisfailover.internal.failover.InfoReport;
-import io.github.jedisfailover.internal.failover.RecordReply;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;

@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.monitor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.GroupRecord.Member;
-import io.github.jedisfailover.internal.failover.GroupRecord.Role;
-import io.github.jedisfailover.internal.failover.RecordReply;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Role;
+import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

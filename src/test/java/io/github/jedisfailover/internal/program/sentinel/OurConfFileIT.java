@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.MasterOption;
-import io.github.jedisfailover.internal.failover.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.store.ConfFile;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfAddress;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfRewriter;

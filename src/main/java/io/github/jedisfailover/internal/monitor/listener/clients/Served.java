@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.listener.clients;
 
-import io.github.jedisfailover.internal.failover.Hello;
-import io.github.jedisfailover.internal.failover.Order;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;
 

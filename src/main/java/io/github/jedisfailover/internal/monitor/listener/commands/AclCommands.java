@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.monitor.listener.acl.AclLog.Reason;
 import io.github.jedisfailover.internal.monitor.listener.acl.AclRuleException;
 import io.github.jedisfailover.internal.monitor.listener.acl.AclUser;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.monitor.listener.acl.AclLog;
 import io.github.jedisfailover.internal.monitor.listener.clients.AccessControl;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;

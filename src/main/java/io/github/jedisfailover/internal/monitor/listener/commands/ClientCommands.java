@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientFacts;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState.Replies;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;

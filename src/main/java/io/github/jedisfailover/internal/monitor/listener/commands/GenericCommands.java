@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.listener.acl.AclLog.Reason;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import io.github.jedisfailover.internal.monitor.listener.clients.ServerFacts;
 import java.util.ArrayList;
 import java.util.List;

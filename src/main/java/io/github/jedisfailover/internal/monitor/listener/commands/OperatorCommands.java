@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.GlobalSettings;
-import io.github.jedisfailover.internal.failover.Numbers;
-import io.github.jedisfailover.internal.failover.Order;
-import io.github.jedisfailover.internal.failover.PendingScript;
-import io.github.jedisfailover.internal.failover.Period;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.listener.acl.Glob;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
 import io.github.jedisfailover.internal.monitor.wire.Epochs;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
 import io.github.jedisfailover.internal.monitor.listener.clients.Subscriptions;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;

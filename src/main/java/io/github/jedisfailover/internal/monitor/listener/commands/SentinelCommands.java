@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.base.text.Parsed;
-import io.github.jedisfailover.internal.failover.CopyNews;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
 import io.github.jedisfailover.internal.monitor.listener.help.SentinelHelp;
 import io.github.jedisfailover.internal.monitor.wire.Epochs;
@@ -77,7 +77,7 @@ final class SentinelCommands {
    * that may have confirmed writes, and the run ids of those that were level with the master.
    */
   private static Reply copies(CoreView.Master master) {
-    CopyNews known = master.copies();
+    SyncReplicaReport known = master.copies();
     Stream<String> attached =
         known.attached().stream().flatMap(a -> Stream.of(a.host(), Integer.toString(a.port())));
     return new Reply.Array(

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.MasterOption;
-import io.github.jedisfailover.internal.failover.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;

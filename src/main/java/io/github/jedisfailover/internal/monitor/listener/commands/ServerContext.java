@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.IpText;
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.base.text.IpText;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import io.github.jedisfailover.internal.monitor.listener.clients.AccessControl;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientDirectory;
 import io.github.jedisfailover.internal.monitor.listener.clients.ServerFacts;

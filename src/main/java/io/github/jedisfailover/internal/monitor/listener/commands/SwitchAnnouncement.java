@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
-import io.github.jedisfailover.internal.failover.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
-import io.github.jedisfailover.internal.failover.MasterOption;
-import io.github.jedisfailover.internal.failover.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
-import io.github.jedisfailover.internal.failover.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.util.List;
 import java.util.Objects;
 

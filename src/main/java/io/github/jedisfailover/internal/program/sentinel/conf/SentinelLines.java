@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
-import io.github.jedisfailover.internal.failover.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.CNumbers;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Refused;

@@ -1,9 +1,9 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
-import io.github.jedisfailover.internal.failover.GlobalSettings;
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.MasterSettings;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel.log;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.log;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import org.slf4j.Marker;

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel.script;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;

@@ -5,8 +5,8 @@ import static io.github.jedisfailover.internal.monitor.listener.commands.KnownSe
 import static io.github.jedisfailover.internal.monitor.listener.commands.KnownServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Order;
-import io.github.jedisfailover.internal.failover.Readiness;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.listener.commands;
 import static io.github.jedisfailover.internal.monitor.listener.commands.KnownServer.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Order;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
 import io.github.jedisfailover.internal.monitor.listener.clients.Subscriptions;

@@ -2,13 +2,13 @@ package io.github.jedisfailover.internal.monitor.listener.commands;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import io.github.jedisfailover.internal.failover.CopyNews;
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.GlobalSettings;
-import io.github.jedisfailover.internal.failover.GroupRecord;
-import io.github.jedisfailover.internal.failover.MasterSettings;
-import io.github.jedisfailover.internal.failover.Periods;
-import io.github.jedisfailover.internal.failover.Readiness;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Periods;
 import io.github.jedisfailover.internal.monitor.listener.clients.AccessControl;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientDirectory;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
@@ -84,7 +84,7 @@ final class KnownServer implements ServerContext {
             List.of(peer),
             readiness,
             List.of(),
-            CopyNews.NONE,
+            SyncReplicaReport.NONE,
             "",
             false);
     return new CoreView(

@@ -3,9 +3,9 @@ package io.github.jedisfailover.internal.monitor.listener.commands;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.CoreView;
-import io.github.jedisfailover.internal.failover.GlobalSettings;
-import io.github.jedisfailover.internal.failover.Periods;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Periods;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.monitor.listener.acl.Users;

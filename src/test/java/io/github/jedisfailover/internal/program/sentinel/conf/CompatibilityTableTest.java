@@ -3,9 +3,9 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
-import io.github.jedisfailover.internal.failover.Departures;
-import io.github.jedisfailover.internal.failover.MasterOption;
-import io.github.jedisfailover.internal.failover.Period;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.CNumbers;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ListOption;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Refused;

@@ -3,8 +3,8 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.github.jedisfailover.internal.failover.MasterSettings;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;

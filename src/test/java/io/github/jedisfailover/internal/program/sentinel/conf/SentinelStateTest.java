@@ -2,10 +2,10 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.Login;
-import io.github.jedisfailover.internal.failover.MasterOption;
-import io.github.jedisfailover.internal.failover.MasterSettings;
-import io.github.jedisfailover.internal.failover.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.settings.Login;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.program.sentinel.log;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.failover.CoreAction.Level;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

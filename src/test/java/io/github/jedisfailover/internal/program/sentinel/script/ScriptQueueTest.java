@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.program.sentinel.script;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.failover.CoreAction;
-import io.github.jedisfailover.internal.failover.PendingScript;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.net.Socket;

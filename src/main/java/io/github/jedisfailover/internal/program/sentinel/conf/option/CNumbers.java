@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Numbers as C's library reads them: the leading digits count, garbage is zero. Where Redis is
- * strict, {@link io.github.jedisfailover.internal.failover.Numbers} reads them.
+ * strict, {@link io.github.jedisfailover.internal.base.text.Numbers} reads them.
  */
 public final class CNumbers {
   private static final Pattern LEADING = Pattern.compile("[ \\t-\\r]*([+-]?)(\\d+)");

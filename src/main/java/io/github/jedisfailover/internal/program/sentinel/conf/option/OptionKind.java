@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf.option;
 
-import io.github.jedisfailover.internal.failover.Numbers;
+import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption.Line;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,0 +1,363 @@
+package io.github.jedisfailover.internal.monitor.core.decision;
+
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Decides which node is master, from the group's record and fresh INFO replies. Pure.
+ *
+ * <p>The table starts from the answer of Redis Sentinel and departs from it only for a node that is
+ * provably ahead. The first matching row wins. An accepted master is never reconsidered: nodes that
+ * return later resynchronize from it. The manual shows the same rows under the same numbers.
+ *
+ * @param copies whether replica acknowledgements are counted; {@link
+ *     io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule} then chooses
+ * @param master its last INFO; {@code null} if there is none since it became the master
+ * @param members the other members that answer and do not look foreign, each with an INFO that is
+ *     newer than the master's last change of process or role
+ */
+public record MasterTable(
+    GroupRecord record,
+    MasterSettings settings,
+    Departures departures,
+    boolean copies,
+    ReplicationStatus master,
+    Reachability reachability,
+    List<ReplicationStatus> members,
+    Absent absent) {
+  /** How long a decision waits for members that do not answer. */
+  public static final long MEMBER_WAIT_MILLIS = 1_000;
+
+  /** What Sentinel adds to {@code downAfter} before it replaces a master that is a replica. */
+  private static final long SENTINEL_ROLE_WAIT_MILLIS = 20_000;
+
+  public enum Row {
+    /** Row 1: an operator or another monitor has promoted a member. */
+    PROMOTED_ELSEWHERE,
+    /** Row 2: the accepted process is still the master. */
+    UNCHANGED,
+    /** Row 2a: with {@code copies}, the master restarted or is a replica. */
+    LOST_WITH_COPIES,
+    /** Row 3: the master is down. */
+    DOWN,
+    /** Row 4: the master's process has exited, and the best candidate is in sync. */
+    EXITED,
+    /** Row 5: the restarted master may have been in use for a long time. */
+    IN_USE,
+    /** Row 6: candidates are ahead of the restarted master. */
+    BEHIND,
+    /** Row 7: the restarted master cannot prove its data, and candidates are in sync. */
+    UNPROVEN,
+    /** Row 8: the restarted master is accepted. */
+    RESTARTED,
+    /** Row 9: the master is a replica. */
+    DEMOTED,
+    /** The only possible master is blank, and a member that cannot be promoted has data. */
+    GUARDED,
+    /** No row applies yet. */
+    UNDECIDED;
+
+    public boolean accepts() {
+      return this == IN_USE || this == RESTARTED;
+    }
+
+    /** Whether the master counts as down, so that an election can start. */
+    public boolean needsElection() {
+      return !accepts() && this != UNCHANGED && this != GUARDED && this != UNDECIDED;
+    }
+  }
+
+  /**
+   * @param node the node to promote or adopt; empty if the row names none or no candidate exists
+   * @param detach replicas that must stop replicating at once, before a resynchronization
+   *     overwrites them
+   */
+  public record Decision(Row row, Optional<NodeAddress> node, List<NodeAddress> detach) {
+    public static final Decision UNCHANGED = of(Row.UNCHANGED);
+
+    public static Decision of(Row row) {
+      return new Decision(row, Optional.empty(), List.of());
+    }
+  }
+
+  /**
+   * The monitor's timers for the master.
+   *
+   * @param answers whether its last INFO describes the process that answers now
+   * @param down whether it is silent, loads for too long, or cannot save
+   * @param exited whether connections are refused and its replicas have lost it too
+   * @param mayReturn {@code false} if its host name has moved to another address
+   * @param quorum whether an election can be won, or was won
+   * @param downMillis how long it is subjectively down; 0 if it is not
+   * @param goneMillis how long ago the accepted process first refused a connection; 0 if it did not
+   * @param changedMillis how long ago it showed another process or role
+   * @param offset an offset that the accepted process had reached; 0 if none was seen
+   */
+  public record Reachability(
+      boolean answers,
+      boolean down,
+      boolean exited,
+      boolean mayReturn,
+      boolean quorum,
+      long downMillis,
+      long goneMillis,
+      long changedMillis,
+      long offset) {}
+
+  /** The state of the members that are not in {@link #members}. */
+  public enum Absent {
+    NONE,
+    /** The first INFO of a configured node, which is not a member yet, is outstanding. */
+    SEED,
+    UNREACHABLE,
+    LOADING
+  }
+
+  public Decision decide() {
+    boolean answers = master != null && reachability.answers() && !reachability.down();
+    Optional<ReplicationStatus> promoted = promotedElsewhere(answers);
+    if (promoted.isPresent() && (!copies || answers && isSameProcess())) {
+      return decision(Row.PROMOTED_ELSEWHERE, promoted, List.of());
+    }
+    if (answers && isSameProcess() && master.isMaster()) {
+      return Decision.UNCHANGED;
+    }
+    if (isLostWithCopies()) {
+      return decision(
+          Row.LOST_WITH_COPIES, promoted.or(this::replacement), wouldResyncFromMaster());
+    }
+    if (reachability.down() || reachability.exited()) {
+      return unreachable(promoted);
+    }
+    if (!answers || master.data().loading()) {
+      return Decision.of(Row.UNDECIDED);
+    }
+    return master.isMaster() ? restarted() : demoted();
+  }
+
+  /** A server that hides its run id cannot be told from its successor. */
+  private boolean isSameProcess() {
+    return master.isAccepted() || master.info().runId().isEmpty();
+  }
+
+  private Optional<ReplicationStatus> promotedElsewhere(boolean answers) {
+    if (!departures.adoption()) {
+      return Optional.empty();
+    }
+    if (answers && isSameProcess() && upstreamMaster().isPresent()) {
+      return upstreamMaster();
+    }
+    List<ReplicationStatus> promoted =
+        members(m -> m.isMaster() && record.has(m.info().runId(), GroupRecord.Role.REPLICA));
+    boolean dataElsewhere = isGuarded() || members.stream().anyMatch(m -> !m.isBlank());
+    if (promoted.size() != 1 || promoted.get(0).isBlank() && dataElsewhere) {
+      return Optional.empty();
+    }
+    boolean hasReplicas = !promoted.get(0).info().replicas().isEmpty();
+    boolean superseded =
+        answers
+            ? !isSameProcess()
+                || !master.isMaster()
+                || hasReplicas && master.info().replicas().isEmpty()
+            : reachability.down() || reachability.exited();
+    return superseded ? Optional.of(promoted.get(0)) : Optional.empty();
+  }
+
+  private Optional<ReplicationStatus> upstreamMaster() {
+    return members(m -> m.isMaster() && m.address().equals(master.upstream())).stream().findFirst();
+  }
+
+  /** A restarted master may have lost acknowledged writes, and nothing shows which. */
+  private boolean isLostWithCopies() {
+    boolean hasReplicas = !members.isEmpty() || absent.compareTo(Absent.UNREACHABLE) >= 0;
+    if (!copies || !hasReplicas || master == null) {
+      return false;
+    }
+    boolean replica = reachability.answers() && !master.isMaster() && !master.info().inFailover();
+    return replica || !record.runId().isEmpty() && !isSameProcess();
+  }
+
+  private List<ReplicationStatus> wouldResyncFromMaster() {
+    boolean source = !isSameProcess() && !master.isDetached();
+    return members(m -> source && master.address().equals(m.upstream()));
+  }
+
+  private Decision unreachable(Optional<ReplicationStatus> promoted) {
+    Optional<ReplicationStatus> best = promoted.or(this::replacement);
+    boolean grace = reachability.goneMillis() < settings.restartGraceMillis();
+    if (reachability.exited() && grace && !copies) {
+      return Decision.of(Row.UNDECIDED);
+    }
+    if (reachability.down()) {
+      return decision(Row.DOWN, best, List.of());
+    }
+    if (copies || best.filter(this::isInSync).isPresent()) {
+      return decision(Row.EXITED, best, List.of());
+    }
+    return Decision.of(Row.UNDECIDED);
+  }
+
+  /** The same table with one member as the only candidate. */
+  public MasterTable restrictedTo(NodeAddress node) {
+    List<ReplicationStatus> one = members(m -> m.address().equals(node));
+    return new MasterTable(record, settings, departures, copies, master, reachability, one, absent);
+  }
+
+  /** The best candidate if the master cannot be used. */
+  public Optional<ReplicationStatus> replacement() {
+    boolean dataElsewhere =
+        reachability.mayReturn() || members.stream().anyMatch(m -> !m.isBlank());
+    boolean noBlank = isGuarded() && dataElsewhere;
+    return best(candidates(m -> !isOutdated(m) && !(noBlank && m.isBlank())));
+  }
+
+  /** The candidate for a switchover, which waits until that replica has caught up. */
+  public Optional<ReplicationStatus> switchoverTarget() {
+    Predicate<ReplicationStatus> synced =
+        m -> !m.isMaster() && m.info().linkDownSeconds() >= 0 && !isBlankBesideMaster(m);
+    return PromotionRule.sentinelChoice(
+        candidates(m -> !isOutdated(m) && (!departures.syncedOnly() || synced.test(m))));
+  }
+
+  private boolean isBlankBesideMaster(ReplicationStatus member) {
+    return member.isBlank() && master != null && master.data().some();
+  }
+
+  private boolean isOutdated(ReplicationStatus member) {
+    return departures.syncedOnly()
+        ? member.isStale()
+        : PromotionRule.lostLinkTooLongAgo(
+            member, reachability.downMillis(), settings.downAfterMillis());
+  }
+
+  private Decision restarted() {
+    if (!departures.emptyMaster()) {
+      return Decision.of(Row.RESTARTED);
+    }
+    long timeout = settings.failoverTimeoutMillis();
+    long uptime = master.data().startup().uptimeSeconds() * 1_000;
+    if (master.data().some() && uptime > timeout) {
+      return Decision.of(Row.IN_USE);
+    }
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isNewReplica(m));
+    if (!copies && (reachability.quorum() || reachability.changedMillis() <= timeout)) {
+      List<ReplicationStatus> behind =
+          candidates(m -> ahead.contains(m) && (record.durable() || !m.isStale()));
+      if (!behind.isEmpty()) {
+        return decision(Row.BEHIND, best(behind), ahead);
+      }
+
+      List<ReplicationStatus> inSync = candidates(this::isInSync);
+      if (!master.data().startup().appendOnly() && !master.hasRecordedId() && !inSync.isEmpty()) {
+        return decision(Row.UNPROVEN, best(inSync), inSync);
+      }
+    }
+    boolean guarded = isGuarded() && master.isBlank();
+    if (guarded && !ahead.isEmpty()) {
+      return decision(Row.GUARDED, Optional.empty(), ahead);
+    }
+    boolean patient = guarded && absent != Absent.SEED;
+    boolean waits = isWaiting(patient ? settings.downAfterMillis() : MEMBER_WAIT_MILLIS);
+    return Decision.of(
+        waits || guarded && absent == Absent.LOADING ? Row.UNDECIDED : Row.RESTARTED);
+  }
+
+  /** Without a record, a master in use that once started empty looks blank beside an old dump. */
+  private boolean isNewReplica(ReplicationStatus member) {
+    boolean used = master.data().some() || members.stream().anyMatch(m -> m.isLinkedTo(master));
+    boolean neverLinked = member.info().linkDownSeconds() < 0 && !member.isDetached();
+    return record.runId().isEmpty() && master.isBlank() && used && neverLinked;
+  }
+
+  private Decision demoted() {
+    if (!departures.adoption() || master.info().inFailover()) {
+      return Decision.of(Row.UNDECIDED);
+    }
+    long sentinelWait = settings.downAfterMillis() + SENTINEL_ROLE_WAIT_MILLIS;
+    boolean toUnknownNode =
+        !master.isDetached() && members(m -> m.address().equals(master.upstream())).isEmpty();
+    List<ReplicationStatus> others = candidates(m -> true);
+    boolean unrecorded = record.runId().isEmpty();
+    // The unknown node may be the real master: of a later epoch, or of a misconfigured monitor.
+    boolean early = (isSameProcess() || unrecorded) && reachability.changedMillis() < sentinelWait;
+    boolean splits = others.isEmpty() && (unrecorded || master.info().linkUp());
+    if (toUnknownNode && (early || splits)) {
+      return Decision.of(Row.UNDECIDED);
+    }
+    boolean complete =
+        isSameProcess() || master.isDetached() || master.data().startup().appendOnly();
+    Optional<ReplicationStatus> start =
+        complete && !master.info().linkUp() && !master.isBlank()
+            ? Optional.of(master)
+            : upstreamMaster();
+    ReplicationStatus first = start.or(() -> PromotionRule.sentinelChoice(others)).orElse(master);
+    ReplicationStatus best =
+        PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
+    boolean restarted = !isSameProcess() && !unrecorded;
+    List<ReplicationStatus> detach =
+        restarted && start.isPresent() && !best.info().linkUp() ? List.of(best) : List.of();
+    if (isWaiting(start.isPresent() ? MEMBER_WAIT_MILLIS : sentinelWait)) {
+      return decision(Row.UNDECIDED, Optional.empty(), detach);
+    }
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(best));
+    boolean alone = others.isEmpty() && absent.compareTo(Absent.UNREACHABLE) >= 0;
+    if (isGuarded() && best.isBlank() && (alone || !ahead.isEmpty())) {
+      return decision(Row.GUARDED, Optional.empty(), ahead);
+    }
+    return decision(Row.DEMOTED, Optional.of(best), detach);
+  }
+
+  /** Whether the group must wait rather than start empty. */
+  boolean isGuarded() {
+    return departures.emptyMaster()
+        && !settings.promotesUncertain()
+        && (record.durable() || copies);
+  }
+
+  private boolean isWaiting(long limitMillis) {
+    return absent != Absent.NONE && reachability.changedMillis() < limitMillis;
+  }
+
+  private boolean isInSync(ReplicationStatus member) {
+    long gone = reachability.goneMillis();
+    if (reachability.down()) {
+      gone = Math.max(gone, reachability.downMillis() + settings.downAfterMillis());
+    } else if (master != null && !isSameProcess()) {
+      gone = Math.max(gone, master.data().startup().uptimeSeconds() * 1_000);
+    }
+    return member.isInSync(gone, reachability.offset());
+  }
+
+  /** Beside a replica in sync, one with data of unknown origin is not chosen for its priority. */
+  private Optional<ReplicationStatus> best(List<ReplicationStatus> candidates) {
+    if (!departures.syncedOnly()) {
+      return PromotionRule.sentinelChoice(candidates);
+    }
+    boolean inSync = candidates.stream().anyMatch(this::isInSync);
+    return PromotionRule.sentinelChoice(
+            candidates.stream().filter(c -> !inSync || c.hasRecordedId()).toList())
+        .map(first -> PromotionRule.best(first, candidates));
+  }
+
+  private List<ReplicationStatus> candidates(Predicate<ReplicationStatus> condition) {
+    return members(m -> PromotionRule.isCandidate(m) && condition.test(m));
+  }
+
+  private List<ReplicationStatus> members(Predicate<ReplicationStatus> condition) {
+    return members.stream().filter(condition).toList();
+  }
+
+  private static Decision decision(
+      Row row, Optional<ReplicationStatus> node, List<ReplicationStatus> detach) {
+    return new Decision(
+        row,
+        node.map(ReplicationStatus::address),
+        detach.stream().filter(n -> !n.isMaster()).map(ReplicationStatus::address).toList());
+  }
+}

@@ -1,0 +1,87 @@
+package io.github.jedisfailover.internal.monitor.core.durability;
+
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.Names;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.TreeSet;
+
+/**
+ * Where copies are counted: what keeps writes from being confirmed now, and a master from being
+ * replaced if it failed now. Pure.
+ */
+public final class DurabilityReadiness {
+  private DurabilityReadiness() {}
+
+  /** Adds remarks as in {@link Readiness}. Every monitor can tell, not only an elected leader. */
+  public static void addTo(List<String> obstacles, List<String> limits, CoreState s, Group g) {
+    int copies = g.settings.copies();
+    if (copies == 0 || g.failover().promoted() != null) {
+      return;
+    }
+    TreeSet<NodeAddress> missing = countedByAnybody(s.names, g);
+    g.replicas.values().stream()
+        .filter(r -> r.usable() && isLevel(g, r))
+        .forEach(r -> missing.remove(r.address()));
+    boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
+    if (g.master().sDown()) {
+      boolean overdue =
+          g.term().isObjectivelyDown() && s.now - g.term().oDownSince() >= Times.JUDGEMENT;
+      if (waits && missing.size() >= copies) {
+        obstacles.add(
+            "%sacknowledged writes may exist only on %s. To keep these writes, start the missing nodes, or else %s"
+                .formatted(Readiness.CLIENTS_WAIT, missing, Readiness.SETTLE));
+      } else if (waits && overdue && obstacles.isEmpty()) {
+        obstacles.add(
+            "%sno replica is known to have all acknowledged writes. Start the missing nodes, or %s"
+                .formatted(Readiness.CLIENTS_WAIT, Readiness.SETTLE));
+      }
+      return;
+    }
+    String obstacle = SyncReplicaJoinRule.obstacle(g);
+    if (!obstacle.isEmpty()) {
+      String why =
+          obstacle.equals(SyncReplicaJoinRule.STARTING)
+              ? "most monitors have not yet reported their 'copies'"
+              : obstacle;
+      limits.add(
+          "Replicated writes are rejected, because %s. Run all monitors with the same 'copies'"
+              .formatted(why));
+    }
+    long fed = g.linkedReplicas().count();
+    if (fed < copies) {
+      limits.add(
+          "Replicated writes block, because only %d of the %d replicas that must acknowledge them replicate from %s. Start a replica"
+              .formatted(fed, copies, g.master().address()));
+    }
+    if (missing.size() >= copies) {
+      (waits ? obstacles : limits)
+          .add(
+              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, send SENTINEL RESET %s to each monitor"
+                  .formatted(missing, g.name()));
+    }
+  }
+
+  private static boolean isLevel(Group g, WatchedNode r) {
+    return g.attachments().level.contains(r.runId())
+        || g.opinions.values().stream()
+            .filter(o -> o.copies != null && o.copies.epoch() == g.configEpoch())
+            .anyMatch(o -> o.copies.level().contains(r.runId()));
+  }
+
+  /** A leader believes each voter that has elected it. */
+  private static TreeSet<NodeAddress> countedByAnybody(Names names, Group g) {
+    TreeSet<NodeAddress> attached = new TreeSet<>(g.attachments().nodes);
+    g.opinions.forEach(
+        (peer, o) -> {
+          if (peer.link.up() && o.copies != null && o.copies.epoch() == g.configEpoch()) {
+            o.copies.attached().forEach(node -> attached.add(g.known(names, node)));
+          }
+        });
+    return attached;
+  }
+}

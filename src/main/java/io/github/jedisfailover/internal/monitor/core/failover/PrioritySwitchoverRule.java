@@ -1,0 +1,59 @@
+package io.github.jedisfailover.internal.monitor.core.failover;
+
+import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
+import io.github.jedisfailover.internal.monitor.core.safety.MasterRule;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.Optional;
+
+/**
+ * Switches over to the preferred replica after a failover that promoted another one. A failover
+ * takes the replica that is ahead, whatever its priority.
+ */
+public final class PrioritySwitchoverRule {
+  /** The delay after a failover, so that clients are not moved twice in quick succession. */
+  private static final long DELAY_MILLIS = 5_000;
+
+  private final CoreState s;
+  private final FailoverFlow flow;
+  private final MasterRule masters;
+
+  public PrioritySwitchoverRule(CoreState state, FailoverFlow flow, MasterRule masters) {
+    this.s = state;
+    this.flow = flow;
+    this.masters = masters;
+  }
+
+  /** Whether a member is preferred to a node with this priority. */
+  static boolean hasPreferred(Group g, int priority) {
+    return g.replicas.values().stream().anyMatch(r -> isPreferred(r, priority));
+  }
+
+  private static boolean isPreferred(WatchedNode r, int priority) {
+    boolean known = r.member() && r.usable() && r.info() != null && !r.info().master();
+    return known && r.info().priority() != 0 && (priority == 0 || r.info().priority() < priority);
+  }
+
+  /** With each tick. Only the monitor that led the failover acts, and it tries once. */
+  public void look(Group g) {
+    int priority = g.term().promotedPriority();
+    if (priority < 0 || s.now - g.term().switchedAt < DELAY_MILLIS || !s.departures.handover()) {
+      return;
+    }
+    boolean calm = g.isMasterInUse() && g.masterLooksSane(s.now, s.periods) && !s.tilt;
+    boolean level =
+        g.replicas.values().stream()
+            .filter(r -> r.member() && r.usable())
+            .noneMatch(r -> CaughtUpRule.isAwaited(g, r));
+    Optional<WatchedNode> next =
+        masters
+            .candidate(g, Optional.empty())
+            .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
+    if (calm && level && next.isPresent()) {
+      g.term().endPreference();
+      flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next.map(WatchedNode::address));
+    }
+  }
+}

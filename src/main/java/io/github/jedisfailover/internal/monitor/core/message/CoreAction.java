@@ -1,0 +1,221 @@
+package io.github.jedisfailover.internal.monitor.core.message;
+
+import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.core.settings.Periods;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.List;
+
+/** What the driver must do, in the order given. */
+public sealed interface CoreAction {
+  /** Whether it is dropped when a {@link Persist} before it in the same step has failed. */
+  default boolean needsDisk() {
+    return !(this instanceof Unconditional);
+  }
+
+  /** Promises nothing to other monitors, and the core assumes that it was done. */
+  sealed interface Unconditional extends CoreAction {}
+
+  /** Connect and keep connecting; report {@code LinkUp} and {@code LinkDown}. */
+  record OpenLink(Target target) implements Unconditional {}
+
+  /** Forget the link; nothing more is reported of it. */
+  record CloseLink(Target target) implements Unconditional {}
+
+  record Ping(Target target) implements CoreAction {}
+
+  /**
+   * @param number comes back with the answer; 0 if nobody needs it
+   */
+  record AskInfo(Target target, long number) implements CoreAction {
+    public AskInfo(Target target) {
+      this(target, 0);
+    }
+  }
+
+  /** PUBLISH the hello on the target. */
+  record SayHello(Target target, Hello hello) implements CoreAction {}
+
+  /** {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}; {@code candidate} is our id, or {@code *}. */
+  record AskPeer(
+      Target.Peer peer, String masterName, NodeAddress master, long epoch, String candidate)
+      implements CoreAction {}
+
+  /** Drop the connections of this link and connect again, with the settings that hold now. */
+  record CutLink(Target target) implements Unconditional {}
+
+  /** What to know of a group before its links are opened: credentials, renamed commands. */
+  record UseSettings(MasterSettings settings) implements Unconditional {}
+
+  /** Settings of the whole process have changed. */
+  record UseGlobals(GlobalSettings global, Periods periods) implements Unconditional {}
+
+  /** Look up the name of a host; {@link CoreInput.HostResolved} tells what was found. */
+  record Resolve(String host) implements Unconditional {}
+
+  /** The reply to a {@link CoreInput.Operator}. */
+  record AnswerOperator(long ticket, OrderResult result) implements CoreAction {}
+
+  /** End the process at once: an operator asked for a simulated failure. */
+  record Crash(int status) implements CoreAction {}
+
+  /**
+   * A line for the log that is no event.
+   *
+   * @param sentinels whether it is Redis Sentinel's, in its words
+   */
+  record Note(Level level, String text, boolean sentinels) implements Unconditional {
+    public Note(Level level, String text) {
+      this(level, text, false);
+    }
+  }
+
+  /** {@code SENTINEL REPLICAS}: which nodes the peer knows to belong to the group. */
+  record AskMembers(Target.Peer peer, String masterName) implements CoreAction {}
+
+  /** {@code SENTINEL DOUBTS}: the peer's record of the group. */
+  record AskDoubts(Target.Peer peer, String masterName) implements CoreAction {}
+
+  /** {@code SENTINEL COPIES}: what the peer knows of the copies of a master's writes. */
+  record AskCopies(Target.Peer peer, String masterName) implements CoreAction {}
+
+  /**
+   * {@code SENTINEL ATTACH}: whether this node may copy the master of that epoch; the peer stores
+   * it before it agrees.
+   */
+  record AskAttach(Target.Peer peer, String masterName, long epoch, NodeAddress node)
+      implements CoreAction {}
+
+  /** {@code SENTINEL EPOCH}: which epoch the peer knows now. */
+  record AskEpoch(Target.Peer peer) implements CoreAction {}
+
+  /** The reply to a {@link CoreInput.PeerAsked}. */
+  record AnswerPeer(long ticket, boolean down, String leader, long leaderEpoch)
+      implements CoreAction {}
+
+  /** {@code SCRIPT KILL}, or {@code FUNCTION KILL}: one of them keeps the node from answering. */
+  record KillScript(Target.Redis target, boolean function) implements CoreAction {}
+
+  /** Runs a program of the operator's; it may fail, and be repeated, without the core's notice. */
+  record RunScript(Kind kind, String path, List<String> arguments) implements Unconditional {
+    /** Which of the two settings it comes from. */
+    public enum Kind {
+      NOTIFICATION,
+      CLIENT_RECONFIG
+    }
+
+    public RunScript {
+      arguments = List.copyOf(arguments);
+    }
+  }
+
+  /**
+   * Find out, without a change to the node, which of a failover's orders it would refuse; {@link
+   * CoreInput.OrdersTried} tells.
+   */
+  record TryOrders(Target.Redis target) implements Unconditional {}
+
+  /**
+   * {@code SLAVEOF NO ONE}, kept over a restart.
+   *
+   * @param dismisses whether all clients are thrown out
+   */
+  record MakeMaster(Target.Redis target, boolean dismisses) implements CoreAction {}
+
+  /**
+   * {@code SLAVEOF host port}, kept over a restart.
+   *
+   * @param dismisses whether all clients are thrown out, since some may take it for a master
+   */
+  record MakeReplicaOf(Target.Redis target, NodeAddress master, boolean dismisses)
+      implements CoreAction {}
+
+  /**
+   * {@code SLAVEOF host port} and nothing else: a replica copies another node or, with an address
+   * where nobody is, none. Clients stay, the configuration too.
+   */
+  record Follow(Target.Redis target, NodeAddress master) implements CoreAction {}
+
+  /**
+   * As {@link Follow} with an address where nobody is; {@link CoreInput.Detached} tells what the
+   * node holds then.
+   */
+  record Detach(Target.Redis target) implements CoreAction {
+    /** Nothing listens there. */
+    public static final NodeAddress NOBODY = new NodeAddress("127.0.0.1", 1);
+  }
+
+  /** {@code CONFIG GET save}; {@link CoreInput.SavePointsRead} has the result. */
+  record AskSavePoints(Target.Redis target) implements CoreAction {}
+
+  /**
+   * {@code CLIENT PAUSE millis WRITE}; {@link CoreInput.WritesPaused} tells what came of it, and an
+   * INFO that was read after it follows.
+   */
+  record PauseWrites(Target.Redis target, long millis) implements CoreAction {}
+
+  /** {@code CLIENT UNPAUSE}. */
+  record ResumeWrites(Target.Redis target) implements Unconditional {}
+
+  /**
+   * {@code SLAVEOF host port} that spares the clients, and the end of the pause: what waited in it
+   * is refused as by any replica.
+   */
+  record StepDown(Target.Redis target, NodeAddress master) implements CoreAction {}
+
+  /**
+   * {@code CLIENT KILL}, as in the other changes of a role, but after the clients were answered.
+   */
+  record DismissClients(Target.Redis target) implements CoreAction {}
+
+  /** The end of what keeps a node from taking late writes since it stepped down. */
+  record TakeWrites(Target.Redis target) implements CoreAction {}
+
+  /**
+   * Store before any later action of this step is carried out; on failure drop those that need it.
+   */
+  record Persist(PersistentState state) implements CoreAction {}
+
+  /** A quorum has called the master down, this monitor among them. */
+  record CalledDown(Target.Redis master, Evidence by) implements Unconditional {
+    /** What this monitor knows it by. */
+    public enum Evidence {
+      /** Its process has ended. */
+      ENDED,
+      SILENT,
+      /** It answers, and cannot be used. */
+      UNFIT
+    }
+  }
+
+  /**
+   * An old master is made a replica, and what only it had is gone.
+   *
+   * @param bytes of the replication stream, at most
+   */
+  record Discarded(String masterName, NodeAddress old, long bytes) implements CoreAction {}
+
+  /**
+   * A new view of one group, for the clients in this JVM.
+   *
+   * @param process of the master, which clients may use
+   * @param trouble why the master cannot be used or, if it can, why the one before was replaced;
+   *     for people, to follow its address
+   */
+  record PublishTopology(
+      String masterName, TopologySnapshot snapshot, MasterProcess process, String trouble)
+      implements Unconditional {}
+
+  /** An event, with Sentinel's name and payload. */
+  record Report(Level level, String name, String payload) implements Unconditional {}
+
+  /** Sentinel's log level of an event. */
+  enum Level {
+    WARNING,
+    NOTICE,
+    VERBOSE,
+    DEBUG
+  }
+}

@@ -1,0 +1,101 @@
+package io.github.jedisfailover.internal.monitor.core.message;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+
+/**
+ * What one INFO reply says, as far as Sentinel reads it.
+ *
+ * @param runId empty if the line is missing
+ * @param master whether {@code role:master} was seen; a reply without a role counts as a replica
+ * @param replicas the nodes that a master lists
+ * @param masterAddress where a replica replicates from; {@code null} for a master or if unreadable
+ * @param linkUp {@code master_link_status:up}
+ * @param syncing {@code master_sync_in_progress:1}
+ * @param linkDownSeconds {@code master_link_down_since_seconds}; 0 if absent, -1 if it never synced
+ * @param priority {@code slave_priority}, 100 if absent
+ * @param offset {@code slave_repl_offset} of a replica, {@code master_repl_offset} of a master
+ * @param announced {@code replica_announced}
+ * @param inFailover whether {@code master_failover_state} shows a {@code FAILOVER} in progress
+ * @param raw the whole text
+ * @param data what it says of the data
+ */
+public record InfoReport(
+    String runId,
+    boolean master,
+    List<NodeAddress> replicas,
+    NodeAddress masterAddress,
+    boolean linkUp,
+    boolean syncing,
+    long linkDownSeconds,
+    int priority,
+    long offset,
+    boolean announced,
+    boolean inFailover,
+    String raw,
+    Data data) {
+  public InfoReport {
+    replicas = List.copyOf(replicas);
+  }
+
+  /**
+   * What a node holds. Nodes of one history hold the same up to their offsets.
+   *
+   * @param history {@code master_replid}; empty if unknown
+   * @param keys in all databases, -1 if unknown
+   * @param loading whether it still reads its data from disk
+   * @param offset {@code master_repl_offset}: how far it is in its history; a replica of Redis 6.2
+   *     in the middle of a copy says nonsense in {@code slave_repl_offset}
+   * @param former {@code master_replid2}, the history that this one continues; empty if there is
+   *     none
+   * @param formerUntil how far it continues that one
+   * @param startup how this process began
+   */
+  public record Data(
+      String history,
+      long keys,
+      boolean loading,
+      long offset,
+      String former,
+      long formerUntil,
+      Startup startup) {
+    public static final Data UNKNOWN = new Data("", -1, false);
+
+    public Data(String history, long keys, boolean loading) {
+      this(history, keys, loading, 0, "", 0, Startup.UNKNOWN);
+    }
+
+    public boolean empty() {
+      return keys == 0;
+    }
+
+    public boolean some() {
+      return keys > 0;
+    }
+
+    public boolean sameHistory(Data other) {
+      return !history.isEmpty() && history.equals(other.history);
+    }
+
+    /** Whether its history proves that it has all that the other one has. */
+    public boolean covers(Data other) {
+      return sameHistory(other) && offset >= other.offset
+          || continues(other) && formerUntil >= other.offset;
+    }
+
+    /** Whether this one continues the other's history, however far. */
+    public boolean continues(Data other) {
+      return !former.isEmpty() && former.equals(other.history);
+    }
+  }
+
+  /**
+   * @param appendOnly whether each write goes to a file that is read at the start
+   * @param loaded 0 if it started without data: the size of the append-only file, or without one
+   *     the number of keys in the last snapshot that it loaded; -1 if the server does not report it
+   * @param uptimeSeconds of the process
+   */
+  public record Startup(boolean appendOnly, long loaded, long uptimeSeconds) {
+    public static final Startup UNKNOWN = new Startup(false, -1, 0);
+  }
+}

@@ -1,0 +1,26 @@
+package io.github.jedisfailover.internal.monitor.core.message;
+
+import java.util.List;
+
+/**
+ * Whether a failover is possible, and what needs an operator. Each remark is two sentences without
+ * the last full stop and without a semicolon: the problem, and the fix.
+ *
+ * @param obstacles why no failover is possible, or why clients wait; empty if one is possible
+ * @param limits problems that do not prevent a failover, such as a node that is left out
+ * @param besides rejected commands that the monitors need for other purposes
+ */
+public record Readiness(List<String> obstacles, List<String> limits, List<String> besides) {
+  public static final Readiness FULL = new Readiness(List.of(), List.of(), List.of());
+
+  /** Begins each obstacle that blocks the clients. */
+  public static final String CLIENTS_WAIT = "Clients wait because ";
+
+  public static final String SETTLE = "choose the master with jedis-failover settle";
+
+  public Readiness {
+    obstacles = List.copyOf(obstacles);
+    limits = List.copyOf(limits);
+    besides = List.copyOf(besides);
+  }
+}

@@ -1,0 +1,84 @@
+package io.github.jedisfailover.internal.monitor.core.quorum;
+
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Describes why a master cannot be used or was replaced, in words that follow its address. */
+public final class MasterDownReason {
+  private MasterDownReason() {}
+
+  /** Empty if the master is healthy, or steps down in a switchover. */
+  public static String of(CoreState s, Group g) {
+    WatchedNode m = g.master();
+    List<String> details = new ArrayList<>();
+    String why = "";
+    if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
+      why = "does not answer";
+      details.add(m.link.up() ? "" : m.link.lostBy());
+      details.add(g.term().hasExited() ? "its replicas have lost their connections too" : "");
+    } else if (!ofRestart(g).isEmpty()) {
+      why = ofRestart(g);
+    } else if (m.isDetached() && g.failover().handover() == null) {
+      why = "is a replica that is detached from replication";
+    } else if (m.process().isRebooting() && m.loads()) {
+      why = "has restarted and is loading its data";
+    } else if (isUnaccepted(g)) {
+      why = "is being checked for data loss";
+    } else if (m.sDown() && !m.link.takesWrites()) {
+      why = "cannot save its data and rejects writes";
+    }
+    if (g.term().isObjectivelyDown()) {
+      long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
+      details.add(agreeing + " of " + s.voters(g) + " monitors agree");
+    }
+    details.removeIf(String::isEmpty);
+    return why.isEmpty() || details.isEmpty() ? why : why + " (" + String.join(", ", details) + ")";
+  }
+
+  /** Why a restarted master is not accepted; empty if that is not the case. */
+  public static String ofRestart(Group g) {
+    return switch (g.term().decision().row()) {
+      case BEHIND, GUARDED -> "has restarted and lacks data that a replica has";
+      case UNPROVEN -> "has restarted from a snapshot of unknown age";
+      case LOST_WITH_COPIES ->
+          isUnaccepted(g) ? "has restarted and may lack acknowledged writes" : "";
+      default -> "";
+    };
+  }
+
+  /** After a promotion the record names the successor, which says nothing about this process. */
+  private static boolean isUnaccepted(Group g) {
+    return g.hasUnacceptedMaster() && !g.promotionSeen();
+  }
+
+  /** The master may answer again by the time that its successor is known. */
+  public static String ofReplaced(CoreState s, Group g) {
+    String now = of(s, g);
+    return now.isEmpty() ? g.term().trouble() : now;
+  }
+
+  /** After each input that concerns the group. */
+  public static void remember(CoreState s, Group g) {
+    WatchedNode m = g.master();
+    boolean election = g.failingOver() || s.now - g.election.backoffSince() < Times.ROLE_TOLD;
+    boolean restarted =
+        m.process().restarted
+            && m.process().since > Math.max(g.term().switchedAt, s.now - Times.ROLE_TOLD);
+    if (m.sDown() || !m.link.up()) {
+      g.term().rememberTrouble(ofReplaced(s, g));
+    } else if (restarted) {
+      g.term().rememberTrouble("has restarted");
+    } else if (m.isKnownProcess() && !election) {
+      g.term().rememberTrouble("");
+    }
+  }
+
+  /** Other monitors may have replaced the master before this one would consider it down. */
+  private static boolean seemsSilent(CoreState s, Group g) {
+    return g.master().link.silence(s.now) > g.settings.downAfterMillis() / 4;
+  }
+}

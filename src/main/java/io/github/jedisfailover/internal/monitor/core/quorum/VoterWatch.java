@@ -1,0 +1,147 @@
+package io.github.jedisfailover.internal.monitor.core.quorum;
+
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.settings.Period;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What is wrong with the voters themselves, told before a master dies: one is gone, too few of them
+ * are left, or others vote too that are not in our list.
+ */
+public final class VoterWatch {
+  /** One that is there says hello every two seconds. */
+  private static final long GONE = 10_000;
+
+  /** More of them say nothing new. */
+  private static final int MOST = 15;
+
+  private final CoreState s;
+
+  public VoterWatch(CoreState state) {
+    this.s = state;
+  }
+
+  /** After the peers were checked. A missing voter is logged once, not once for each group. */
+  public void look(Group g) {
+    if (!g.strangers.isEmpty()) {
+      g.strangers.values().removeIf(heardAt -> s.now - heardAt > GONE);
+    }
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
+      PeerNode peer = e.getKey();
+      if (peer.missed ? !e.getValue().sDown && !isMissing(peer) : e.getValue().sDown) {
+        peer.missed = !peer.missed;
+        tell(g, peer);
+      }
+    }
+  }
+
+  /** How many voters answer and can vote, including this one. */
+  public int voting(Group g) {
+    int voting = s.remembers && !s.diskFails ? 1 : 0;
+    for (PeerNode.Opinion o : g.opinions.values()) {
+      voting += !o.sDown && o.votes ? 1 : 0;
+    }
+    return voting;
+  }
+
+  /** For reports only: unlike {@link #voting}, it leaves out a disconnected monitor at once. */
+  public int available(Group g) {
+    return 1 + g.opinions.size() - absent(g).size();
+  }
+
+  private List<String> absent(Group g) {
+    List<String> absent = new ArrayList<>();
+    if (!s.remembers || s.diskFails) {
+      absent.add(s.me + " cannot vote");
+    }
+    g.opinions.forEach(
+        (peer, o) -> {
+          boolean silent = o.sDown || !peer.link.up();
+          if (silent || !o.votes) {
+            absent.add(peer.target.address() + (silent ? " does not answer" : " cannot vote"));
+          }
+        });
+    return absent;
+  }
+
+  public int needed(Group g) {
+    return Math.max(s.majority(g), g.settings.quorum());
+  }
+
+  /** A remark if too few voters can vote. A monitor that discovers its peers may not know all. */
+  public Optional<String> shortage(Group g) {
+    List<String> absent = absent(g).stream().sorted().toList();
+    return absent.isEmpty() || available(g) >= needed(g)
+        ? Optional.empty()
+        : Optional.of(
+            "%d of %d monitors of %s can vote: no failover possible, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
+                .formatted(
+                    available(g),
+                    s.voters(g),
+                    g.name(),
+                    needed(g),
+                    String.join(", ", absent),
+                    Readiness.SETTLE));
+  }
+
+  /** A remark while this voter has no saved state. See {@link Election#remember}. */
+  public Optional<String> awaitedVoters(Group g) {
+    if (s.remembers) {
+      return Optional.empty();
+    }
+    List<NodeAddress> awaited =
+        g.opinions.keySet().stream()
+            .filter(peer -> !peer.heardDirectly || !Election.hasToldAll(g, peer))
+            .map(peer -> peer.target.address())
+            .toList();
+    String end =
+        s.groups.values().stream().anyMatch(any -> any.settings.copies() > 0)
+            ? "because with 'copies' all monitors must answer once"
+            : "or wait %d s after a majority of the monitors has started"
+                .formatted(2 * s.period(Period.ELECTION_TIMEOUT) / 1_000);
+    return Optional.of(
+        "Monitor %s has no saved state and cannot vote while it waits for %s. Start the missing monitors, %s"
+            .formatted(s.me, awaited.isEmpty() ? "the other monitors" : awaited, end));
+  }
+
+  private boolean isMissing(PeerNode peer) {
+    return s.groups.values().stream()
+        .map(g -> g.opinions.get(peer))
+        .anyMatch(opinion -> opinion != null && opinion.sDown);
+  }
+
+  private void tell(Group g, PeerNode peer) {
+    String count = available(g) + " of " + s.voters(g) + " monitors can vote";
+    String voter = "Monitor " + peer.target.address();
+    if (peer.missed) {
+      String reason = peer.link.up() ? "" : peer.link.lostBy();
+      s.logWarning(
+          "%s does not answer%s: %s, and a failover needs %d. Start that monitor, or check the network"
+              .formatted(voter, reason.isEmpty() ? "" : " (" + reason + ")", count, needed(g)));
+    } else {
+      s.log(voter + " is back: " + count);
+    }
+  }
+
+  /** A hello from an address that is not in the list of configured voters. */
+  void stranger(Hello hello) {
+    Group g = s.groups.get(hello.masterName());
+    NodeAddress from = hello.sender();
+    if (g == null || g.strangers.size() >= MOST && !g.strangers.containsKey(from)) {
+      return;
+    }
+    if (g.strangers.put(from, s.now) == null) {
+      s.logWarning(
+          "Monitor %s also votes on %s but is not in this monitor's list. Different lists can elect two masters (split brain). Configure the same 'monitors' in all JVMs"
+              .formatted(from, g.name()));
+    }
+  }
+}

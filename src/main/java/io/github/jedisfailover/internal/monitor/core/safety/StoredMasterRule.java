@@ -1,0 +1,64 @@
+package io.github.jedisfailover.internal.monitor.core.safety;
+
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+
+/**
+ * Holds clients until the master that this monitor named at startup is confirmed. Other monitors
+ * may have replaced a stored master while this one was stopped. A majority of the monitors confirms
+ * it or, if they cannot be reached, the absence of a rival among the nodes.
+ */
+public final class StoredMasterRule {
+  private final CoreState s;
+
+  public StoredMasterRule(CoreState state) {
+    this.s = state;
+  }
+
+  /** After each input that concerns the group. */
+  public void look(Group g) {
+    MasterTerm term = g.term();
+    if (term.isConfirmed() || g.master().info() == null || !g.master().reportsMaster()) {
+      return;
+    }
+    long waited = s.now - term.unconfirmedSince();
+    boolean heard =
+        waited >= MasterTable.MEMBER_WAIT_MILLIS
+            || g.replicas.values().stream().allMatch(r -> r.info() != null || !r.link.isExpected());
+    boolean superseded = term.decision().row() == MasterTable.Row.PROMOTED_ELSEWHERE;
+    boolean byNodes = term.wasGuessed() ? waited >= Times.HELLO_DELAY_BOUND : rivals(g).isEmpty();
+    if (heard && !superseded && (byNodes || byVoters(g))) {
+      term.confirm();
+    }
+  }
+
+  private boolean byVoters(Group g) {
+    long agreeing =
+        g.opinions.values().stream()
+            .filter(o -> o.direct != null && o.direct.configEpoch() <= g.configEpoch())
+            .filter(o -> g.isMaster(s.names, o.direct.master()))
+            .count();
+    return 1 + agreeing >= s.majority(g);
+  }
+
+  /** The members that may have been elected master in a later epoch. */
+  public static List<NodeAddress> rivals(Group g) {
+    return g.replicas.values().stream()
+        .filter(r -> r.member() && r.info() != null && r.reportsMaster() && isRival(g, r))
+        .map(WatchedNode::address)
+        .toList();
+  }
+
+  private static boolean isRival(Group g, WatchedNode r) {
+    return g.record().has(r.runId(), GroupRecord.Role.REPLICA)
+        || g.replicas.values().stream().anyMatch(o -> o.follows(r.address()))
+        || r.status(g.record()).isAheadOf(g.master().status(g.record()));
+  }
+}

@@ -1,0 +1,194 @@
+package io.github.jedisfailover.internal.monitor.core.state;
+
+import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
+
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+
+/** The state of a group under one master. A master switch replaces it as a whole. */
+public final class MasterTerm {
+  /** The offset that replicas must have reached is at least this old. */
+  private static final long OFFSET_AGE_MILLIS = 1_000;
+
+  /** When the switch to this master happened; {@link Times#NEVER} for the first master. */
+  public final long switchedAt;
+
+  /** Why the previous master was replaced; empty for a switchover. */
+  public final String replacedFor;
+
+  private MasterTable.Decision decision = MasterTable.Decision.of(MasterTable.Row.UNDECIDED);
+  private long decidedAt;
+  private long changedAt;
+  private boolean failed;
+  private boolean down;
+  private boolean silent;
+  private long exitedSince = NEVER;
+  private long goneSince = NEVER;
+  private long oDownSince = NEVER;
+  private long settledOffset;
+  private long recentOffset;
+  private long recentOffsetAt = NEVER;
+  private String trouble = "";
+  private int promotedPriority = -1;
+  private long unconfirmedSince = NEVER;
+  private boolean guessed;
+
+  MasterTerm(long switchedAt, String replacedFor, long now) {
+    this.switchedAt = switchedAt;
+    this.replacedFor = replacedFor;
+    this.decidedAt = now;
+    this.changedAt = now;
+  }
+
+  /** {@code SENTINEL RESET} forgets all observations, and confirms no master. */
+  public MasterTerm afterReset(long now) {
+    MasterTerm next = new MasterTerm(switchedAt, replacedFor, now);
+    next.awaitConfirmation(guessed, unconfirmedSince);
+    return next;
+  }
+
+  /** The last result of {@link MasterTable}. */
+  public MasterTable.Decision decision() {
+    return decision;
+  }
+
+  /** Since when the same row applies. */
+  long decidedAt() {
+    return decidedAt;
+  }
+
+  /**
+   * @param holdMillis how long a row must apply before the master counts as down for it
+   */
+  public void decide(MasterTable.Decision next, long holdMillis, long now) {
+    decidedAt = next.row() == decision.row() ? decidedAt : now;
+    decision = next;
+    failed = next.row().needsElection() && (failed || now - decidedAt >= holdMillis);
+  }
+
+  /** Whether the table calls for an election. */
+  public boolean hasFailed() {
+    return failed;
+  }
+
+  /** When the master last showed another process or role. */
+  public long changedAt() {
+    return changedAt;
+  }
+
+  public void masterChanged(long now) {
+    changedAt = now;
+  }
+
+  /** Whether the master is silent, loads for too long, or cannot save. */
+  public boolean isDown() {
+    return down;
+  }
+
+  public boolean isSilent() {
+    return silent;
+  }
+
+  public void observe(boolean isSilent, boolean isUnfit) {
+    silent = isSilent;
+    down = isSilent || isUnfit;
+  }
+
+  public boolean hasExited() {
+    return exitedSince != NEVER;
+  }
+
+  /** Since when no process is known to be at the master's address. */
+  public long exitedSince() {
+    return exitedSince;
+  }
+
+  /** Since when the accepted process is known to be gone, also if another one answers now. */
+  public long goneSince() {
+    return goneSince;
+  }
+
+  public void exit(long since) {
+    exitedSince = since;
+    goneSince = goneSince == NEVER ? since : goneSince;
+  }
+
+  public void answerAgain() {
+    exitedSince = NEVER;
+  }
+
+  /** An offset that the accepted process had reached; 0 if none was seen. */
+  public long settledOffset() {
+    return settledOffset;
+  }
+
+  /** The accepted process has answered INFO as a master. */
+  public void masterSeen(long offset, long now) {
+    goneSince = NEVER;
+    if (offset < recentOffset) {
+      settledOffset = 0; // It is a new process, which counts from its own start.
+      recentOffset = 0;
+    }
+    if (now - recentOffsetAt >= OFFSET_AGE_MILLIS) {
+      settledOffset = recentOffset;
+      recentOffset = offset;
+      recentOffsetAt = now;
+    }
+  }
+
+  public boolean isObjectivelyDown() {
+    return oDownSince != NEVER;
+  }
+
+  public long oDownSince() {
+    return oDownSince;
+  }
+
+  public void markObjectivelyDown(boolean isDown, long now) {
+    oDownSince = isDown ? now : NEVER;
+  }
+
+  /** Why the master could not be used, until it is known to be healthy again. */
+  public String trouble() {
+    return trouble;
+  }
+
+  public void rememberTrouble(String text) {
+    trouble = text;
+  }
+
+  /** The priority that the master had as a replica, if this monitor promoted it; else -1. */
+  public int promotedPriority() {
+    return promotedPriority;
+  }
+
+  public void awaitPreferredReplica(int priority) {
+    promotedPriority = priority;
+  }
+
+  public void endPreference() {
+    promotedPriority = -1;
+  }
+
+  /** Whether other monitors, or the nodes, name the same master as this monitor did at startup. */
+  public boolean isConfirmed() {
+    return unconfirmedSince == NEVER;
+  }
+
+  public long unconfirmedSince() {
+    return unconfirmedSince;
+  }
+
+  /** Whether several seeds were masters at startup, and nothing was stored. */
+  public boolean wasGuessed() {
+    return guessed;
+  }
+
+  public void awaitConfirmation(boolean isGuess, long now) {
+    unconfirmedSince = now;
+    guessed = isGuess;
+  }
+
+  public void confirm() {
+    unconfirmedSince = NEVER;
+  }
+}

@@ -1,0 +1,124 @@
+package io.github.jedisfailover.internal.monitor.core.state;
+
+import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
+
+import io.github.jedisfailover.topology.NodeAddress;
+
+/**
+ * The role and availability of one node under the current master. A master switch replaces it as a
+ * whole, as {@code sentinelResetMasterAndChangeAddress} recreates its instances.
+ */
+public final class NodeProgress {
+  private boolean master;
+  private long roleSince;
+  private NodeAddress upstream;
+  private long upstreamSince;
+  private long commandedAt = NEVER;
+  private boolean down;
+  private long downSince = NEVER;
+  private boolean scriptKillSent;
+  private long masterAsked = -1;
+  private boolean leftAlone;
+
+  /**
+   * @param master the role that the configuration gives it
+   * @param upstream the node that it replicated from last; {@code null} if that is not known
+   */
+  NodeProgress(boolean master, NodeAddress upstream, long now) {
+    this.master = master;
+    this.upstream = upstream;
+    this.roleSince = now;
+    this.upstreamSince = now;
+  }
+
+  boolean isMaster() {
+    return master;
+  }
+
+  public long roleSince() {
+    return roleSince;
+  }
+
+  public void becomeMaster(long now) {
+    master = true;
+    roleSince = now;
+  }
+
+  public void becomeReplica(long now) {
+    master = false;
+    roleSince = now;
+    upstreamSince = now;
+  }
+
+  NodeAddress upstream() {
+    return upstream;
+  }
+
+  public long upstreamSince() {
+    return upstreamSince;
+  }
+
+  public void replicateFrom(NodeAddress node, long now) {
+    if (!node.equals(upstream)) {
+      upstream = node;
+      upstreamSince = now;
+    }
+  }
+
+  /** The address leads to a server that is known by another one. */
+  void becomeAlias() {
+    master = false;
+    upstream = null;
+  }
+
+  /** When this monitor last sent it {@code REPLICAOF} outside a failover. */
+  public long commandedAt() {
+    return commandedAt;
+  }
+
+  public void commanded(long now) {
+    commandedAt = now;
+  }
+
+  boolean isDown() {
+    return down;
+  }
+
+  public long downSince() {
+    return downSince;
+  }
+
+  public void markDown(long now) {
+    down = true;
+    downSince = now;
+  }
+
+  public void markUp() {
+    down = false;
+    scriptKillSent = false;
+  }
+
+  public boolean scriptKillSent() {
+    return scriptKillSent;
+  }
+
+  public void killScript() {
+    scriptKillSent = true;
+  }
+
+  /** The number of the last INFO request to the master before its current process was seen. */
+  public long masterAsked() {
+    return masterAsked;
+  }
+
+  public void restartedAfter(long masterRequest) {
+    masterAsked = masterRequest;
+  }
+
+  /** Returns whether that has changed, so that it is reported once. */
+  public boolean leaveAlone(String reason) {
+    boolean before = leftAlone;
+    leftAlone = !reason.isEmpty();
+    return leftAlone != before;
+  }
+}

@@ -1,0 +1,104 @@
+package io.github.jedisfailover.internal.monitor.core.state;
+
+import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
+
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
+import java.util.Map;
+
+/** What is known of one run of a Redis server. A new run id replaces it as a whole. */
+public final class ServerProcess {
+  /** Empty before the first INFO. */
+  final String runId;
+
+  /** When this monitor first saw it. */
+  public final long since;
+
+  /** Whether this monitor saw another process at the same address before. */
+  public final boolean restarted;
+
+  private InfoReport info;
+  private long infoAt = NEVER;
+  private long answered;
+  private boolean outdated;
+  private long loadingSince = NEVER;
+  private Map<RequiredCommand, RequiredCommand.Refusal> refusals;
+  private long triedAt = NEVER;
+
+  public ServerProcess(String runId, long since, boolean restarted) {
+    this.runId = runId;
+    this.since = since;
+    this.restarted = restarted;
+  }
+
+  /** Its last INFO; {@code null} if there is none. */
+  InfoReport info() {
+    return info;
+  }
+
+  long infoAt() {
+    return infoAt;
+  }
+
+  /** The number of the request that its last INFO answered. */
+  public long answered() {
+    return answered;
+  }
+
+  public void read(InfoReport report, long number, long now) {
+    info = report;
+    infoAt = now;
+    answered = number;
+    outdated = false;
+  }
+
+  /** Whether the master has changed its address, process or role since the last INFO. */
+  public boolean isOutdated() {
+    return outdated;
+  }
+
+  public void outdate() {
+    outdated = true;
+  }
+
+  /** What a master reported says nothing about it as a replica. */
+  public void forgetInfo() {
+    info = null;
+    infoAt = NEVER;
+    loadingSince = NEVER;
+  }
+
+  /** Sentinel's {@code master_reboot}: the master has not answered PING normally yet. */
+  public boolean isRebooting() {
+    return loadingSince != NEVER;
+  }
+
+  public boolean isRebootingLongerThan(long millis, long now) {
+    return isRebooting() && now - loadingSince > millis;
+  }
+
+  public void beginReboot(long now) {
+    loadingSince = now;
+  }
+
+  public void endReboot() {
+    loadingSince = NEVER;
+  }
+
+  /** The commands of a failover that it would reject; {@code null} before they were tried. */
+  public Map<RequiredCommand, RequiredCommand.Refusal> refusals() {
+    return refusals;
+  }
+
+  public long triedAt() {
+    return triedAt;
+  }
+
+  public void tryCommands(long now) {
+    triedAt = now;
+  }
+
+  public void rejects(Map<RequiredCommand, RequiredCommand.Refusal> all) {
+    refusals = all;
+  }
+}

@@ -1,0 +1,226 @@
+package io.github.jedisfailover.internal.monitor.core;
+
+import static io.github.jedisfailover.internal.monitor.core.Script.GROUP;
+import static io.github.jedisfailover.internal.monitor.core.Script.MASTER;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
+import static io.github.jedisfailover.internal.monitor.core.TestGroup.EMPTY;
+import static io.github.jedisfailover.internal.monitor.core.TestGroup.FOREIGN;
+import static io.github.jedisfailover.internal.monitor.core.TestGroup.FROM_AOF;
+import static io.github.jedisfailover.internal.monitor.core.TestNode.OUTSIDER;
+import static io.github.jedisfailover.internal.monitor.core.TestNode.runId;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The configured nodes are host names, whose addresses change. */
+class HostNameSeedsTest {
+  private static final NodeAddress MOVED = new NodeAddress("10.0.0.12", 7000);
+
+  /** A server that the tables alone would accept as master (row 5) or overwrite (row E). */
+  private static final Data FOREIGN_AOF =
+      new Data("foreign", 9, false, 0, "", 0, new Startup(true, 500, 3_600));
+
+  private final Map<NodeAddress, NodeAddress> names = new TreeMap<>();
+  private TestGroup g = new TestGroup(TestGroup.SETTINGS, TestGroup.NO_STATE, true, Departures.ALL);
+
+  @BeforeEach
+  void start() {
+    TestGroup.NODES.forEach(node -> names.put(nameOf(node), node));
+    g.watch(seeds(), names);
+    g.run(2_500);
+  }
+
+  private static NodeAddress nameOf(NodeAddress node) {
+    return new NodeAddress("redis-" + TestGroup.NODES.indexOf(node), node.port());
+  }
+
+  /** A name that does not resolve keeps its first address in the list. */
+  private List<NodeAddress> seeds() {
+    return TestGroup.NODES.stream().map(node -> names.getOrDefault(nameOf(node), node)).toList();
+  }
+
+  private void lookUp() {
+    g.script.give(new CoreInput.Seeds(GROUP, seeds(), names));
+  }
+
+  /** The node restarts from its append-only file at another address. */
+  private void move(NodeAddress node) {
+    g.script.listed = g.script.listed.stream().filter(other -> !other.equals(node)).toList();
+    g.script.reportMaster.add(MOVED);
+    g.script.data.put(MOVED, FROM_AOF);
+    names.put(nameOf(node), MOVED);
+  }
+
+  /** Another server takes the node's address while the monitor is stopped. */
+  private void moveWhileStopped(NodeAddress node) {
+    g = g.restartMonitor();
+    move(node);
+    g.script.reportMaster.add(node);
+    g.script.restarts.put(node, 1);
+    g.script.data.put(node, FOREIGN_AOF);
+  }
+
+  @Test
+  void aNodeWhoseNameMovesStaysAMember() {
+    g.disconnect(REPLICA_1);
+    move(REPLICA_1);
+    lookUp();
+    g.runConfirmed(5_000, 0, MASTER);
+    assertThat(g.demoted()).containsOnly(MOVED);
+    assertThat(g.storedGroup().replicas()).containsExactlyInAnyOrder(MOVED, REPLICA_2);
+    assertThat(g.storedGroup().nodes().names()).isEqualTo(names);
+  }
+
+  @Test
+  void aForeignServerAtAReplicasPreviousAddressIsNotOverwritten() {
+    move(REPLICA_1);
+    lookUp();
+    g.restartAsMaster(REPLICA_1, FOREIGN_AOF);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).containsOnly(MOVED);
+    assertThat(g.storedGroup().replicas()).doesNotContain(REPLICA_1);
+  }
+
+  @Test
+  void aReplicasNameThatMovedWhileTheMonitorWasStoppedIsFollowed() {
+    moveWhileStopped(REPLICA_1);
+    g.watch(seeds(), names);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).containsOnly(MOVED);
+  }
+
+  @Test
+  void aForeignServerAtTheMastersPreviousAddressIsNeitherUsedNorOverwritten() {
+    g.disconnect(MASTER);
+    move(MASTER);
+    lookUp();
+    g.script.listed = List.of();
+    g.restartMaster(FOREIGN_AOF);
+    assertFailsOverAroundTheForeignServer();
+  }
+
+  @Test
+  void aMastersNameThatMovedWhileTheMonitorWasStoppedIsFollowed() {
+    moveWhileStopped(MASTER);
+    g.script.listed = List.of();
+    g.cutReplicationLinks();
+    g.watch(seeds(), names);
+    assertFailsOverAroundTheForeignServer();
+  }
+
+  private void assertFailsOverAroundTheForeignServer() {
+    g.runConfirmed(1_500, 0, MASTER);
+    assertThat(g.clientsWait()).isTrue();
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+    g.promote(REPLICA_1);
+    g.runConfirmed(20_000, 1, REPLICA_1);
+    assertThat(g.demoted()).contains(MOVED).doesNotContain(MASTER);
+    assertThat(g.script.all(CoreAction.PublishTopology.class))
+        .extracting(CoreAction.PublishTopology::process)
+        .doesNotContain(MasterProcess.of(runId(MASTER, 1)));
+  }
+
+  @Test
+  void aNameThatDoesNotResolveCostsTheRunningNodeNothing() {
+    names.remove(nameOf(REPLICA_1));
+    lookUp();
+    g.run(5_000);
+    g.loseMaster();
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+  }
+
+  @Test
+  void anUnknownServerIsLeftAloneUntilTheNameResolvesToItAgain() {
+    names.remove(nameOf(REPLICA_1));
+    g.script.listed = List.of(REPLICA_2);
+    lookUp();
+    g.restartAsMaster(REPLICA_1, FROM_AOF);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).isEmpty();
+
+    names.put(nameOf(REPLICA_1), REPLICA_1);
+    lookUp();
+    g.runConfirmed(5_000, 0, MASTER);
+    assertThat(g.demoted()).containsOnly(REPLICA_1);
+  }
+
+  @Test
+  void aNodeStaysAMemberIfItsNameDoesNotResolveBeforeItMoves() {
+    g.disconnect(REPLICA_1);
+    names.remove(nameOf(REPLICA_1));
+    lookUp();
+    g.run(10_000);
+    move(REPLICA_1);
+    lookUp();
+    g.runConfirmed(5_000, 0, MASTER);
+    assertThat(g.demoted()).containsOnly(MOVED);
+  }
+
+  /** The node moves while the monitor is running. */
+  private void leave(NodeAddress node) {
+    g.disconnect(node);
+    move(node);
+    g.script.listed = List.of();
+    lookUp();
+  }
+
+  @Test
+  void aForeignServerAtTheMastersPreviousAddressIsNotUsedAfterAMonitorRestart() {
+    leave(MASTER);
+    g.restartMaster(FOREIGN_AOF);
+    g = g.restartMonitor();
+    g.watch(seeds(), names);
+    g.runConfirmed(3_000, 0, MASTER);
+    assertThat(g.script.process()).isNotEqualTo(MasterProcess.of(runId(MASTER, 1)));
+  }
+
+  @Test
+  void aForeignServerAtAReplicasPreviousAddressIsNotOverwrittenAfterAMonitorRestart() {
+    leave(REPLICA_1);
+    g.restartAsMaster(REPLICA_1, FOREIGN_AOF);
+    g = g.restartMonitor();
+    g.watch(seeds(), names);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).doesNotContain(REPLICA_1);
+  }
+
+  @Test
+  void aForeignServerThatStartedEmptyAtTheMastersPreviousAddressIsNotOverwritten() {
+    leave(MASTER);
+    g.restartMaster(EMPTY);
+    g.run(500);
+    g.script.data.put(MASTER, FOREIGN);
+    g.elect(1);
+    g.promote(REPLICA_1);
+    g.runConfirmed(20_000, 1, REPLICA_1);
+    assertThat(g.script.events()).contains("+switch-master");
+    assertThat(g.demoted()).doesNotContain(MASTER);
+  }
+
+  @Test
+  void theReplicaOfAForeignServerAtTheMastersPreviousAddressIsNeitherPromotedNorOverwritten() {
+    leave(MASTER);
+    g.script.listed = List.of(OUTSIDER);
+    g.script.data.put(OUTSIDER, FOREIGN_AOF);
+    g.script.offsets.put(OUTSIDER, 9_000L);
+    g.restartMaster(FOREIGN_AOF);
+    g.run(1_500);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+    assertThat(g.storedGroup().replicas()).doesNotContain(OUTSIDER);
+  }
+}

@@ -1,0 +1,48 @@
+package io.github.jedisfailover.internal.monitor.core;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+
+/** A {@link Script} whose voter leads where copies are counted, and what replicas tell it. */
+public final class Witnesses {
+  private Witnesses() {}
+
+  /** Run id of a node that was never started anew. */
+  public static String process(NodeAddress node) {
+    return "run-" + node.host() + "-0";
+  }
+
+  /** The master ends, and the first peer elects the scripted voter in this epoch. */
+  public static void electLeader(Script s, long epoch) {
+    s.silent.add(Script.MASTER);
+    s.give(new CoreInput.LinkDown(Script.redis(Script.MASTER), "reset"));
+    s.run(1_100);
+    s.give(new CoreInput.PeerAnswered(Script.peer(Script.PEER_1), Script.GROUP, true, "*", 0));
+    s.run(400);
+    s.give(new CoreInput.PeerAnswered(Script.peer(Script.PEER_1), Script.GROUP, true, "me", epoch));
+  }
+
+  /** Its answer to the order to copy nobody. */
+  public static CoreInput.Detached detached(NodeAddress node, String runId, Data data) {
+    InfoReport info =
+        new InfoReport(
+            runId,
+            false,
+            List.of(),
+            CoreAction.Detach.NOBODY,
+            false,
+            false,
+            1,
+            100,
+            data.offset(),
+            true,
+            false,
+            "",
+            data);
+    return new CoreInput.Detached(Script.redis(node), info);
+  }
+}

@@ -1,0 +1,129 @@
+package io.github.jedisfailover.internal.monitor.core.durability;
+
+import static io.github.jedisfailover.internal.monitor.core.Script.GROUP;
+import static io.github.jedisfailover.internal.monitor.core.Script.MASTER;
+import static io.github.jedisfailover.internal.monitor.core.Script.PEER_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
+import static io.github.jedisfailover.internal.monitor.core.Script.peer;
+import static io.github.jedisfailover.internal.monitor.core.Script.redis;
+import static io.github.jedisfailover.internal.monitor.core.Witnesses.process;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.Script;
+import io.github.jedisfailover.internal.monitor.core.Witnesses;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
+import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whose word counts when a leader asks the replicas what they hold. */
+class QuorumPromotionRuleTest {
+  private final Script s = Script.with(MasterOption.COPIES, 1);
+
+  @BeforeEach
+  void theMasterEndsAndThisVoterLeads() {
+    Witnesses.electLeader(s, 1);
+    Set<String> level = Set.of(process(MASTER), process(REPLICA_1), process(REPLICA_2));
+    s.give(
+        new CoreInput.CopiesTold(
+            peer(PEER_1),
+            GROUP,
+            new SyncReplicaReport(1, 0, "one", Set.of(REPLICA_1, REPLICA_2), level)));
+    answers(REPLICA_1, process(REPLICA_1), 500);
+  }
+
+  @Test
+  void whoHasMostLeadsOnceEnoughHaveAnswered() {
+    assertThat(promoted()).isEmpty();
+    answers(REPLICA_2, process(REPLICA_2), 900);
+    assertThat(promoted()).containsExactly(REPLICA_2);
+  }
+
+  /** It may have lost what the process before it has confirmed. */
+  @Test
+  void anotherProcessAtTheAddressOfAWitnessIsNone() {
+    answers(REPLICA_2, "started-anew", 100);
+    assertThat(promoted()).isEmpty();
+  }
+
+  /** Leaders before this one have promoted it twice, and its INFO tells of the last time alone. */
+  @Test
+  void aWitnessThatMayHaveMoreVouchesForNobodyElse() {
+    answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
+    assertThat(promoted()).isEmpty();
+  }
+
+  @Test
+  void aWitnessThatWasSeenBetweenTwoPromotionsLeads() {
+    s.data.put(REPLICA_2, continuing("one", "two", 900));
+    s.info(REPLICA_2);
+    answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
+    assertThat(promoted()).containsExactly(REPLICA_2);
+  }
+
+  @Test
+  void whatAWitnessGotAfterItLeftTheMastersHistoryDoesNotCount() {
+    s.data.put(REPLICA_2, continuing("one", "two", 400));
+    s.info(REPLICA_2);
+    answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
+    assertThat(promoted()).containsExactly(REPLICA_1);
+  }
+
+  @Test
+  void aWitnessThatNeverCopiedThisMasterVouchesForOneThatDid() {
+    answers(REPLICA_2, process(REPLICA_2), new Data("zero", 7, false, 400, "", 0, Startup.UNKNOWN));
+    assertThat(promoted()).containsExactly(REPLICA_1);
+  }
+
+  @ParameterizedTest(name = "restarts: {0}, history: {1}")
+  @CsvSource({"0, one, true", "1, one, false", "0, another, false"})
+  void aMasterThatWasSetAsideLeadsAgainOnlyWithAllThatItTook(
+      int restarts, String history, boolean leads) {
+    s.reportMaster.remove(MASTER);
+    s.strays.put(MASTER, CoreAction.Detach.NOBODY);
+    s.restarts.put(MASTER, restarts);
+    s.data.put(MASTER, new Data(history, 7, false, 900, "", 0, Startup.UNKNOWN));
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.info(MASTER);
+    s.run(500);
+    assertThat(promoted().contains(MASTER)).isEqualTo(leads);
+  }
+
+  @Test
+  void aLeaderDoesNotSetAsideWhomItHasJustOrderedToLead() {
+    answers(REPLICA_2, process(REPLICA_2), 900);
+    s.silent.remove(MASTER);
+    s.restarts.put(MASTER, 1);
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    assertThat(s.all(CoreAction.Follow.class))
+        .extracting(CoreAction.Follow::target)
+        .containsExactly(redis(REPLICA_1));
+  }
+
+  private static Data continuing(String former, String history, long offset) {
+    return new Data(history, 7, false, offset, former, offset, Startup.UNKNOWN);
+  }
+
+  private void answers(NodeAddress node, String runId, long offset) {
+    answers(node, runId, new Data("one", 7, false, offset, "", 0, Startup.UNKNOWN));
+  }
+
+  private void answers(NodeAddress node, String runId, Data data) {
+    s.give(Witnesses.detached(node, runId, data));
+    s.run(100);
+  }
+
+  private List<NodeAddress> promoted() {
+    return s.all(CoreAction.MakeMaster.class).stream().map(a -> a.target().address()).toList();
+  }
+}

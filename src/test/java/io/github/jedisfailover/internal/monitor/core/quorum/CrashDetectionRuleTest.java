@@ -1,0 +1,244 @@
+package io.github.jedisfailover.internal.monitor.core.quorum;
+
+import static io.github.jedisfailover.internal.monitor.core.Script.MASTER;
+import static io.github.jedisfailover.internal.monitor.core.Script.PEER_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.PEER_2;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
+import static io.github.jedisfailover.internal.monitor.core.Script.peer;
+import static io.github.jedisfailover.internal.monitor.core.Script.redis;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.Script;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.CalledDown;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction.CalledDown.Evidence;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A master whose process has ended is down at once; any other waits for {@code downAfter}. */
+class CrashDetectionRuleTest {
+  private static final long GRACE = 10_000;
+
+  private Script s = new Script(true);
+
+  private void see(Sign... signs) {
+    for (Sign sign : signs) {
+      s.give(new LinkDown(redis(MASTER), "Connection refused", sign));
+    }
+  }
+
+  private void replicasLostIt(long secondsAgo) {
+    s.linkDown.put(REPLICA_1, secondsAgo);
+    s.linkDown.put(REPLICA_2, secondsAgo);
+  }
+
+  private void masterEnds() {
+    s.silent.add(MASTER);
+    replicasLostIt(0);
+    see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
+  }
+
+  private void agree(String leader) {
+    s.give(new CoreInput.PeerAnswered(peer(PEER_1), Script.GROUP, true, leader, 1));
+  }
+
+  private boolean isDown() {
+    return s.events().contains("+sdown");
+  }
+
+  /** What the link sees: the end of the connection, and two new ones. */
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "killed or shut down,                       CLOSED, REFUSED, REFUSED, lost, at once",
+    "a firewall refuses this monitor,           CLOSED, REFUSED, REFUSED, well, later",
+    "the same and lets open connections be,     NONE,   REFUSED, REFUSED, well, later",
+    "maxclients is reached,                     CLOSED, NONE,    NONE,    well, later",
+    "frozen,                                    NONE,   NONE,    NONE,    well, later",
+    "packets are dropped,                       NONE,   NONE,    NONE,    lost, later",
+    "docker-proxy is there and the server gone, CLOSED, NONE,    NONE,    lost, later",
+    "the server is back before the second look, CLOSED, REFUSED, NONE,    lost, later",
+    "the host was away and starts,              NONE,   REFUSED, REFUSED, lost, later",
+  })
+  void isDownAtOnceOnlyIfAllSaySo(
+      String story, Sign end, Sign first, Sign second, String replicas, String down) {
+    s.silent.add(MASTER);
+    if (replicas.equals("lost")) {
+      replicasLostIt(0);
+    }
+    see(end, first, second);
+
+    assertThat(isDown()).isEqualTo(down.equals("at once"));
+    s.run(1_100);
+    assertThat(isDown()).isTrue();
+  }
+
+  @Test
+  void oneRefusalIsNotEnough() {
+    replicasLostIt(0);
+    see(Sign.CLOSED, Sign.REFUSED);
+    s.run(500);
+    assertThat(isDown()).isFalse();
+  }
+
+  @Test
+  void oneReplicaThatStillHasItsMasterIsEnoughToWait() {
+    replicasLostIt(0);
+    s.linkDown.remove(REPLICA_2);
+    see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
+    s.run(100);
+    assertThat(isDown()).isFalse();
+
+    s.linkDown.put(REPLICA_2, 0L); // it was busy, and is asked again
+    s.run(50);
+    assertThat(isDown()).isTrue();
+  }
+
+  @Test
+  void aReplicaThatCannotBeReachedIsNotWaitedFor() {
+    s.silent.add(REPLICA_2);
+    s.give(new LinkDown(redis(REPLICA_2), "end of stream", Sign.CLOSED));
+    masterEnds();
+    assertThat(isDown()).isTrue();
+  }
+
+  @Test
+  void withoutAnyReplicaThereIsNoEvidence() {
+    s.silent.add(REPLICA_1);
+    s.silent.add(REPLICA_2);
+    s.give(new LinkDown(redis(REPLICA_1), "end of stream", Sign.CLOSED));
+    s.give(new LinkDown(redis(REPLICA_2), "end of stream", Sign.CLOSED));
+    masterEnds();
+    s.run(500);
+    assertThat(isDown()).isFalse();
+  }
+
+  @Test
+  void replicasThatHadNoMasterBeforeProveNothing() {
+    replicasLostIt(60);
+    see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
+    s.run(500);
+    assertThat(isDown()).isFalse();
+  }
+
+  @Test
+  void whatWasSeenBeforeAPauseOfOurOwnDoesNotCountAfterIt() {
+    s.silent.add(REPLICA_1); // its answer is late
+    s.silent.add(MASTER);
+    replicasLostIt(0);
+    see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
+    s.now += 1_500;
+    s.give(new CoreInput.Tick());
+    s.info(REPLICA_1);
+    assertThat(isDown()).isFalse();
+
+    see(Sign.REFUSED);
+    assertThat(isDown()).as("still not there").isTrue();
+  }
+
+  @Test
+  void isReplacedWithoutAnyDelay() {
+    masterEnds();
+    agree("*");
+    assertThat(s.events()).contains("+odown", "+try-failover");
+    assertThat(s.all(CalledDown.class))
+        .containsExactly(new CalledDown(redis(MASTER), Evidence.ENDED));
+    agree("me");
+    assertThat(s.all(CoreAction.MakeMaster.class)).hasSize(1);
+    assertThat(s.published().version().configEpoch()).isZero();
+  }
+
+  /** Each asks as soon as it knows, which may be before the other one does. */
+  @Test
+  void whoeverIsAskedAsksBack() {
+    masterEnds();
+    s.actions.clear();
+    s.give(new CoreInput.PeerAsked(1, MASTER, 0, "*"));
+    assertThat(s.all(CoreAction.AnswerPeer.class))
+        .containsExactly(new CoreAction.AnswerPeer(1, true, "*", 0));
+    assertThat(s.all(CoreAction.AskPeer.class)).hasSize(2);
+
+    agree("*");
+    s.actions.clear();
+    s.give(new CoreInput.PeerAsked(2, MASTER, 0, "*"));
+    assertThat(s.all(CoreAction.AskPeer.class)).as("a quorum is known").isEmpty();
+  }
+
+  @Test
+  void theNextVoterStandsOnlyIfTheFirstOneDoesNot() {
+    s = new Script(List.of(PEER_1, Script.ME, PEER_2));
+    s.run(2_000); // until then a voter before it may have its identity
+    masterEnds();
+    agree("*");
+    s.run(125);
+    assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
+    s.run(50);
+    assertThat(s.events()).contains("+try-failover");
+  }
+
+  @Test
+  void aVoterThatIsGoneIsNotWaitedFor() {
+    s = new Script(List.of(PEER_2, Script.ME, PEER_1));
+    s.give(new LinkDown(peer(PEER_2), "end of stream", Sign.CLOSED));
+    masterEnds();
+    agree("*");
+    assertThat(s.events()).contains("+try-failover");
+  }
+
+  @Test
+  void aMasterThatIsBackIsNotDownAnyMore() {
+    masterEnds();
+    s.silent.clear();
+    s.restarts.put(MASTER, 1);
+    s.linkDown.clear();
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.run(100);
+    assertThat(s.master().instance().flags()).isEqualTo("master");
+  }
+
+  @Test
+  void theGraceDelaysTheElection() {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    masterEnds();
+    s.run(GRACE - 100);
+    agree("*");
+    assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
+    s.run(200);
+    agree("me");
+    assertThat(s.events()).contains("+selected-slave");
+  }
+
+  @Test
+  void aMasterThatIsBackWithinTheGraceStays() {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    masterEnds();
+    s.run(GRACE / 2);
+    agree("*");
+    s.silent.clear();
+    s.restarts.put(MASTER, 1);
+    s.linkDown.clear();
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.run(2 * GRACE);
+    assertThat(s.events()).contains("+odown", "+reboot").doesNotContain("+try-failover");
+    assertThat(s.all(CoreAction.MakeMaster.class)).isEmpty();
+    assertThat(s.published().master().orElseThrow().reachable()).isTrue();
+  }
+
+  /** Silence is another matter: nobody starts such a server again. */
+  @Test
+  void theGraceIsNotForSilence() {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    s.silent.add(MASTER);
+    s.run(1_600);
+    agree("*");
+    agree("me");
+    s.run(100);
+    assertThat(s.events()).contains("+selected-slave");
+  }
+}

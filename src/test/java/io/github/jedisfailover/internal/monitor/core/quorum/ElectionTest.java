@@ -1,0 +1,51 @@
+package io.github.jedisfailover.internal.monitor.core.quorum;
+
+import static io.github.jedisfailover.internal.monitor.core.Script.GROUP;
+import static io.github.jedisfailover.internal.monitor.core.Script.MASTER;
+import static io.github.jedisfailover.internal.monitor.core.Script.PEER_1;
+import static io.github.jedisfailover.internal.monitor.core.Script.PEER_2;
+import static io.github.jedisfailover.internal.monitor.core.Script.peer;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.Script;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** One voter has called the master down, and the other one, which still sees it, gives its vote. */
+class ElectionTest {
+  private final Script s = new Script(true);
+
+  @BeforeEach
+  void aMajorityHasVoted() {
+    s.silent.add(MASTER);
+    s.run(1_500);
+    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
+    s.run(200);
+    s.give(new CoreInput.PeerAnswered(peer(PEER_2), GROUP, false, "me", 1));
+    s.run(100);
+  }
+
+  @Test
+  void itIsWonOnceTheQuorumHasVotedToo() {
+    assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");
+    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "another", 1));
+    assertThat(s.events()).contains("+elected-leader");
+  }
+
+  /** Clients may have a lease from these two. */
+  @Test
+  void notIfBothSeeTheMasterByThen() {
+    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, false, "me", 1));
+    s.run(100);
+    assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");
+  }
+
+  /** Nothing in its leases tells clients of this election. */
+  @Test
+  void norByOneWhoseDiskTakesNoVote() {
+    s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 1));
+    s.run(100);
+    assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");
+  }
+}

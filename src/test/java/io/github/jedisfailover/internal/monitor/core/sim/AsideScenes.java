@@ -1,0 +1,119 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import java.util.List;
+
+/** A master is back with less than it had, and what it lacks is with one that would copy it. */
+final class AsideScenes {
+  private static final int SIX = 6;
+
+  /** Of a replica whose link was down for longer, when its master starts, less is known. */
+  private static final int MINUTE = 60_000;
+
+  static final List<Scene> ALL =
+      List.of(
+          new Scene("fallback", AsideScenes::fallback),
+          new Scene("standstill", AsideScenes::standstill),
+          new Scene("latecomer", AsideScenes::latecomer),
+          new Scene("maintenance", AsideScenes::maintenance));
+
+  private AsideScenes() {}
+
+  /** What is written from now on is in no file, and no history tells who has it. */
+  private static void saveAll(Stage s) {
+    s.install(SIX, SimDisk.Kind.RDB);
+    s.w.nodes.values().forEach(n -> n.disk.save(n.data));
+  }
+
+  /** The new master is started anew, and the one before it returns with what is lost. */
+  private static void fallback(Stage s) {
+    SimRedis old = s.master();
+    SimRedis next = s.others(old).get(0);
+    s.others(old).stream().filter(n -> n != next).forEach(s::kill);
+    s.pass(0, 2_000);
+    saveAll(s);
+    s.pass(200, 2_000);
+    if (s.dice.nextBoolean()) {
+      old.disk.save(old.data);
+      s.pass(200, 1_000);
+    }
+    s.kill(old);
+    if (!s.await(next::master, 5_000)) {
+      return;
+    }
+    s.pass(500, 2_000);
+    s.kill(next);
+    s.pass(0, 800);
+    s.start(next);
+    s.pass(0, 2_500);
+    s.start(old);
+    s.pass(500, 3_000);
+  }
+
+  /**
+   * An empty master was accepted while it was alone. It stands still as its replicas return, and
+   * feeds them as soon as it goes on.
+   */
+  private static void standstill(Stage s) {
+    SimRedis master = s.master();
+    List<SimRedis> others = s.others(master);
+    others.forEach(s::kill);
+    s.killWithDisk(master);
+    s.pass(0, 800);
+    s.start(master);
+    s.pass(1_100, 3_000);
+    master.copyMillis = s.between(300, 500);
+    s.accidents.freeze(master, s.between(2_500, 4_000));
+    s.pass(1_000, 2_400);
+    others.forEach(s::start);
+    s.pass(2_000, 4_000);
+  }
+
+  /**
+   * A replica begins with the roles of before the last failover, and is set aside. When it is told
+   * to copy the new master, that one ends, and is back with less before it has fed anybody.
+   */
+  private static void latecomer(Stage s) {
+    SimRedis old = s.master();
+    if (s.others(old).size() < 2) {
+      return;
+    }
+    SimRedis next = s.others(old).get(0);
+    SimRedis late = s.others(old).get(1);
+    saveAll(s);
+    late.hasFile = false;
+    late.disk.kind = SimDisk.Kind.AOF;
+    s.pass(200, 1_500);
+    s.kill(old);
+    if (!s.await(next::master, 5_000)) {
+      return;
+    }
+    s.pass(500, 1_500);
+    s.kill(late);
+    s.start(old);
+    s.start(late);
+    s.pass(500, 1_500);
+    s.kill(old);
+    s.await(() -> next.address.equals(late.masterAddress), 12_000);
+    s.pass(0, 250);
+    s.kill(next);
+    s.pass(0, 800);
+    s.start(next);
+    s.pass(500, 2_000);
+  }
+
+  /** For almost a minute nothing runs but the replicas, and only one monitor is back in time. */
+  private static void maintenance(Stage s) {
+    SimRedis master = s.master();
+    saveAll(s);
+    s.pass(200, 1_500);
+    s.stopMonitors();
+    s.kill(master);
+    s.w.runFor(MINUTE - 2_000);
+    s.accidents.start(s.w.monitors.get(0));
+    s.pass(500, 1_700);
+    s.start(master);
+    s.pass(2_500, 4_000);
+    s.startMonitors();
+    s.pass(500, 3_000);
+  }
+}

@@ -1,0 +1,211 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Random;
+
+/** One seed of a group that counts copies: faults, then quiet, then a look at the data. */
+final class CopiesRun {
+  private static final int LONGEST_END = 60_000;
+  private final SimWorld w;
+  private final boolean calm;
+  private boolean leftToPeople;
+
+  /** Taken away for good; {@code null} if none is. */
+  private SimRedis removed;
+
+  /**
+   * @param calm one fault at a time, the next when all is well again
+   */
+  private CopiesRun(long seed, boolean calm, Story story) {
+    this.calm = calm;
+    w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story);
+  }
+
+  static CopiesRun of(long seed, boolean calm) {
+    return new CopiesRun(seed, calm, null);
+  }
+
+  /** The same run again, told for people. */
+  static String story(long seed, boolean calm) {
+    Story story = new Story();
+    CopiesRun run = new CopiesRun(seed, calm, story);
+    String failure = run.failure();
+    return "seed " + seed + ": " + failure + "\n" + story + new DataGoals(run.w).describe();
+  }
+
+  /** Runs it; {@code null} if all was well. */
+  String failure() {
+    try {
+      play();
+      return null;
+    } catch (AssertionError | RuntimeException e) {
+      return String.valueOf(e.getMessage());
+    }
+  }
+
+  private void play() {
+    SimInstallation.of(w);
+    w.fence.begin();
+    w.nodes.values().forEach(SimRedis::startsAsNobodysReplica);
+    w.faults = !calm && w.random.nextBoolean();
+    w.runFor(6_000);
+    Accidents accidents = new Accidents(w);
+    if (!calm && w.random.nextInt(8) == 0) {
+      onlyTheNewestReplicaConfirms(accidents);
+    }
+    int many = 1 + w.random.nextInt(5);
+    for (int i = 0; i < many; i++) {
+      one(accidents, new Random(w.seed * 31 + i));
+      if (calm) {
+        awaitWhole(accidents);
+        continue;
+      }
+      w.runFor(w.random.nextBoolean() ? w.random.nextInt(300) : w.random.nextInt(6_000));
+    }
+    while (accidents.busyUntil > w.now) {
+      w.runFor(accidents.busyUntil - w.now);
+    }
+    accidents.end();
+    settle();
+  }
+
+  /**
+   * A master is replaced, comes back, and is the only replica that confirms some writes; a voter
+   * that was cut off meanwhile has never heard of it there. Then both are gone for a while.
+   */
+  private void onlyTheNewestReplicaConfirms(Accidents accidents) {
+    SimRedis newest = accidents.master(w.nodes.get(w.nodeOrder.get(0)));
+    accidents.restart(newest, 1_500, false);
+    w.runFor(1_500 + w.random.nextInt(300));
+    SimMonitor away = w.monitors.get(w.random.nextInt(w.monitors.size()));
+    Faults.isolate(w, away.address, 9_000);
+    for (int i = 0; i < 800 && !newest.copying.up; i++) {
+      w.runFor(10);
+    }
+    SimRedis master = accidents.master(newest);
+    w.nodes.values().stream()
+        .filter(n -> n != master && n != newest)
+        .forEach(n -> accidents.freeze(n, 300 + w.random.nextInt(1_500)));
+    w.runFor(150 + w.random.nextInt(200));
+    accidents.freeze(newest, 6_000);
+    w.mendAll();
+    accidents.restart(master, 5_000, false);
+    w.runFor(w.random.nextInt(4_000));
+  }
+
+  /**
+   * A supervisor starts the master again at once, as a master, and its append-only file lacks the
+   * last writes. Where those made no new keys, nothing in INFO shows it.
+   */
+  void masterReturnsWithoutItsLastWrites() {
+    Stage stage = new Stage(w, new Accidents(w), w.random);
+    stage.install(7, SimDisk.Kind.AOF);
+    w.faults = false;
+    w.runFor(6_000);
+    SimRedis master = stage.master();
+    stage.kill(master);
+    master.forgetMaster();
+    master.data.writes -= stage.between(10, 50);
+    stage.pass(1, 20);
+    stage.start(master);
+    w.runFor(2_000);
+    settle();
+  }
+
+  /**
+   * A replica is the only one that confirms some writes, and is taken away for good; people tell
+   * the voters, and the master dies: when they have had their time if it is calm, else at any.
+   */
+  void replicaIsRemoved() {
+    SimInstallation.of(w);
+    w.faults = false;
+    w.runFor(6_000);
+    Accidents accidents = new Accidents(w);
+    SimRedis master = w.nodes.get(w.nodeOrder.get(0));
+    removed = w.nodes.get(w.nodeOrder.get(1));
+    int behind = 300 + w.random.nextInt(3_000);
+    w.nodeOrder.stream().skip(2).forEach(other -> w.cut(master.address, other, behind));
+    w.runFor(250);
+    accidents.end(removed, false);
+    for (SimMonitor m : w.monitors) {
+      w.runFor(w.random.nextInt(calm ? 15_000 : 500));
+      w.tell("people give SENTINEL RESET to %s", m);
+      w.input(m, m.life, new CoreInput.Operator(0, new Order.Reset(List.of(SimWorld.GROUP))));
+    }
+    w.runFor(calm ? 15_000 : w.random.nextInt(3_000));
+    accidents.restart(master, 5_000, false);
+    w.runFor(5_000);
+    settle();
+  }
+
+  private void awaitWhole(Accidents accidents) {
+    w.runFor(Math.max(0, accidents.busyUntil - w.now) + 1_000);
+    long limit = w.now + LONGEST_END;
+    while (!whole()) {
+      w.invariants.check(w.now < limit, "one fault has left the group without a master");
+      w.runFor(500);
+    }
+    w.runFor(2_000); // until the voters know which replicas are level with the master
+  }
+
+  private void one(Accidents accidents, Random dice) {
+    SimRedis any = w.nodes.get(w.nodeOrder.get(dice.nextInt(w.nodeOrder.size())));
+    SimRedis master = accidents.master(any);
+    SimMonitor monitor = w.monitors.get(dice.nextInt(w.monitors.size()));
+    int millis = 200 + dice.nextInt(dice.nextBoolean() ? 1_500 : 8_000);
+    switch (dice.nextInt(calm ? 9 : 10)) {
+      case 0, 1, 2 -> accidents.restart(master, dice.nextBoolean() ? 20 : millis, false);
+      case 3 -> accidents.restart(any, millis, dice.nextInt(4) == 0);
+      case 4 -> accidents.freeze(any, millis);
+      case 5 -> accidents.freeze(master, millis);
+      case 6 -> Faults.isolate(w, any.address, millis);
+      case 7 -> Faults.isolate(w, master.address, millis);
+      case 8 -> {
+        w.tell("%s stands still for %d ms", monitor, millis);
+        monitor.stalledUntil = w.now + millis;
+      }
+      default -> Faults.split(w, dice);
+    }
+  }
+
+  private void settle() {
+    long limit = w.now + LONGEST_END;
+    while (!whole()) {
+      if (w.now >= limit) {
+        leftToPeople = new DataGoals(w).told();
+        w.invariants.check(leftToPeople, "no master for all, and people are not told why");
+        return;
+      }
+      w.runFor(500);
+    }
+    SimRedis master = w.nodes.get(w.monitors.get(0).master());
+    w.invariants.check(w.copies.areAllIn(master), "the last master lacks confirmed writes");
+  }
+
+  /** All clients write to one master, and the others copy it. */
+  private boolean whole() {
+    NodeAddress first = w.monitors.get(0).master();
+    SimRedis master = first == null ? null : w.nodes.get(first);
+    return master != null
+        && master.master()
+        && w.monitors.stream().allMatch(m -> first.equals(m.master()) && m.admits(master))
+        && w.nodes.values().stream()
+            .filter(n -> n != removed)
+            .allMatch(n -> n == master || first.equals(n.masterAddress) && n.copying.up);
+  }
+
+  long confirmations() {
+    return w.copies.confirmations;
+  }
+
+  int promotions() {
+    return w.copies.promotions;
+  }
+
+  boolean leftToPeople() {
+    return leftToPeople;
+  }
+}

@@ -1,0 +1,157 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+
+/**
+ * One history under one policy: faults, then quiet. Odd seeds play a {@link FaultSchedule}. Even
+ * seeds play a {@link Scene} and accidents, which include foreign servers and operators.
+ */
+final class DataRun {
+  private static final int LONGEST_END = 90_000;
+
+  final SimWorld w;
+  private final DataGoals goals;
+
+  DataRun(long seed, Departures departures, Story story) {
+    w = new SimWorld(seed, departures, story, DataRun::settings);
+    w.audit.checks = departures.equals(Departures.ALL);
+    goals = new DataGoals(w);
+  }
+
+  /** One schedule in five runs with the cautious settings. */
+  private static MasterSettings settings(long seed, MasterSettings usual) {
+    if (seed % 2 == 0) {
+      return usual;
+    }
+    long downAfter = seed % 3 == 0 ? 3_000 : 1_000;
+    return usual
+        .with(MasterOption.DOWN_AFTER, downAfter)
+        .with(MasterOption.FAILOVER_TIMEOUT, 8_000)
+        .with(MasterOption.RESTART_GRACE, seed % 5 == 0 ? downAfter : 0)
+        .with(MasterOption.PROMOTE_UNCERTAIN, seed % 5 == 0 ? 1 : 0);
+  }
+
+  DataRun play() {
+    SimInstallation.of(w);
+    w.faults = w.random.nextInt(5) == 0;
+    w.tell("%s; messages are %s", w.settings, w.faults ? "lost and delayed" : "delivered");
+    Random dice = new Random(w.random.nextLong());
+    // After some seconds each voter has a memory.
+    w.runFor(dice.nextInt(10) == 0 ? 1_500 : 5_000);
+    Accidents accidents = new Accidents(w);
+    if (w.seed % 2 == 0) {
+      playAccidents(accidents, dice);
+    } else {
+      new FaultSchedule(w, accidents, dice).begin();
+    }
+    while (accidents.busyUntil > w.now) { // One may begin another.
+      w.runFor(accidents.busyUntil - w.now);
+    }
+    accidents.end();
+    for (long limit = w.now + LONGEST_END; !goals.whole() && w.now < limit; ) {
+      w.runFor(500);
+    }
+    return this;
+  }
+
+  private void playAccidents(Accidents accidents, Random dice) {
+    w.audit.operatorWrites = true;
+    int many = 1 + dice.nextInt(3);
+    if (Scene.play(w, accidents, new Random(dice.nextLong()))) {
+      w.runFor(dice.nextInt(8_000));
+      many--;
+    }
+    for (int i = 0; i < many; i++) {
+      accidents.one(new Random(w.seed * 31 + i));
+      w.runFor(100 + dice.nextInt(4_000));
+    }
+  }
+
+  boolean needsOperator() {
+    return !goals.whole();
+  }
+
+  /** The acknowledged writes that the master lacks, or without one the node with the most. */
+  BitSet lost() {
+    SimRedis master = goals.master();
+    Stream<SimRedis> holders = master == null ? w.nodes.values().stream() : Stream.of(master);
+    return holders
+        .filter(n -> n.alive)
+        .map(this::lostAt)
+        .min(Comparator.comparingInt(BitSet::cardinality))
+        .orElse(w.audit.acknowledged);
+  }
+
+  private BitSet lostAt(SimRedis node) {
+    BitSet lost = (BitSet) w.audit.acknowledged.clone();
+    lost.andNot(node.data.ids());
+    return lost;
+  }
+
+  /** Compares this run with the same history under Sentinel's policy. */
+  Verdict comparedWith(DataRun sentinel) {
+    if (needsOperator()) {
+      w.invariants.check(goals.told(), "an operator is needed, and the monitors do not report it");
+    }
+    if (needsOperator() && !sentinel.needsOperator()) {
+      return excuseForOperator();
+    }
+    BitSet lost = lost();
+    int theirs = sentinel.lost().cardinality();
+    if (lost.cardinality() <= theirs) {
+      boolean same = lost.cardinality() == theirs && needsOperator() == sentinel.needsOperator();
+      boolean earned = w.audit.gained || needsOperator() != sentinel.needsOperator();
+      return same ? Verdict.SAME : earned ? Verdict.BETTER : Verdict.BETTER_BY_CHANCE;
+    }
+    if (!w.audit.exceptions.isEmpty()) {
+      return w.audit.exceptions.get(0);
+    }
+    BitSet acknowledgedByBoth = (BitSet) lost.clone();
+    acknowledgedByBoth.and(sentinel.w.audit.acknowledged);
+    return acknowledgedByBoth.cardinality() <= theirs ? Verdict.SERVED_SOONER : Verdict.CHANCE;
+  }
+
+  private Verdict excuseForOperator() {
+    if (goals.master() != null) {
+      return Verdict.LEFT_ALONE;
+    }
+    List<SimMonitor> waiting = w.monitors.stream().filter(m -> m.master() == null).toList();
+    if (!waiting.isEmpty() && waiting.stream().allMatch(m -> m.disk == null)) {
+      long mostAgreeing =
+          w.nodeOrder.stream()
+              .mapToLong(node -> w.monitors.stream().filter(m -> node.equals(m.master())).count())
+              .max()
+              .orElse(0);
+      w.invariants.check(
+          mostAgreeing <= w.monitors.size() / 2, "a monitor ignores the master of a majority");
+      return Verdict.NO_STATE;
+    }
+    SimMonitor monitor = w.monitors.get(0);
+    SimRedis recorded = w.nodes.get(monitor.master());
+    w.invariants.check(recorded != null, "a monitor with state names no master");
+    SimRedis theirs =
+        recorded.alive && recorded.master()
+            ? recorded
+            : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt, null)
+                .orElse(null);
+    if (theirs == null) {
+      return Verdict.CHANCE; // Sentinel finds no candidate in this state either.
+    }
+    boolean empty =
+        theirs.data.keys(w.now) == 0
+            && !w.settings.text(MasterOption.PROMOTE_UNCERTAIN).equals("1");
+    w.invariants.check(empty, "an operator is needed where Sentinel would use " + theirs);
+    return Verdict.GUARD;
+  }
+
+  String describe() {
+    return goals.describe();
+  }
+}

@@ -1,0 +1,249 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Compares each change of the master process with what Redis Sentinel would choose in the same
+ * state. It fails if the change drops an acknowledged write that Sentinel's choice has, unless the
+ * case is one of the documented exceptions, which it collects.
+ */
+final class DecisionAudit {
+  /** A replica in sync may lack two seconds, and the link-down time has a resolution of one. */
+  private static final int TAIL_IDS = 4 * Workload.IDS_PER_SECOND;
+
+  /** A monitor knows its nodes this long after it started or was paused. */
+  private static final long WARM_UP_MILLIS = 1_500;
+
+  private final SimWorld w;
+  private SimRedis master;
+  private String process;
+  private int incarnation;
+  private long epoch;
+
+  /** The data of the node that acknowledged the newest write. Other writes are lost already. */
+  private DataSet served;
+
+  private boolean servedByHand;
+  private long unavailableSince;
+
+  /** When Sentinel last considered the master down. It completes a failover that has begun. */
+  private long lastDownAt = Long.MIN_VALUE / 2;
+
+  /** For each promoted process, the replica that Sentinel would have chosen at that moment. */
+  private final Map<String, Optional<SimRedis>> alternatives = new HashMap<>();
+
+  /**
+   * The state of the master when a promotion was sent.
+   *
+   * @param down whether Sentinel considered it down
+   * @param gone whether its process had exited, and no monitor could know of a new one yet
+   */
+  private record Promotion(long sentAt, boolean down, boolean gone) {}
+
+  /** The last promotion that was sent to each process. */
+  private final Map<String, Promotion> promotions = new HashMap<>();
+
+  final BitSet acknowledged = new BitSet();
+  final List<Verdict> exceptions = new ArrayList<>();
+  int decisions;
+
+  /** Whether a decision kept an acknowledged write that Sentinel's choice lacks. */
+  boolean gained;
+
+  /** Whether an operator writes to the last elected master while no monitor runs. */
+  boolean operatorWrites;
+
+  /** Whether decisions are checked; they are not under Sentinel's own policy. */
+  boolean checks;
+
+  DecisionAudit(SimWorld world) {
+    this.w = world;
+  }
+
+  void acknowledged(SimRedis node, int id, boolean byHand) {
+    acknowledged.set(id);
+    served = node.data.copy();
+    servedByHand = byHand;
+  }
+
+  /** Monitors without state begin with the first epoch. */
+  void forgetEpochs() {
+    master = null;
+    epoch = 0;
+  }
+
+  /** With each moment of replication. */
+  void look() {
+    boolean available =
+        master == null
+            || master.answersSince(w.now)
+                && w.monitors.stream().allMatch(m -> w.connected(m.address, master.address));
+    if (!available) {
+      boolean down = w.now - unavailableSince >= w.settings.downAfterMillis() - 100;
+      lastDownAt = down ? w.now : lastDownAt;
+    } else if (!wasDown()) {
+      // Sentinel needs a connection and a reply before it notices that a master is back.
+      unavailableSince = w.now;
+    }
+  }
+
+  private boolean wasDown() {
+    return w.now - lastDownAt <= w.decisionMillis();
+  }
+
+  /** A monitor sends a promotion. It may be executed much later, and nobody can recall it. */
+  void promotionSent(SimRedis next) {
+    promotions.put(next.runId, promotionNow());
+  }
+
+  private Promotion promotionNow() {
+    SimRedis old = master == null ? null : w.nodes.get(master.address);
+    boolean gone = old != null && (!old.alive || w.now - old.readyAt() <= w.decisionMillis());
+    return new Promotion(w.now, wasDown(), gone);
+  }
+
+  /** Just before a replica is promoted, which changes what it reports. */
+  void promoting(SimRedis next, SimMonitor by) {
+    if (master != null && !next.master()) {
+      alternatives.put(
+          next.runId, SentinelChoice.among(w, master, by, w.now - unavailableSince, next));
+    }
+  }
+
+  /** A monitor has told its clients which master to use. */
+  void published(SimMonitor by) {
+    SimRedis next = w.nodes.get(by.master());
+    if (next == null || !by.admits(next) || !next.master() || by.masterEpoch() < epoch) {
+      return;
+    }
+    boolean elected = master != null && next.address != master.address && by.masterEpoch() > epoch;
+    boolean restarted = next == master && !next.runId.equals(process);
+    if (checks && served != null && (elected || restarted)) {
+      decisions++;
+      if (elected) {
+        checkReplacement(w.nodes.get(master.address), next, by);
+      } else {
+        checkAcceptance(next, by);
+      }
+    }
+    master = next;
+    process = next.runId;
+    incarnation = next.incarnation;
+    epoch = by.masterEpoch();
+    if (elected || restarted) {
+      unavailableSince = w.now;
+      lastDownAt = elected ? Long.MIN_VALUE / 2 : lastDownAt;
+    }
+    w.clients.byHand = elected && operatorWrites ? next : w.clients.byHand;
+  }
+
+  private void checkReplacement(SimRedis old, SimRedis next, SimMonitor by) {
+    long downMillis = w.now - unavailableSince;
+    Promotion now = promotionNow();
+    Promotion sent = promotions.getOrDefault(next.runId, now);
+    promotions.remove(next.runId);
+    boolean pending = w.now - sent.sentAt() <= w.settings.failoverTimeoutMillis();
+    boolean down = now.down() || pending && sent.down();
+    boolean gone = now.gone() || pending && sent.gone();
+    Optional<SimRedis> replica =
+        alternatives.containsKey(next.runId)
+            ? alternatives.remove(next.runId)
+            : SentinelChoice.among(w, old, by, downMillis, next);
+    boolean replaced = old.alive ? !old.master() || down && quorumMissed(old) : down;
+    SimRedis theirs = replaced ? replica.orElse(old) : old;
+    gained |= !onlyIn(next.data.ids(), theirs.keptWrites()).isEmpty();
+    BitSet dropped = onlyIn(theirs.keptWrites(), next.data.ids());
+    if (dropped.isEmpty()) {
+      return;
+    }
+    boolean tail = dropped.length() - dropped.nextSetBit(0) <= TAIL_IDS;
+    Optional<Verdict> exception =
+        theirs == old
+            ? excuseForLeaving(old, next, down, gone, tail)
+            : excuseForPassingOver(old, next, theirs);
+    exceptions.add(
+        exception.orElseThrow(
+            () ->
+                new AssertionError(
+                    "%s lacks %d acknowledged writes that Sentinel's choice %s has"
+                        .formatted(next, dropped.cardinality(), theirs))));
+  }
+
+  /** Whether a quorum ran for {@code downAfter} before this master answered PING again. */
+  private boolean quorumMissed(SimRedis old) {
+    boolean back = old.answersSince(w.now) && old.incarnation > incarnation;
+    long since = (back ? old.startedAt : w.now) - (w.settings.downAfterMillis() - 100);
+    return w.monitors.stream().filter(m -> m.startedAt <= since).count() >= w.settings.quorum();
+  }
+
+  private BitSet onlyIn(BitSet writes, BitSet others) {
+    writes.and(served.ids());
+    writes.andNot(others);
+    return writes;
+  }
+
+  private Optional<Verdict> excuseForLeaving(
+      SimRedis old, SimRedis next, boolean down, boolean gone, boolean tail) {
+    boolean unobserved = !wasWatchedSince(Math.min(old.endedAt, w.now) - 2 * WARM_UP_MILLIS);
+    if (next.order == SimRedis.Order.PEOPLE) {
+      return Optional.of(Verdict.OPERATOR_PROMOTION);
+    } else if (old.alive && !old.master()) {
+      return Optional.of(Verdict.MASTER_IS_REPLICA);
+    } else if (down) {
+      return Optional.of(Verdict.LATE_MONITORS);
+    } else if (servedByHand && old.alive) {
+      return Optional.of(Verdict.BYPASSING_CLIENTS);
+    } else if (old.alive && old.loadedEmptySnapshotWithoutId()) {
+      return Optional.of(Verdict.EMPTY_SNAPSHOT);
+    } else if (!tail && !unobserved) {
+      return Optional.empty();
+    }
+    // After two restarts, the snapshot has the replication ID of a process that nobody accepted.
+    boolean unknownAge = old.version < 7 || old.incarnation > incarnation + 1;
+    if (old.alive && old.disk.kind != SimDisk.Kind.AOF && unknownAge) {
+      return Optional.of(Verdict.UNPROVEN_SNAPSHOT);
+    }
+    return gone ? Optional.of(Verdict.EARLY_FAILOVER) : Optional.empty();
+  }
+
+  private Optional<Verdict> excuseForPassingOver(SimRedis old, SimRedis next, SimRedis theirs) {
+    if (next.order == SimRedis.Order.PEOPLE) {
+      return Optional.of(Verdict.OPERATOR_PROMOTION);
+    } else if (old.alive && !old.master()) {
+      return Optional.of(Verdict.MASTER_IS_REPLICA);
+    } else if (theirs.loadedEmptySnapshotWithoutId()) {
+      return Optional.of(Verdict.EMPTY_SNAPSHOT);
+    }
+    return Optional.empty();
+  }
+
+  /** The protection beyond Sentinel: a master that lost everything does not empty its replicas. */
+  private void checkAcceptance(SimRedis next, SimMonitor by) {
+    if (!next.startedWithoutData() || w.faults || !wasWatchedSince(next.endedAt - WARM_UP_MILLIS)) {
+      return;
+    }
+    for (SimRedis replica : w.nodes.values()) {
+      boolean inSync =
+          !replica.master()
+              && replica.priority != 0
+              && replica.answersSince(next.endedAt)
+              && replica.copying.sourceSince(next.endedAt) == next
+              && replica.data.keys(w.now) > 0
+              && replica.data.in(next.data) == 0
+              && w.connectedSince(by.address, replica.address, next.endedAt);
+      boolean fellThrough = w.now - next.startedAt > w.settings.failoverTimeoutMillis();
+      w.invariants.check(
+          !inSync || fellThrough, next + " is accepted empty, and " + replica + " has the data");
+    }
+  }
+
+  private boolean wasWatchedSince(long since) {
+    return w.monitors.stream()
+        .allMatch(m -> m.alive && m.startedAt <= since && m.stalledUntil <= since);
+  }
+}

@@ -1,0 +1,114 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * {@link SimFence} in groups that count no copies, where nothing else keeps a replaced master's
+ * writes from being confirmed. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays a
+ * failure.
+ */
+@Tag("slow")
+class FenceSimulationTest {
+  private static final long FIRST = Long.getLong("simulation.first", 1);
+  private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 4);
+
+  private final AtomicLong confirmed = new AtomicLong();
+  private final AtomicLong refused = new AtomicLong();
+
+  @Test
+  void noWriteOfAReplacedMasterIsConfirmed() {
+    List<AssertionError> failures =
+        LongStream.range(FIRST, FIRST + SEEDS)
+            .parallel()
+            .mapToObj(this::failureOf)
+            .flatMap(Optional::stream)
+            .toList();
+    assertThat(failures).isEmpty();
+    System.out.printf(
+        "simulation of the fence: %d seeds from %d, %d writes confirmed, %d of replaced masters refused%n",
+        SEEDS, FIRST, confirmed.get(), refused.get());
+    assertThat(confirmed.get()).isGreaterThan(SEEDS);
+    assertThat(refused.get()).isGreaterThanOrEqualTo(SEEDS / 2);
+  }
+
+  /** A voter elects a leader, loses its state, and restarts next to the replaced master. */
+  @Test
+  void aVoterThatLostItsStateGrantsNoLease() {
+    assertThat(failureOf(16_185)).isEmpty();
+  }
+
+  private Optional<AssertionError> failureOf(long seed) {
+    Story story = new Story();
+    SimWorld w = new SimWorld(seed, false, story);
+    try {
+      play(w);
+    } catch (AssertionError e) {
+      return Optional.of(
+          new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e));
+    }
+    confirmed.addAndGet(w.fence.confirmed);
+    refused.addAndGet(w.fence.refused);
+    return Optional.empty();
+  }
+
+  private static void play(SimWorld w) {
+    w.fence.begin();
+    w.runFor(6_000);
+    if (w.seed % 4 == 0) {
+      aVoterSeesTheMasterAgainBeforeItVotes(w);
+    }
+    for (int i = 0; i < 4; i++) {
+      int millis = 500 + w.random.nextInt(2_000);
+      switch (w.random.nextInt(4)) {
+        case 0 -> Faults.isolate(w, w.bootMaster(), millis);
+        case 1 -> w.monitors.get(w.random.nextInt(w.monitors.size())).stalledUntil = w.now + millis;
+        default -> Faults.split(w, w.random);
+      }
+      w.runFor(500 + w.random.nextInt(4_000));
+    }
+  }
+
+  /**
+   * A candidate stands still while the word is on its way that another voter misses the master too.
+   * That one finds it again meanwhile, and gives leases. The rest never hears the candidate.
+   */
+  private static void aVoterSeesTheMasterAgainBeforeItVotes(SimWorld w) {
+    List<SimMonitor> voters = new ArrayList<>(w.monitors);
+    Collections.shuffle(voters, w.random);
+    SimMonitor candidate = voters.get(0);
+    SimMonitor returning = voters.get(1);
+    NodeAddress master = w.bootMaster();
+    w.cut(returning.address, master, 6_000);
+    w.runFor(200 + w.random.nextInt(400));
+    w.cut(candidate.address, master, 6_000);
+    w.cut(candidate.address, voters.get(2).address, 6_000);
+    for (int i = 0; i < 3_000 && !missesMaster(w, candidate); i++) {
+      w.runFor(1);
+    }
+    int millis = 400 + w.random.nextInt(1_200);
+    w.tell("%s stands still for %d ms, %s reaches the master again", candidate, millis, returning);
+    candidate.stalledUntil = w.now + millis;
+    w.runFor(10);
+    w.cut(returning.address, master, 0);
+    w.runFor(4_000);
+  }
+
+  private static boolean missesMaster(SimWorld w, SimMonitor m) {
+    return m.alive
+        && m.core
+            .view(w.now + m.skew)
+            .master(SimWorld.GROUP)
+            .filter(group -> group.instance().flags().contains("s_down"))
+            .isPresent();
+  }
+}

@@ -1,0 +1,112 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Writes whose clients wait until so many replicas have them: a master that the monitors publish
+ * has each of those that were confirmed, for ever.
+ */
+final class SimCopies {
+  private record Written(SimRedis master, String process, Timeline line, long writes) {
+    boolean isIn(DataSet data) {
+      return Timeline.common(line, writes, data.line, data.writes) >= writes;
+    }
+  }
+
+  private final SimWorld w;
+  private final int needed;
+  private final Map<SimMonitor, Written> waiting = new HashMap<>();
+  private final List<Written> confirmed = new ArrayList<>();
+  private long newestEpoch;
+  private long electedAt;
+  long confirmations;
+  int promotions;
+
+  SimCopies(SimWorld world, int needed) {
+    this.w = world;
+    this.needed = needed;
+  }
+
+  /** Between the election and what follows from it a leader may stand still, and go on. */
+  void elected(SimMonitor m) {
+    electedAt = w.now;
+    if (w.faults && w.random.nextInt(3) == 0) {
+      int millis = 50 + w.random.nextInt(w.random.nextBoolean() ? 1_500 : 5_000);
+      w.tell("%s is elected, and stands still for %d ms", m, millis);
+      m.stalledUntil = w.now + millis;
+    }
+  }
+
+  /** Clients of this leader's process write there from now on. */
+  void published(SimRedis next, long epoch) {
+    promotions++;
+    w.tell("%s is published in epoch %d: %s", next, epoch, next.data);
+    if (epoch > newestEpoch) {
+      newestEpoch = epoch;
+      // The promoted process may have ended while its leader stood still: the next is no master.
+      if (next.master() || next.startedAt <= electedAt) {
+        check(next, "was published");
+      }
+    }
+  }
+
+  /** After a moment of replication, and of new writes. */
+  void look() {
+    waiting.values().forEach(this::confirmIfCopied);
+    waiting.clear();
+    for (SimMonitor m : w.monitors) {
+      SimRedis node = w.takingWritesOf(m);
+      if (node != null) {
+        waiting.put(m, new Written(node, node.runId, node.data.line, node.data.writes));
+      }
+    }
+  }
+
+  private void confirmIfCopied(Written write) {
+    SimRedis master = write.master();
+    boolean there =
+        master.alive
+            && master.runId.equals(write.process())
+            && master.master()
+            && !master.frozen(w.now);
+    int copies = 0;
+    for (NodeAddress a : w.nodeOrder) {
+      SimRedis r = w.nodes.get(a);
+      boolean feeds = r.alive && master.address.equals(r.masterAddress) && r.copying.up;
+      if (feeds && w.connected(r.address, master.address) && write.isIn(r.data)) {
+        copies++;
+      }
+    }
+    if (there && copies >= needed) {
+      confirmations++;
+      check(master, "confirms a write");
+      confirmed.removeIf(c -> c.isIn(master.data) && c.line() == write.line());
+      confirmed.add(write);
+    }
+  }
+
+  private void check(SimRedis master, String what) {
+    for (Written c : confirmed) {
+      w.invariants.check(
+          c.isIn(master.data),
+          master
+              + " "
+              + what
+              + " and lacks one that copies had confirmed: write "
+              + c.writes()
+              + " of "
+              + c.master()
+              + ", has "
+              + master.data);
+    }
+  }
+
+  /** Whether the master has all of them, once nothing happens any more. */
+  boolean areAllIn(SimRedis master) {
+    return confirmed.stream().allMatch(c -> c.isIn(master.data));
+  }
+}

@@ -1,0 +1,268 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.BitSet;
+import java.util.List;
+
+/** The server at one address: its process, its role, and what INFO says of it. */
+final class SimRedis {
+  /** Who told it whom to copy. */
+  enum Order {
+    ITS_FILE,
+    MONITOR,
+    PEOPLE
+  }
+
+  private static final int SEVEN = 7;
+
+  final NodeAddress address;
+  final SimDisk disk = new SimDisk();
+  final SimCopying copying = new SimCopying(this);
+  private final Timeline root;
+  DataSet data;
+
+  /** Major version of Redis. */
+  int version = SEVEN;
+
+  /** From a replica's first contact to the moment when a copy replaces what that one held. */
+  long copyMillis = 1_500;
+
+  /** Containers often have no configuration file: a new process has the role of the first one. */
+  boolean hasFile = true;
+
+  /** Another application's. */
+  boolean foreign;
+
+  boolean alive = true;
+  int incarnation;
+  String runId;
+  long startedAt;
+  long endedAt;
+  long loadingUntil;
+
+  /** What it found on its disk, or in its last full resynchronization. */
+  private long keysLoaded = 1;
+
+  private long writesAtStart = 1;
+  private boolean loadedPosition = true;
+
+  int priority = 100;
+
+  /** It never starts again. */
+  boolean removed;
+
+  long frozenUntil;
+
+  /** Its writes wait until then. */
+  long pausedUntil;
+
+  /** {@code null}: it is a master. */
+  NodeAddress masterAddress;
+
+  /** What its configuration file says; the next process begins with it. */
+  private NodeAddress configured;
+
+  Order order = Order.ITS_FILE;
+  long orderedAt;
+  private int histories;
+
+  SimRedis(NodeAddress address, NodeAddress masterAddress, Timeline line) {
+    this.address = address;
+    this.masterAddress = masterAddress;
+    this.configured = masterAddress;
+    this.root = line;
+    this.data = new DataSet(line, line.end, "first");
+    this.data.feed(data.id);
+    this.runId = address + "#0";
+    this.copying.start(true);
+  }
+
+  /**
+   * The process ends.
+   *
+   * @param clean by {@code SHUTDOWN}, which saves
+   */
+  void end(long now, boolean clean) {
+    alive = false;
+    endedAt = now;
+    if (clean) {
+      disk.save(data);
+    }
+  }
+
+  void start(long now) {
+    alive = true;
+    incarnation++;
+    runId = address + "#" + incarnation;
+
+    startedAt = now;
+    frozenUntil = 0;
+    pausedUntil = 0;
+    loadingUntil = 0;
+    masterAddress = configured;
+    ordered(Order.ITS_FILE, now);
+    boolean replica = masterAddress != null;
+    data = disk.load(data, root.fork(0), newHistory(), replica, version >= SEVEN);
+    expireKeys(now);
+    keysLoaded = data.keys();
+    writesAtStart = data.writes;
+    loadedPosition = data.continuesAnother();
+    copying.start(replica && disk.tellsHowFar());
+  }
+
+  /** While it is down. */
+  void loseDisk() {
+    disk.lose();
+    foreign = false; // an empty one belongs to whoever fills it
+    data = new DataSet(root.fork(0), 0, data.id);
+  }
+
+  /** Only a master does. */
+  void expireKeys(long now) {
+    data.asOf = master() ? now : data.asOf;
+  }
+
+  String newHistory() {
+    histories++;
+    return address.host() + (foreign ? "/foreign/" : "/") + histories;
+  }
+
+  boolean frozen(long now) {
+    return now < frozenUntil;
+  }
+
+  boolean loading(long now) {
+    return now < loadingUntil;
+  }
+
+  /** Whether it has been able to execute commands since then. */
+  boolean answersSince(long since) {
+    return alive && readyAt() <= since && frozenUntil <= since;
+  }
+
+  boolean startedWithoutData() {
+    return writesAtStart == 0;
+  }
+
+  /** Redis 6.2, and a master that never had a replica, then look as if the volume was lost. */
+  boolean loadedEmptySnapshotWithoutId() {
+    boolean snapshot = disk.kind != SimDisk.Kind.AOF && writesAtStart > 0;
+    return snapshot && !loadedPosition && keysLoaded == 0 && master();
+  }
+
+  /** The writes that it has, or that its next process will load. */
+  BitSet keptWrites() {
+    return alive ? data.ids() : disk.writes(data);
+  }
+
+  /** A master does not report its priority. */
+  int reportedPriority() {
+    return master() ? 100 : priority;
+  }
+
+  long reportedOffset() {
+    return master() || copying.knowsHowFar() ? data.offset : 1;
+  }
+
+  private InfoReport.Startup startup(long now) {
+    boolean appendOnly = disk.kind == SimDisk.Kind.AOF;
+    long loaded = appendOnly ? data.writes : version >= SEVEN ? keysLoaded : -1;
+    return new InfoReport.Startup(appendOnly, loaded, (now - startedAt) / 1_000);
+  }
+
+  /** When it could take orders first. */
+  long readyAt() {
+    return Math.max(startedAt, loadingUntil);
+  }
+
+  boolean master() {
+    return masterAddress == null;
+  }
+
+  /** Whether replicas get anything from it. */
+  boolean feeds() {
+    return masterAddress == null || copying.up;
+  }
+
+  void follow(NodeAddress master, Order by, long now) {
+    if (master.equals(masterAddress) || master.equals(address)) {
+      return;
+    }
+    if (masterAddress == null) {
+      copying.becomeReplica();
+    } else {
+      copying.stop(now);
+    }
+    masterAddress = master;
+    ordered(by, now);
+  }
+
+  void lead(Order by, long now) {
+    if (masterAddress != null) {
+      masterAddress = null;
+      copying.start(false);
+      data.lead(newHistory());
+      ordered(by, now);
+    }
+  }
+
+  private void ordered(Order by, long now) {
+    order = by;
+    orderedAt = now;
+  }
+
+  /** It was told whom to copy, and that is written nowhere. */
+  void forgetMaster() {
+    configured = null;
+  }
+
+  /** {@code --replicaof 127.0.0.1 1} on the command line counts more than the file. */
+  void startsAsNobodysReplica() {
+    configured = Goals.NOBODY;
+    hasFile = false;
+  }
+
+  /** {@code CONFIG REWRITE}. */
+  void rewrite() {
+    if (hasFile) {
+      configured = masterAddress;
+    }
+  }
+
+  /** A whole copy has arrived; that of a later version cannot be read. */
+  void takeCopy(SimRedis master) {
+    if (version < master.version) {
+      data.lose(root.fork(0));
+    } else {
+      data.copyAll(master.data);
+      keysLoaded = data.keys();
+      disk.received(data);
+      copying.linked(master);
+    }
+  }
+
+  @Override
+  public String toString() {
+    return address.host();
+  }
+
+  InfoReport info(List<NodeAddress> replicas, long now) {
+    boolean master = masterAddress == null;
+    expireKeys(now);
+    return new InfoReport(
+        runId,
+        master,
+        replicas,
+        masterAddress,
+        copying.up,
+        copying.transfers(now),
+        master ? 0 : copying.downSeconds(now),
+        reportedPriority(),
+        reportedOffset(),
+        true,
+        false,
+        "",
+        loading(now) ? new InfoReport.Data(data.id, 0, true) : data.info(startup(now)));
+  }
+}

@@ -1,0 +1,88 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import java.util.List;
+import java.util.Random;
+import java.util.function.BooleanSupplier;
+
+/** What a scene is played on: each thing happens at once, and time passes only where it says so. */
+final class Stage {
+  final SimWorld w;
+  final Accidents accidents;
+  final Random dice;
+
+  Stage(SimWorld world, Accidents accidents, Random dice) {
+    this.w = world;
+    this.accidents = accidents;
+    this.dice = dice;
+  }
+
+  SimRedis master() {
+    return accidents.master(w.nodes.get(w.nodeOrder.get(0)));
+  }
+
+  List<SimRedis> others(SimRedis than) {
+    return w.nodeOrder.stream().map(w.nodes::get).filter(n -> n != than).toList();
+  }
+
+  /** All are the same, feed replicas without delay, and keep their role in a file. */
+  void install(int version, SimDisk.Kind kind) {
+    for (SimRedis n : w.nodes.values()) {
+      n.version = version;
+      n.copyMillis = between(300, 500);
+      n.disk.kind = kind;
+      n.hasFile = true;
+    }
+  }
+
+  /** From {@code least} to {@code most} milliseconds. */
+  int between(int least, int most) {
+    return least + dice.nextInt(most - least + 1);
+  }
+
+  void pass(int least, int most) {
+    w.runFor(between(least, most));
+  }
+
+  /** Time passes until it is so, or for {@code longest} milliseconds. */
+  boolean await(BooleanSupplier so, long longest) {
+    long end = w.now + longest;
+    while (!so.getAsBoolean() && w.now < end) {
+      w.runFor(10);
+    }
+    return so.getAsBoolean();
+  }
+
+  void kill(SimRedis node) {
+    accidents.end(node, false);
+  }
+
+  void start(SimRedis node) {
+    accidents.start(node);
+  }
+
+  /** It is killed, and the next process finds nothing. */
+  void killWithDisk(SimRedis node) {
+    kill(node);
+    w.tell("%s loses its disk", node);
+    node.loseDisk();
+  }
+
+  void stopMonitors() {
+    w.monitors.stream().filter(m -> m.alive).forEach(w::crash);
+    w.tell("all monitors are stopped");
+  }
+
+  void startMonitors() {
+    w.monitors.forEach(accidents::start);
+  }
+
+  /** Others take the place of the monitors, without their memory. */
+  void forgetMonitors() {
+    accidents.forgetMonitors();
+  }
+
+  /** What only our monitors guarantee is not expected under Sentinel's policy. */
+  void expect(boolean holds, String what) {
+    w.invariants.check(holds || !w.audit.checks, what);
+  }
+}
