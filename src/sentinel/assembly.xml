@@ -18,14 +18,10 @@
         <include>io/github/jedisfailover/metrics/**</include>
         <include>io/github/jedisfailover/topology/**</include>
         <include>io/github/jedisfailover/internal/base/connection/**</include>
-        <include>io/github/jedisfailover/internal/monitor/core/**</include>
-        <include>io/github/jedisfailover/internal/monitor/listener/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/program/sentinel/**</include>
         <include>io/github/jedisfailover/internal/base/runtime/**</include>
-        <include>io/github/jedisfailover/internal/monitor/store/**</include>
         <include>io/github/jedisfailover/internal/base/text/**</include>
-        <include>io/github/jedisfailover/internal/monitor/wire/**</include>
       </includes>
     </fileSet>
     <fileSet>

@@ -1,0 +1,2 @@
+/** Runs pipelines and transactions. */
+package io.github.jedisfailover.internal.client.execution.batch;
