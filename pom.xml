@@ -305,6 +305,11 @@
       <artifactId>opentelemetry-sdk-testing</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
     <!-- The guestbook of the samples, and the browser that tries it. -->
     <dependency>
       <groupId>org.eclipse.jetty</groupId>
@@ -632,11 +637,8 @@
         <version>3.4.2</version>
         <configuration>
           <excludes>
-            <!-- The monitor as a process of its own; it has a jar of its own, see below. -->
-            <exclude>io/github/jedisfailover/internal/program/sentinel/**</exclude>
-            <!-- So has the command line. -->
-            <exclude>io/github/jedisfailover/internal/program/cli/**</exclude>
-            <exclude>io/github/jedisfailover/internal/program/doctor/**</exclude>
+            <!-- The standalone monitor and the command line have their own jars. -->
+            <exclude>io/github/jedisfailover/internal/program/**</exclude>
             <!-- Has written its file. -->
             <exclude>io/github/jedisfailover/integration/spring/PropertiesForEditors.class</exclude>
           </excludes>
@@ -695,6 +697,19 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-antrun-plugin</artifactId>
         <version>3.1.0</version>
+        <dependencies>
+          <!-- For the null check in src/lint/lint.xml. Later versions of Error Prone do not run on Java 17. -->
+          <dependency>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_core</artifactId>
+            <version>2.42.0</version>
+          </dependency>
+          <dependency>
+            <groupId>com.uber.nullaway</groupId>
+            <artifactId>nullaway</artifactId>
+            <version>0.14.4</version>
+          </dependency>
+        </dependencies>
         <executions>
           <execution>
             <!-- Names, types and texts of the Spring properties, out of the table of settings. -->

@@ -1,9 +1,12 @@
 package io.github.jedisfailover.config;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The consistency of reads under a policy that allows both the master and replicas. Reads with
  * {@link ReadFrom#REPLICA} are eventually consistent outside a session.
  */
+@NullMarked
 public enum Consistency {
   /**
    * Read-your-writes consistency within one JVM. A read sees at least the master's state at the

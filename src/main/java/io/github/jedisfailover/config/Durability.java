@@ -1,6 +1,9 @@
 package io.github.jedisfailover.config;
 
+import org.jspecify.annotations.NullMarked;
+
 /** Which failures an acknowledged write survives. */
+@NullMarked
 public enum Durability {
   /** Replication is asynchronous, as in plain Redis. A failover can lose the most recent writes. */
   ASYNC,

@@ -1,9 +1,12 @@
 package io.github.jedisfailover.config;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Whether short commands of many callers are multiplexed over one connection per node, in addition
  * to the node's pool.
  */
+@NullMarked
 public enum SharedConnections {
   /** Each call borrows a connection from the pool. */
   OFF,

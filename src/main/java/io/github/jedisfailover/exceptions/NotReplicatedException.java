@@ -1,11 +1,14 @@
 package io.github.jedisfailover.exceptions;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The master applied the command, but too few replicas acknowledged it in time. The write is lost
  * if the master fails before it has been replicated. Only calls with {@link
  * io.github.jedisfailover.config.Durability#REPLICATED} throw this exception, and the client does
  * not retry them.
  */
+@NullMarked
 public class NotReplicatedException extends OutcomeUnknownException {
   private static final long serialVersionUID = 1L;
 

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.exceptions;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * All pooled connections to a healthy node were in use, and none became free within the pool's
  * {@code maxWait}. The command was not sent. Raise {@code maxTotal}, or hold connections for a
  * shorter time.
  */
+@NullMarked
 public class PoolExhaustedException extends NotAppliedException {
   private static final long serialVersionUID = 1L;
 

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.metrics;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** Describes one metric of the library, so that a metrics integration can register it. */
+@NullMarked
 public interface MeterDefinition {
   /** The type of a metric. */
   enum Kind {

@@ -7,12 +7,14 @@ import java.net.StandardProtocolFamily;
 import java.nio.channels.DatagramChannel;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Port numbers that this JVM keeps from all others that use the kit on this machine, also while a
  * server that was killed is away. A claim is the UDP port of that number, held open: servers and
  * monitors use TCP. It ends with the JVM, however that ends, and leaves no file. Thread-safe.
  */
+@NullMarked
 final class PortClaims {
   private static final Map<Integer, DatagramChannel> HELD = new ConcurrentHashMap<>();
 

@@ -1,10 +1,12 @@
 package io.github.jedisfailover.topology;
 
 import java.util.StringJoiner;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One text for each IPv6 address. Java writes {@code 0:0:0:0:0:0:0:1} where Redis says {@code ::1}.
  */
+@NullMarked
 final class Ipv6Text {
   private static final int GROUPS = 8;
   private static final int HEX = 16;

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.topology;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * The time for which it is certain that no other master has been promoted. Clients use the lease to
  * fence writes against split brain. Implementations are thread-safe.
@@ -27,6 +29,7 @@ package io.github.jedisfailover.topology;
  * <p>A Redis Sentinel also continues a failover after its quorum can reach the master again. With
  * Redis Sentinels, a lease can therefore outlast a promotion by {@code downAfter}.
  */
+@NullMarked
 public interface MasterLease {
   /** The lease of a topology source that cannot provide one. */
   MasterLease NONE = () -> Long.MIN_VALUE;

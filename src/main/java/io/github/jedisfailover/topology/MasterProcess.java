@@ -1,6 +1,7 @@
 package io.github.jedisfailover.topology;
 
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The server processes that clients may use as the master. A server that restarts at the master's
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param runIds the {@code run_id} from {@code INFO server} of each accepted process; if processes
  *     are checked and the set is empty, clients send nothing and wait for a newer snapshot
  */
+@NullMarked
 public record MasterProcess(boolean judged, Set<String> runIds) {
   /** Processes are not checked: clients use any process at the master's address. */
   public static final MasterProcess ANY = new MasterProcess(false, Set.of());

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.topology;
 
 import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The durability guarantee that the monitors give for writes that replicas have acknowledged.
@@ -10,6 +11,7 @@ import java.util.Objects;
  * @param obstacle why the guarantee does not hold at the moment, as text for messages; empty if it
  *     holds
  */
+@NullMarked
 public record WritePromise(int copies, String obstacle) {
   /**
    * No guarantee: the monitors promote a replica without regard to acknowledgements. A replicated

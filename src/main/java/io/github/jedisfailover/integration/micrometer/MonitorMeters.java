@@ -5,8 +5,10 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.NullMarked;
 
 /** The meters of one monitor, and all that need no code of their own. Thread-safe. */
+@NullMarked
 class MonitorMeters implements FailoverMetrics {
   private final Meters meters;
 

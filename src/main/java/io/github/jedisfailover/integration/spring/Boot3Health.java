@@ -8,10 +8,12 @@ import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /** Clients as indicators of Spring Boot 3, whose types for health are gone in Boot 4: by name. */
+@NullMarked
 final class Boot3Health {
   static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
   private static final String PACKAGE = "org.springframework.boot.actuate.health.";

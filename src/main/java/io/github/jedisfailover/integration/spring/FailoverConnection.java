@@ -6,6 +6,7 @@ import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Properties;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.data.redis.connection.RedisServerCommands;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
 import redis.clients.jedis.AbstractPipeline;
@@ -19,6 +20,7 @@ import redis.clients.jedis.UnifiedJedis;
  * <p>The client may speak RESP3. Jedis reads its replies by the protocol; those that it leaves as
  * they come have the form of RESP2 here, since Spring Data and its users expect it.
  */
+@NullMarked
 final class FailoverConnection extends JedisConnection {
   private boolean holds;
   private boolean closed;

@@ -10,6 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -25,6 +26,7 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
  * <p>Boot's check for unbound properties skips environment variables and system properties, because
  * other programs use them too. This class checks those two sources and knows the other users.
  */
+@NullMarked
 record GivenProperty(String name, EnumerablePropertySource<?> source) {
   private static final Pattern PREFIX = Pattern.compile("(?i)^jedis[-_]?failover[._]");
   private static final Pattern INDEX = Pattern.compile("[_.\\[](\\d+)[_\\]]?$");

@@ -3,8 +3,10 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.health.HealthReport;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /** A report as the health endpoint shows it. */
+@NullMarked
 final class HealthDetails {
   private HealthDetails() {}
 

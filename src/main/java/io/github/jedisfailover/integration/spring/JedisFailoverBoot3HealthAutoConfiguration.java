@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
@@ -23,6 +24,7 @@ import org.springframework.core.env.MapPropertySource;
 @ConditionalOnExpression(
     "${management.health.jedis-failover.enabled:${management.health.defaults.enabled:true}}")
 @ConditionalOnBean(RedisFailoverClient.class)
+@NullMarked
 public final class JedisFailoverBoot3HealthAutoConfiguration {
   private static final String NAME = "jedisFailoverHealthContributor";
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
@@ -28,6 +29,7 @@ import org.springframework.util.ClassUtils;
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnClass(value = RedisCacheManager.class, name = JedisVersion.MARKER)
 @ConditionalOnBean(JedisFailoverProperties.class)
+@NullMarked
 public final class JedisFailoverCacheAutoConfiguration {
   private static final String NAME = "jedisFailoverCacheReads";
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -9,6 +10,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /** Left from before, or out of a guide: Spring Boot takes Lettuce by default. */
+@NullMarked
 final class LettuceSettings {
   private static final String PREFIX = "spring.data.redis.lettuce";
   private static final Logger log = LoggerFactory.getLogger(LettuceSettings.class);

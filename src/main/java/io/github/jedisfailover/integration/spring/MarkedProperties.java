@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
@@ -11,6 +12,7 @@ import org.springframework.core.env.Environment;
  * Spring Boot takes the mark for a part of the first name: that setting would be missing without a
  * word. Of UTF-16 it finds the names, and values with a zero after each character.
  */
+@NullMarked
 final class MarkedProperties {
   /** As it is read: a properties file has one {@code char} per byte. */
   private static final String MARK = "\u00EF\u00BB\u00BF";

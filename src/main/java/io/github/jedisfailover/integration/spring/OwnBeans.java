@@ -3,11 +3,13 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.EmbeddedMonitor;
 import io.github.jedisfailover.RedisFailover;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.Pool;
 
 /** Finds the beans by which an application configures its Redis connection itself. */
+@NullMarked
 final class OwnBeans {
   private OwnBeans() {}
 

@@ -10,12 +10,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.boot.json.JsonWriter;
 
 /**
  * Writes {@code spring-configuration-metadata.json}, from which editors know the properties. Run by
  * the build; not in the library's jar.
  */
+@NullMarked
 final class PropertiesForEditors {
   /** What is otherwise with Spring than the table of settings says. */
   private static final Map<String, String> WITH_SPRING =

@@ -1,11 +1,13 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
 /** Takes commands whose replies nobody converts into another pipeline. */
+@NullMarked
 final class RawPipeline extends AbstractPipeline {
   private final AbstractPipeline pipeline;
 

@@ -2,11 +2,13 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
 /** Takes commands whose replies nobody converts into another transaction. */
+@NullMarked
 final class RawTransaction extends AbstractTransaction {
   private final AbstractTransaction transaction;
 

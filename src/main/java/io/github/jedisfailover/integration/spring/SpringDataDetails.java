@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.util.ClassUtils;
@@ -14,6 +15,7 @@ import org.springframework.util.ReflectionUtils;
  * @param database {@code null} if it is not known
  * @param tls {@code null} for none
  */
+@NullMarked
 record SpringDataDetails(String username, String password, Integer database, SslBundle tls) {
   private static final List<String> TYPES =
       List.of(

@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -21,6 +22,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBooleanProperty(name = "jedis-failover.enabled", matchIfMissing = true)
 @ConditionalOnClass(name = JedisVersion.MARKER)
 @ConditionalOnMissingBean(JedisFailoverProperties.class)
+@NullMarked
 final class UnusedSettingsAutoConfiguration {
   /** Spring Boot calls this constructor. */
   UnusedSettingsAutoConfiguration() {}

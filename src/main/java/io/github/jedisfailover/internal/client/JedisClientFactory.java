@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Clients of Jedis' own over our machinery, each where the release of Jedis has it. */
+@NullMarked
 public final class JedisClientFactory {
   private JedisClientFactory() {}
 

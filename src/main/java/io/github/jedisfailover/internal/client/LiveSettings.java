@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -21,6 +22,7 @@ import redis.clients.jedis.JedisClientConfig;
  * The configuration in force of one client, and how it is changed: one change after the other, put
  * into force, logged and told to listeners before it returns. Thread-safe.
  */
+@NullMarked
 public final class LiveSettings {
   private static final Logger log =
       LoggerFactory.getLogger("io.github.jedisfailover.RedisFailover");

@@ -15,9 +15,11 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Waits until a new client has a usable master, or throws an exception that names the cause. */
+@NullMarked
 final class Startup {
   private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
 

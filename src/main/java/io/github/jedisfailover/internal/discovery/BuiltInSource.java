@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.discovery;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** What a source can do besides unless it is the application's own. */
+@NullMarked
 public interface BuiltInSource extends TopologySource {
   /** What was said last. Quick, without I/O; thread-safe. */
   Opinions opinions();

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.discovery;
 
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.DefaultRedisCredentialsProvider;
@@ -12,6 +13,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Users of a {@code JedisPool} may log in on each object that they borrow. A pool without a login
  * of its own cannot ask the nodes who is the master: it has to believe those who tell.
  */
+@NullMarked
 public final class LateLogin {
   private static final Supplier<RedisCredentials> NONE =
       () -> new DefaultRedisCredentials(null, (CharSequence) null);

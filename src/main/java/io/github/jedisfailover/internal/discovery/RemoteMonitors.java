@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -11,6 +12,7 @@ import redis.clients.jedis.JedisClientConfig;
  * @param login credentials, TLS and address mapping
  * @param embedded whether they were configured as {@code monitors} and not as {@code sentinels}
  */
+@NullMarked
 public record RemoteMonitors(
     List<NodeAddress> addresses, JedisClientConfig login, boolean embedded) {
   /** For a client that finds the master by itself. */

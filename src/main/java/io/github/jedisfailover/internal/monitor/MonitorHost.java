@@ -5,11 +5,13 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import java.io.IOException;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What a monitor is part of: an application, or a process of its own. Called on the core's thread,
  * so it never waits for others.
  */
+@NullMarked
 public interface MonitorHost {
   /** This monitor's identity. */
   String myId();

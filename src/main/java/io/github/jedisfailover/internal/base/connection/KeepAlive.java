@@ -4,8 +4,10 @@ import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketOption;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /** TCP keep-alive with the timing of Redis' {@code tcp-keepalive}. */
+@NullMarked
 public final class KeepAlive {
   private static final int PROBES = 3;
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.base.connection;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
@@ -11,6 +12,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * One question that is asked again and again over one connection. Who cannot be reached is left out
  * for some rounds: each time costs the others a quarter of a second. Used by one thread.
  */
+@NullMarked
 public final class KeptConnection<T> implements AutoCloseable {
   private static final int PATIENCE_MILLIS = 250;
   private static final int ROUNDS_LEFT_OUT = 5;

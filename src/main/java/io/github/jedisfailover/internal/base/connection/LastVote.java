@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.base.connection;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 
@@ -13,6 +14,7 @@ import redis.clients.jedis.Protocol.Command;
  * @param leader identity of the one that got the vote, or {@code *}: nobody, or it has forgotten
  * @param epoch of that vote
  */
+@NullMarked
 public record LastVote(String leader, long epoch) {
   private static final String NOBODY = "0".repeat(40);
 

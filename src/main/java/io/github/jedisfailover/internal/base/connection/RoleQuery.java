@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -9,6 +10,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * A node's own word of its role. An application's user often may not run ROLE and INFO, which Redis
  * counts among the dangerous commands; a greeting tells the role too.
  */
+@NullMarked
 public final class RoleQuery {
   private RoleQuery() {}
 

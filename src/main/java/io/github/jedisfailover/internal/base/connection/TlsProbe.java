@@ -9,6 +9,7 @@ import java.security.cert.CertificateException;
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.HostAndPortMapper;
 import redis.clients.jedis.JedisClientConfig;
@@ -18,6 +19,7 @@ import redis.clients.jedis.JedisClientConfig;
  * like a timeout or a reset connection. A probe never sends credentials, and it returns {@code
  * true} only if the server's reply proves the mismatch.
  */
+@NullMarked
 public final class TlsProbe {
   private static final int TIMEOUT_MILLIS = 250;
 

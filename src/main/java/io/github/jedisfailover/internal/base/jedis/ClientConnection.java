@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -19,6 +20,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
  * INFO}. The first one that needs a connection, since more follow that belong to it, borrows one of
  * the master, and all that come after it go there too.
  */
+@NullMarked
 final class ClientConnection extends Connection {
   /**
    * Others belong to them, or they change or end the connection; the pool knows whom it can lend it

@@ -5,12 +5,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandObject;
 
 /**
  * From Jedis 8 on a command may bring code along that prepares its connection. Jedis tells nobody
  * outside of its package.
  */
+@NullMarked
 public final class CommandHooks {
   private static final boolean EXIST =
       Stream.of(CommandObject.class.getMethods())

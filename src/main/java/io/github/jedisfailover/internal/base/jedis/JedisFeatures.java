@@ -1,11 +1,13 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 
 /** What came with Jedis 8, and what stands for it before. */
+@NullMarked
 public final class JedisFeatures {
   private static final boolean EIGHT = isThere("redis.clients.jedis.commands.ArrayCommands");
 

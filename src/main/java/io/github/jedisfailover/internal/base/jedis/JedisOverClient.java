@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.BinaryJedisPubSub;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
@@ -13,6 +14,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * 4.0. Single commands and subscriptions are the client's; a pipeline, a transaction and what is
  * watched have one connection of the master until this object is closed. Not thread-safe.
  */
+@NullMarked
 public final class JedisOverClient extends Jedis {
   private final UnifiedJedis client;
 

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
@@ -17,6 +18,7 @@ import redis.clients.jedis.util.KeyValue;
  * Replies that Jedis leaves as they came, in the form that RESP2 gives them: Spring Data, and what
  * applications do with {@code execute(..)}, know no other. A reply of RESP2 stays as it is.
  */
+@NullMarked
 public final class Resp2Replies {
   /** Their pairs stand one after the other in RESP2. */
   private static final Set<String> FLAT_PAIRS =

@@ -2,11 +2,13 @@ package io.github.jedisfailover.internal.base.runtime;
 
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Calls the application's ports for figures. What they throw is said once a minute: it must not
  * cost a call its result, or a pool a connection. Thread-safe.
  */
+@NullMarked
 public final class CallbackGuard {
   private static final Log log = Log.of(CallbackGuard.class);
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.runtime;
 
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
@@ -11,6 +12,7 @@ import org.slf4j.MDC;
  * JVM, in the order in which they were said. Patterns and a last argument that is an exception are
  * SLF4J's. Thread-safe.
  */
+@NullMarked
 public final class Log {
   /** A line that is written so much later than it was said tells it. */
   private static final long LATE_MILLIS = 1_000;

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.internal.base.runtime;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Lets this module read its optional dependencies. Build tools leave them on the class path, which
  * a named module does not read. The descriptor cannot name JUnit, because Surefire would then move
  * a part of JUnit to the module path and fail.
  */
+@NullMarked
 public final class OptionalModules {
   private OptionalModules() {}
 

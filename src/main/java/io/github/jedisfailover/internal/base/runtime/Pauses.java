@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.base.runtime;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Allows for pauses of this JVM, such as a long garbage collection or a throttled container. A
  * timeout that expired during a pause says nothing about the server, whose reply may have arrived.
  */
+@NullMarked
 public final class Pauses {
   /** A timer that fires later than this was delayed by a pause. */
   private static final long LATE_NANOS = 10_000_000;

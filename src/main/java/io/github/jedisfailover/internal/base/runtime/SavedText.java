@@ -5,11 +5,13 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Text files as people and their editors save them: with a byte-order mark or without, in UTF-8 or
  * UTF-16. What a file says is the same in each.
  */
+@NullMarked
 public final class SavedText {
   private static final char MARK = '\uFEFF';
   private static final int LOW_BYTE = 0xFF;

@@ -8,12 +8,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One thread of the whole JVM that does, in order, what others must not wait for. It lives as long
  * as there is a client or monitor: it would hold the classes of an application that was taken down.
  * Thread-safe.
  */
+@NullMarked
 final class SharedThread {
   private static final int CAPACITY = 10_000;
 

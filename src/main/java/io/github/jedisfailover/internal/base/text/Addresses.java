@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.base.text;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** Parses the addresses in settings, where the port is optional. */
+@NullMarked
 public final class Addresses {
   private static final int REDIS_PORT = 6379;
   private static final int SENTINEL_PORT = 26379;

@@ -1,6 +1,9 @@
 package io.github.jedisfailover.internal.base.text;
 
+import org.jspecify.annotations.NullMarked;
+
 /** Expands a leading {@code ~} in a path setting, which no shell has done for a file or a URI. */
+@NullMarked
 public final class HomeDirectory {
   private HomeDirectory() {}
 

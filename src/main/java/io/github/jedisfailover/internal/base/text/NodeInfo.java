@@ -10,12 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What a Redis server says of itself in a reply to {@code INFO}, or in a section of it. Each field
  * that is read has its method here and nowhere else. What is missing or unreadable is empty: what
  * to make of that, the readers decide.
  */
+@NullMarked
 public final class NodeInfo {
   public static final NodeInfo NONE = parse("");
 

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /** One value out of what a stranger wrote; empty if it cannot be one. */
+@NullMarked
 public final class Parsed {
   private static final Pattern DURATION =
       Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?) *(ns|us|ms|s|m|h|d)", Pattern.CASE_INSENSITIVE);

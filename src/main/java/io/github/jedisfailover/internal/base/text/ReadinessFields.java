@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.base.text;
 
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What would go wrong in the next failover, as a monitor tells it in fields of {@code SENTINEL
  * MASTER}, which are there only if there is something to tell. Each remark is two sentences: what
  * is the case, and what mends it.
  */
+@NullMarked
 public final class ReadinessFields {
   /** What prevents a failover. */
   public static final String OBSTACLES = "failover-obstacles";

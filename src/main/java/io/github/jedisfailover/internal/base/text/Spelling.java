@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.base.text;
 
 import java.util.Locale;
+import org.jspecify.annotations.NullMarked;
 
 /** Compares the names and keywords of settings regardless of case, hyphens and underscores. */
+@NullMarked
 public final class Spelling {
   private Spelling() {}
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.client.lag.Proofs.Standing;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The replicas of a master that is gone, as each of them said after that. Once all have, one that
@@ -11,6 +12,7 @@ import java.util.Map;
  *
  * @param number how many replicas there are
  */
+@NullMarked
 record MasterlessReplicas(int number, Map<NodeAddress, Standing> told) {
   static final MasterlessReplicas NONE = new MasterlessReplicas(0, Map.of());
 

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.lag;
 
 import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
 
 /** What the next master shows of a write whose master was lost before it could confirm it. */
+@NullMarked
 public enum WriteOutcome {
   /** The next master has it. */
   KEPT,

@@ -9,8 +9,10 @@ import io.github.jedisfailover.metrics.PoolMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.NullMarked;
 
 /** The application's port for one client's figures; never throws. */
+@NullMarked
 final class GuardedMetrics implements FailoverMetrics {
   private final FailoverMetrics port;
   private final CallbackGuard guard;

@@ -5,12 +5,14 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What people are told of a group's master, and when; pure. What was over before anybody could have
  * looked is left out, and what belongs together is told once, when all of it is known. Times are in
  * milliseconds. Not thread-safe.
  */
+@NullMarked
 final class MasterLogRule {
   /** A master that is gone for less is no news, nor are writes that waited for less. */
   static final long AWAY = 500;

@@ -6,12 +6,14 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What people are told of a group's replicas, and when; pure. A restart is one line, or none if it
  * was quick. While the master is away, or has just changed, they are without a link because of
  * that. Times are in milliseconds. Not thread-safe.
  */
+@NullMarked
 final class ReplicaLogRule {
   /** One that is gone for less is no news. */
   static final long BLINK = 1_000;

@@ -9,12 +9,14 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Writes into the log what happens to one group, for people who have never seen the library. Never
  * waits; what is told later has a thread, which lives only as long as there is something to tell.
  * Thread-safe.
  */
+@NullMarked
 public final class TopologyLog {
   private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
   private static final long LOOK_MILLIS = 250;

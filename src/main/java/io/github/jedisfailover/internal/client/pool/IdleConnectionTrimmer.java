@@ -5,6 +5,7 @@ import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultEvictionPolicy;
 import org.apache.commons.pool2.impl.EvictionConfig;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /**
@@ -12,6 +13,7 @@ import redis.clients.jedis.Connection;
  * take turns among the replicas, so with many threads each pool has more of them at one moment and
  * less at the next: Commons Pool would close the surplus and open it again all the time.
  */
+@NullMarked
 final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
   private static final Duration PERIOD = Duration.ofSeconds(30);
   private static final Duration UNUSED = Duration.ofSeconds(1);

@@ -5,11 +5,13 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.Resp3PairReplies;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 
 /** What whoever has borrowed a connection from a {@link NodePool} can ask of it beside Jedis. */
+@NullMarked
 public final class LentConnection {
   private LentConnection() {}
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -10,6 +11,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Whether a node is there although none of its connections comes back: then its callers hold them,
  * and not the node. It is asked on a connection of its own, by one of many callers. Thread-safe.
  */
+@NullMarked
 final class LivenessCheck {
   private static final int PATIENCE_MILLIS = 250;
   private static final long GOOD_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -8,8 +8,10 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
+import org.jspecify.annotations.NullMarked;
 
 /** What the shared connections of one client have in common. Thread-safe. */
+@NullMarked
 public final class Multiplexing {
   private static final int PLACES = 4_096;
   private static final long LARGE_NANOS = 600_000_000_000L;

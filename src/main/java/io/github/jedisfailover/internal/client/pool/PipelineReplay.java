@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.pool;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /** Runs in order what another master has refused since it is none any more. */
+@NullMarked
 public interface PipelineReplay {
   /**
    * Runs those that had no effect, or throws.

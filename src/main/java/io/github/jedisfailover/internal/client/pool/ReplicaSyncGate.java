@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -9,6 +10,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * replica that was promoted goes on serving until its pool is retired: it is the process that had a
  * copy before. Thread-safe.
  */
+@NullMarked
 final class ReplicaSyncGate {
   /** Run id; empty before the first, or if the user may not ask. */
   private volatile String holder = "";

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.MasterProcess;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -10,6 +11,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * meets such a process is enough: the others fail without connecting, until there is news.
  * Thread-safe.
  */
+@NullMarked
 final class RunIdGate {
   private volatile MasterProcess usable = MasterProcess.ANY;
   private volatile MasterProcess refusing; // the word by which another process was refused

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -17,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * meanwhile they borrow from the pool, which also finds out and tells why a node cannot be reached.
  * One that is in any doubt is replaced, also for a new token. Thread-safe.
  */
+@NullMarked
 final class SharedSlot {
   private static final Log log = Log.of(SharedSlot.class);
 

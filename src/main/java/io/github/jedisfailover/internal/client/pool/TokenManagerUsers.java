@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.authentication.AuthXManager;
 
 /**
@@ -14,6 +15,7 @@ import redis.clients.jedis.authentication.AuthXManager;
  * so it ends with the last client that uses it, and only if a client had to start it: the
  * application may have others that need it.
  */
+@NullMarked
 public final class TokenManagerUsers {
   private static final ReentrantLock LOCK = new ReentrantLock();
   private static final Map<AuthXManager, TokenManagerUsers> USED =

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.routing;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
@@ -9,6 +10,7 @@ import redis.clients.jedis.Protocol.Command;
  * Writes that a master tells its replicas of whatever it finds, unless it answers with an error.
  * All others may change nothing, and then leave no trace that a copy could be known by.
  */
+@NullMarked
 public final class AlwaysReplicatedWrites {
   private static final Set<Command> ALWAYS =
       EnumSet.of(

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.SideEffect;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -12,6 +13,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * Commands whose replies can turn out wrong when their master is lost: they change the data, or
  * tell why they did not. Thread-safe.
  */
+@NullMarked
 public final class DataWrites {
   /**
    * Are about the server or the connection, or reach whoever listens now. {@code EXEC} is as good

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /** Reads that run code or work through many keys, and so often keep a healthy node busy. */
+@NullMarked
 public final class ExpensiveReads {
   private static final Set<String> NAMES =
       Set.of(

@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.client.routing;
 
 import io.github.jedisfailover.config.SideEffect;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
  * Commands whose effects may outlast the data of their master. Such a command has had an effect
  * even if the next master lacks its writes, or if a replica ran it.
  */
+@NullMarked
 public final class ExternalEffects {
   private static final Set<String> MESSAGES = Set.of("PUBLISH", "SPUBLISH");
 

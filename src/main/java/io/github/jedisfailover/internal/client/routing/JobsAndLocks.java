@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.args.Rawable;
@@ -10,6 +11,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * Commands whose reply lets the caller act on what others have done before: a job from a queue, or
  * a lock. It may have another thread do so.
  */
+@NullMarked
 public final class JobsAndLocks {
   private static final Set<String> NAMES =
       Set.of("XREAD", "XCLAIM", "XAUTOCLAIM", "GETDEL", "HGETDEL", "SETNX");

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.args.Rawable;
 
 /** Numbers that stand for keys: the same for a key as text and as bytes. */
+@NullMarked
 public final class KeyHashes {
   private static final int FACTOR = 31; // as String.hashCode
 

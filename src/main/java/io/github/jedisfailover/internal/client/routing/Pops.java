@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.client.routing;
 
 import java.util.Collection;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /** Commands that take elements from a queue, and change nothing if the queue is empty. */
+@NullMarked
 public final class Pops {
   private static final Set<String> IMMEDIATE =
       Set.of(

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.routing;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
@@ -9,6 +10,7 @@ import redis.clients.jedis.Protocol.Command;
  * Reads that look at one place of a key, however large it is: if one of them takes long, something
  * else keeps the node busy. All others may themselves be what does.
  */
+@NullMarked
 public final class QuickReads {
   private static final Set<Command> QUICK =
       EnumSet.of(

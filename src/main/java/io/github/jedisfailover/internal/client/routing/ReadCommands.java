@@ -1,12 +1,14 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
  * What Redis and its modules mark as read-only. A table of our own: Jedis has one since 7.1 only,
  * and marks it as internal. A look-up allocates, so it is never done per call of a known command.
  */
+@NullMarked
 final class ReadCommands {
   /** A word of a command with sub-commands stands behind a bar. */
   private static final Set<String> NAMES =

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.routing;
 
 import java.util.EnumSet;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -10,6 +11,7 @@ import redis.clients.jedis.args.Rawable;
  * How long a write is in the stream from a master to its replicas: as it was sent, if it changes
  * anything. Others are written there in another form.
  */
+@NullMarked
 public final class ReplicationStreamSize {
   private static final Set<Command> AS_SENT =
       EnumSet.of(

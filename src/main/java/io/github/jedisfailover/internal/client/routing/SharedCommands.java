@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -9,6 +10,7 @@ import redis.clients.jedis.args.Rawable;
  * What may share a connection with the calls of others, whose replies wait behind its own: commands
  * that leave nothing on the connection, do not wait, and answer with no more values than they name.
  */
+@NullMarked
 public final class SharedCommands {
   /** Of a whole command. */
   public static final int MOST_BYTES = 8 << 10;

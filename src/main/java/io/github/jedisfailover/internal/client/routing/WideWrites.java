@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.routing;
 
 import io.github.jedisfailover.config.SideEffect;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
@@ -8,6 +9,7 @@ import redis.clients.jedis.Protocol.Command;
  * Writes that can change the result of any read, because their arguments do not say what they
  * change: {@code FLUSHDB}, {@code FUNCTION LOAD}, a script without keys, a search index.
  */
+@NullMarked
 public final class WideWrites {
   private WideWrites() {}
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.subscription;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
@@ -7,6 +8,7 @@ import redis.clients.jedis.Protocol.Command;
  * Channels on which a replica does not say all that the master does: only the master publishes that
  * a key has expired or was evicted.
  */
+@NullMarked
 final class MasterOnlyChannels {
   private static final String EVENTS = "__key";
 

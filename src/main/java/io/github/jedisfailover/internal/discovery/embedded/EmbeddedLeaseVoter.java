@@ -9,12 +9,14 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One of the voters that the voter of this JVM votes with, itself included. Which of them it is
  * itself is known once it runs; it is not connected to, since a host behind NAT cannot reach its
  * own address.
  */
+@NullMarked
 public final class EmbeddedLeaseVoter implements LeaseVoter {
   /** A core that stands still grants nothing. */
   private static final Duration LIMIT = Duration.ofSeconds(1);

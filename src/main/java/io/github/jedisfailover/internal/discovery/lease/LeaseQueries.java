@@ -10,6 +10,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 
@@ -17,6 +18,7 @@ import redis.clients.jedis.Protocol.Command;
  * What a voter is asked for its word, in one turn of the network, and what its replies say. All of
  * it any Sentinel answers.
  */
+@NullMarked
 final class LeaseQueries {
   private LeaseQueries() {}
 

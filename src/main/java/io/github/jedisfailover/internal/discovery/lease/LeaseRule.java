@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Until when no failover can replace a master; pure.
@@ -18,6 +19,7 @@ import java.util.concurrent.TimeUnit;
  * <p>A failover that has begun already shows in a vote: whoever leads it got one from each
  * majority.
  */
+@NullMarked
 final class LeaseRule {
   /**
    * Whoever was voted for and is not heard of leads no more: so long an election takes at most, as

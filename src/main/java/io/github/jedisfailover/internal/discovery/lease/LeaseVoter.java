@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.discovery.lease;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** One voter that can be asked for its word. Used by one thread, but for {@link #close()}. */
+@NullMarked
 public interface LeaseVoter extends AutoCloseable {
   /**
    * @param master whose voters' last votes are of interest

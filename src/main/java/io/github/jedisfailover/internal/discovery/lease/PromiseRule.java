@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Combines what the voters promise for replicated writes. Pure. Any voter may lead the next
@@ -14,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  * <p>The promise depends on the voters' settings and not on their health. It therefore stays as it
  * was while no voter answers, or while a restarted voter has not heard the others yet.
  */
+@NullMarked
 public final class PromiseRule {
   /** Before any voter has answered. */
   static final WritePromise UNHEARD =

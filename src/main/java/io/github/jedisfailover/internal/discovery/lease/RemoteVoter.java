@@ -5,11 +5,13 @@ import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** A voter of another JVM, or a Redis Sentinel, over a connection that is kept while it is used. */
+@NullMarked
 public final class RemoteVoter implements LeaseVoter {
   private static final int TIMEOUT_MILLIS = 1_000;
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.discovery.lease;
 
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One answer of a voter; times in nanoseconds of one clock. Pure.
@@ -9,6 +10,7 @@ import java.util.concurrent.TimeUnit;
  * @param answeredAt when the answer was there
  * @param votedBy since when the voter is known to have given its last vote
  */
+@NullMarked
 record TimedVoterStatus(VoterStatus word, long askedAt, long answeredAt, long votedBy) {
   /**
    * @param before the same voter's last answer; {@code null} if this is its first

@@ -19,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -27,6 +28,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * thread of its own; once nobody has wanted to know for a minute, they are left in peace.
  * Thread-safe.
  */
+@NullMarked
 public final class VoterLease implements MasterLease, AutoCloseable {
   private static final Log log = Log.of(VoterLease.class);
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.lease;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What a voter says of a group at one moment, as far as it tells when another master can be
@@ -21,6 +22,7 @@ import java.util.List;
  * @param promise of writes that replicas have confirmed; a Sentinel makes none
  * @param waitsForReplicas whether it promotes only after it has detached enough replicas
  */
+@NullMarked
 public record VoterStatus(
     NodeAddress master,
     List<String> flags,

@@ -10,8 +10,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** What follows from the votes of an election, before anybody tells its outcome; pure. */
+@NullMarked
 final class ElectionRule {
   private ElectionRule() {}
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -28,6 +29,7 @@ import redis.clients.jedis.JedisClientConfig;
  * them have elected a leader, the replicas are asked until one of them leads. Monitors of ours tell
  * at once, and of the new master's process too: they are waited for. Thread-safe.
  */
+@NullMarked
 final class ElectionWatch implements VoterEvents.Watcher {
   /** From the first voter that calls the master down to the election. */
   private static final long ELECTION_MILLIS = 3_000;

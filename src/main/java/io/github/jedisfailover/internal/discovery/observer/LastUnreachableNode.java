@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.discovery.observer;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /** Which node did not answer last, and why; for people. Thread-safe. */
+@NullMarked
 final class LastUnreachableNode {
   /** While callers wait it is asked more often. */
   private static final long FRESH_MILLIS = 5_000;

@@ -6,12 +6,14 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Tries the configured database at startup. No other connection selects it before the first call.
  */
+@NullMarked
 public final class DatabaseCheck {
   private static final int TIMEOUT_MILLIS = 1_000;
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
@@ -23,6 +24,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Queries a node or a monitor with the client's settings and diagnoses the reply. Thread-safe. */
+@NullMarked
 final class ServerCheck implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 1_000;
 

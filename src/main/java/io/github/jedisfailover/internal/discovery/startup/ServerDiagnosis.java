@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.startup;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -12,6 +13,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param failure {@code null} if no exception was thrown
  * @param identities the run ID of a node, or the run IDs of the masters that a monitor watches
  */
+@NullMarked
 record ServerDiagnosis(
     NodeAddress server,
     State state,

@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
@@ -22,6 +23,7 @@ import redis.clients.jedis.JedisClientConfig;
  * so that the exception can name the cause. Each server has its own thread, because a server that
  * hangs must not delay the others. Thread-safe.
  */
+@NullMarked
 public final class StartupChecks implements AutoCloseable {
   private static final long PERIOD_MILLIS = 1_000;
 

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -17,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * <p>Waiting can help unless the servers' replies prove a wrong setting: a client may start before
  * its monitors and nodes, and a monitor can be given another group later.
  */
+@NullMarked
 public final class StartupDiagnosis {
   private final RemoteMonitors remote;
   private final List<ServerDiagnosis> monitors;

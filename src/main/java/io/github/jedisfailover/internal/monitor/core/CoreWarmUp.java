@@ -20,12 +20,14 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A failover that happens nowhere: three monitors and three nodes, all made up, and a master that
  * ends. A JVM is slow with code that it has never run, and the first real failover would be such a
  * moment. Nothing leaves this class, and time passes in its script only.
  */
+@NullMarked
 public final class CoreWarmUp {
   private static final String GROUP = "rehearsal";
   private static final List<NodeAddress> VOTERS = addresses(26_379);

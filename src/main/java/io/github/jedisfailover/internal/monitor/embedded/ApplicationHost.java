@@ -41,11 +41,13 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The application as the host of its monitor: its address, state directory, groups and listeners.
  * Opened in one go and closed in one go, by one thread each.
  */
+@NullMarked
 final class ApplicationHost implements MonitorHost, AutoCloseable {
   /** Shorter than Redis' 300 s, because each dead connection holds a thread of the application. */
   private static final int KEEP_ALIVE_SECONDS = 60;

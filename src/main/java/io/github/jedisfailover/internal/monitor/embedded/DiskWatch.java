@@ -6,11 +6,13 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import java.io.IOException;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Whether the state can be stored. It may not change for weeks, and a disk that has become full
  * must not be noticed only when votes are needed: a thread tries now and then. Thread-safe.
  */
+@NullMarked
 final class DiskWatch {
   private static final Log log = Log.of(DiskWatch.class);
   private static final long PERIOD_MILLIS = 10_000;

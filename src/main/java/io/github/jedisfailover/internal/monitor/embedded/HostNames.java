@@ -6,8 +6,10 @@ import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** What this host calls itself and others; a seam for tests. */
+@NullMarked
 interface HostNames {
   HostNames SYSTEM =
       new HostNames() {

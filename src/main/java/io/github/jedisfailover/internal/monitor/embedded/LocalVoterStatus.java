@@ -9,12 +9,14 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Where a voter in this JVM stands on a group, by its core's own word of this moment.
  *
  * @param votedEpoch of its last vote there; 0 if it knows of none
  */
+@NullMarked
 public record LocalVoterStatus(CoreView.Master group, long votedEpoch) {
   /** Empty if the core does not answer within the limit, or does not know the group. */
   static Optional<LocalVoterStatus> ask(RunningCore core, String masterName, Duration limit) {

@@ -9,11 +9,13 @@ import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Asks the other voters for the master of a group, before this monitor watches the group. */
+@NullMarked
 final class OtherVoters implements AutoCloseable {
   private final List<NodeAddress> voters;
   private final BriefTalks talks;

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A voter that this JVM may run.
@@ -18,6 +19,7 @@ import java.util.stream.Collectors;
  * @param address as the list of voters has it
  * @param stateDirectory of this voter alone; empty: it remembers nothing
  */
+@NullMarked
 record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
   private static final Log log = Log.of(OwnVoter.class);
   private static final List<String> EVERYWHERE = List.of("0.0.0.0"); // IPv6 too, in Java

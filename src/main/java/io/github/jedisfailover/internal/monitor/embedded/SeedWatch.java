@@ -5,12 +5,14 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Looks the seeds' names up as long as the monitor lives, and tells the core where they lead now.
  * On a thread of its own, since a name server may be slow. Java itself remembers an address for a
  * while, 30 s by default.
  */
+@NullMarked
 final class SeedWatch implements Runnable {
   private static final long PERIOD_MILLIS = 1_000;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -19,6 +20,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * {@code COMMAND INFO}, which says nothing of rights, or {@code ACL DRYRUN}, which needs Redis 7
  * and a right of its own.
  */
+@NullMarked
 final class CommandPermissionCheck {
   /** No server takes it as an argument: what has it does nothing, in a transaction or outside. */
   private static final String WRONG = "?";

@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.monitor.link;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /** Why a server refuses a command for good, by its words. */
+@NullMarked
 final class CommandRejections {
   private CommandRejections() {}
 

@@ -7,8 +7,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /** Reads a voter's answer to {@code SENTINEL COPIES}. */
+@NullMarked
 final class CopiesReplyParser {
   private CopiesReplyParser() {}
 

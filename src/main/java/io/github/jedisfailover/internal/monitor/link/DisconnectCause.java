@@ -6,10 +6,12 @@ import java.net.SocketTimeoutException;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** What the failure of a connection tells of its far end. */
+@NullMarked
 final class DisconnectCause {
   private DisconnectCause() {}
 

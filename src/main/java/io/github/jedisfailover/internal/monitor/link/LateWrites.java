@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -12,6 +13,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * not heard of the switch. With {@code replica-read-only no} the node would take them, and throw
  * them away with its next copy: it is read-only until those clients have left.
  */
+@NullMarked
 final class LateWrites {
   private static final String OPTION = "replica-read-only";
   private static final String WOULD_BE_TAKEN = "slave_read_only:0";

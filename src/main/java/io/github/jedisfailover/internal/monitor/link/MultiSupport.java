@@ -1,11 +1,13 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /** Whether a node lets this monitor use transactions. */
+@NullMarked
 final class MultiSupport {
   private MultiSupport() {}
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -16,6 +17,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Sentinel's, so that no client comes in between. A server that does not know one of the commands,
  * or forbids it, drops all of them, and gets them one by one.
  */
+@NullMarked
 final class RoleChange {
   /** A restart must not bring the old role back. */
   static final List<Order> KEPT = List.of(new Order(Command.CONFIG, "REWRITE"));

@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Any web page can have the browser that shows it send a form here. The lines of HTTP are unknown
  * commands, and what the form contains would be carried out. As Redis does, a connection ends at
  * the first line that only HTTP has. Thread-safe.
  */
+@NullMarked
 final class HttpGuard {
   private static final Log log = Log.of(HttpGuard.class);
   private static final Set<String> HTTP_ONLY = Set.of("post", "host:");

@@ -8,8 +8,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** Finds the addresses on which another host can control a monitor without authentication. */
+@NullMarked
 final class PortExposure {
   /** Commands that change a monitor's state, or grant the permission to do so. */
   private static final List<String> CONTROL_COMMANDS =

@@ -10,8 +10,10 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.NullMarked;
 
 /** The state machine of a running monitor, as those see it who ask it from other threads. */
+@NullMarked
 public interface RunningCore {
   /** Hands it an input; waits for a bounded time at most. */
   void feed(CoreInput input);

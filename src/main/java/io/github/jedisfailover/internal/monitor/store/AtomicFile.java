@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A file whose writes replace it as a whole: whoever reads it, at any moment or after a power loss,
@@ -21,6 +22,7 @@ import java.util.Arrays;
  *     one file system
  * @param closedDirectory whether a directory that may not be opened, and so not be flushed, will do
  */
+@NullMarked
 record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
   interface Beside {
     Path create() throws IOException;

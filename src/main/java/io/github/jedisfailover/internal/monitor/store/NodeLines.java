@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The lines of {@code monitor.nodes} for one group, without its name and epoch.
@@ -20,6 +21,7 @@ import java.util.TreeSet;
  * <p>Earlier versions read the lines {@code master} and {@code replica} and skip all others. A
  * {@code master} line at another address than the master's stands for a former master or replica.
  */
+@NullMarked
 final class NodeLines {
   private static final Map<Role, String> ROLES =
       Map.of(Role.REPLICA, "replica", Role.FORMER, "master", Role.RESTARTED, "restarted");

@@ -8,12 +8,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Stores {@link PersistentState.Nodes} in a file beside the votes, whose own format has no room for
  * it. A line counts only in the configuration epoch that it was written in. Missing or damaged
  * lines are skipped, and the monitor learns their content again.
  */
+@NullMarked
 public final class RunIdFile implements VoteStore {
   private static final Log log = Log.of(RunIdFile.class);
   private static final String FIRST = "# jedis-failover processes 1";

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +18,7 @@ import org.slf4j.LoggerFactory;
  * <p>A file of its own beside the state, which older versions leave alone. It names the voter as
  * {@code listen} does, so a host name stays the same when its IP address changes.
  */
+@NullMarked
 final class StateOwnerFile {
   private static final Logger log = LoggerFactory.getLogger(StateOwnerFile.class);
 

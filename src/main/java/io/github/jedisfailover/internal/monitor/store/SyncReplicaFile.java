@@ -9,12 +9,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Which replicas may have confirmed writes, in a file beside the votes, whose own format has no
  * room for it. There is none unless copies are counted. Another voter relies on it as on a vote:
  * what cannot be stored is not told.
  */
+@NullMarked
 final class SyncReplicaFile implements VoteStore {
   private static final String FIRST = "# jedis-failover copies 1";
   private final VoteStore votes;

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The reply to {@code SENTINEL DOUBTS}: pairs of a value and a word that says what the value is.
@@ -24,6 +25,7 @@ import java.util.regex.Pattern;
  * that is {@code foreign} or that the master is {@code lacking}. This version writes those two for
  * them and ignores them itself, because no monitor has a veto.
  */
+@NullMarked
 public final class RecordCodec {
   private static final int MAX_MEMBERS = 1_000;
 

@@ -1,11 +1,13 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Where monitors count copies: what a confirmed write would not survive. Whether enough replicas
  * follow now the monitors tell themselves.
  */
+@NullMarked
 final class DurabilityRules {
   private DurabilityRules() {}
 

@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.program.doctor;
 
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** Finds monitors whose port other hosts can use without a password. */
+@NullMarked
 final class MonitorAccessRules {
   private static final Pattern LOOPBACK = Pattern.compile("127(\\.\\d+){3}|::1|(0:){7}1");
 

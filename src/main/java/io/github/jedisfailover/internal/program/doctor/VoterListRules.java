@@ -5,8 +5,10 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /** Monitors that count each other differently. */
+@NullMarked
 final class VoterListRules {
   private VoterListRules() {}
 

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The process as the host of its monitor: it runs scripts, its settings change while it runs, and
  * it can be told to crash. Keeps the settings for whoever connects.
  */
+@NullMarked
 final class ProcessHost implements MonitorHost {
   private final SentinelHost process;
   private final String myId;

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -18,6 +19,7 @@ import redis.clients.jedis.Protocol.Command;
  * pipelines and transactions, and {@code Jedis} objects. Each exchange with the server counts as a
  * call. Not thread-safe.
  */
+@NullMarked
 final class BorrowerDurableWrites implements WriteCheck {
   private final DurableWrite write;
   private final CallContext context;

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
@@ -21,6 +22,7 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * @param position of the master; {@code null} for nothing
  */
+@NullMarked
 record ReplicaCatchUpWait(Position position) {
   static final ReplicaCatchUpWait NONE = new ReplicaCatchUpWait(null);
 

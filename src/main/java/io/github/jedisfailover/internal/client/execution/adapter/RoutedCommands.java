@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.executors.CommandExecutor;
@@ -8,6 +9,7 @@ import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.util.IOUtils;
 
 /** An executor for single commands and a provider for the rest, as the one that Jedis asks for. */
+@NullMarked
 public final class RoutedCommands implements ConnectionProvider {
   private final CommandExecutor executor;
   private final ConnectionProvider connections;

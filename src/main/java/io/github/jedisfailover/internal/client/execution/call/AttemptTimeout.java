@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Limits how long an attempt waits for its node, so that the call ends at its deadline.
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
  * <p>An attempt at the start of a call has its whole socket timeout, as in Jedis, also if that is
  * longer than {@code callTimeout}. A later attempt has only the time that is left.
  */
+@NullMarked
 final class AttemptTimeout {
   /** An attempt that begins within this time counts as the start of its call. */
   private static final long START_MILLIS = 50;

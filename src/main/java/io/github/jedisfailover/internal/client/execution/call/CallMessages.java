@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import org.jspecify.annotations.NullMarked;
 
 /** Builds the messages of calls that fail without having been applied. */
+@NullMarked
 public final class CallMessages {
   private CallMessages() {}
 

@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.FailoverConfig;
 import java.time.Duration;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /** A client's settings in force, with another deadline. Thread-safe. */
+@NullMarked
 final class LimitedSettings implements Supplier<FailoverConfig> {
   private final Supplier<FailoverConfig> client;
   private final Duration limit;

@@ -5,12 +5,14 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.route.NodeBreaker;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Runs what only a failed attempt needs, on objects of its own. The first time takes some 50 ms of
  * loading and linking, which a call would else spend in the middle of a failover.
  */
+@NullMarked
 public final class RetryWarmUp {
   private static final List<Class<?>> NEED_A_NODE =
       List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class);

@@ -28,6 +28,7 @@ import io.github.jedisfailover.internal.client.routing.SharedCommands;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
@@ -41,6 +42,7 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * @param <T> the reply
  */
+@NullMarked
 final class SharedAttempt<T> {
   /** For a socket without a time-out. */
   private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import java.time.Duration;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What a view does in another way than its client; {@code null} where it does the same.
@@ -12,6 +13,7 @@ import java.time.Duration;
  * @param failsFast whether a call ends at once while no node is known that could serve it
  * @param durability what a confirmed write is sure to survive
  */
+@NullMarked
 public record ViewOptions(
     ReadFrom reads,
     RetryPolicy repeats,

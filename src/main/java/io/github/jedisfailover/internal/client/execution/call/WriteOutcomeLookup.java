@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -20,6 +21,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Looks up the outcome of a durable write whose master failed before acknowledging it. It compares
  * the offsets around the write with the replication state of the next master.
  */
+@NullMarked
 public final class WriteOutcomeLookup {
   private WriteOutcomeLookup() {}
 

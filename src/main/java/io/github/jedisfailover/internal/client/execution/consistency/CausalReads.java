@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -25,6 +26,7 @@ import redis.clients.jedis.args.Rawable;
  * had when their thread was there last, when one of their keys was changed last, and when a job, a
  * lock or a message came from Redis. A WATCH is a visit to the master like any other. Thread-safe.
  */
+@NullMarked
 public final class CausalReads implements ReadRequirement, CommandListener {
   /** Say nothing of anybody's data. */
   private static final Set<Command> ABOUT_THE_CONNECTION =

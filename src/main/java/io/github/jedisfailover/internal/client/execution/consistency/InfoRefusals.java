@@ -7,12 +7,14 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Nodes that do not tell how far they are, mostly since the user may not run INFO. Time stands in
  * for the proof then: for a replica that does not tell, or for all if the master does not.
  * Thread-safe.
  */
+@NullMarked
 public final class InfoRefusals {
   /** So long after a write a node without a proof may serve its readers. */
   static final long UNPROVEN_NANOS = 2_000_000_000L;

@@ -5,12 +5,14 @@ import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /**
  * Where a thread has read last, for one whose reads never go back in time: it stays there, or goes
  * where nothing is missing that it may have seen. Not thread-safe: one per thread.
  */
+@NullMarked
 final class LastRead {
   private NodeAddress node; // null before the first read
   private long endedNanos;

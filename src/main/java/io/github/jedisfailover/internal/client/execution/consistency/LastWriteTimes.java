@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * When the clients of one group have last changed something, and when each thread has last been at
@@ -9,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
  * threads that share a place make each other's reads ask for a little more than they need.
  * Thread-safe.
  */
+@NullMarked
 public final class LastWriteTimes {
   /** Of what has not happened; no moment is so. */
   public static final long NEVER = 0;

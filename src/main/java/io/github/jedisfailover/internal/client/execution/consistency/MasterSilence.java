@@ -8,11 +8,13 @@ import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Whether the master of one client answers, and whether it may be asked for its offset: it is by
  * reads that go there, in the same packet, and not by all of them. Thread-safe.
  */
+@NullMarked
 public final class MasterSilence {
   /**
    * How much longer than usual a read waits at most for a master that says nothing, if a replica

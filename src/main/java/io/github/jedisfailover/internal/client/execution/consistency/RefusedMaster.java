@@ -4,12 +4,14 @@ import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What one read has found out of a master at whose address nobody listens: then no proof is to be
  * had of it, and none is needed of a replica that has lost it too and has as much as any other. Not
  * thread-safe.
  */
+@NullMarked
 final class RefusedMaster {
   private final Probes probes;
   private long goneNanos;

@@ -4,12 +4,14 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.lang.ref.WeakReference;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The memories of all clients of this JVM, by the master that they follow: what one has written the
  * others' reads see. Two groups that have had the same address one after the other may share one,
  * which only makes them a little more careful. Thread-safe.
  */
+@NullMarked
 final class SharedWriteTimes {
   private static final Map<NodeAddress, WeakReference<LastWriteTimes>> BY_MASTER =
       new ConcurrentHashMap<>();

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -14,6 +15,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * have been replaced, and a replica may have restarted and attached to it again. The promoted
  * replica has not, so an acknowledgement of all replicas proves that there was no failover.
  */
+@NullMarked
 final class Acknowledgement {
   /** The lease is checked again after this time. It returns shortly after a switchover. */
   private static final long LEASE_CHECK_MILLIS = 50;

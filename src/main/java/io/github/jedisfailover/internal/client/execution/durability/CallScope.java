@@ -8,8 +8,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /** The settings and services of a client or view that a durable write needs. */
+@NullMarked
 public interface CallScope {
   FailoverConfig config();
 

@@ -11,12 +11,14 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Knows whether what a master confirms now will last as its {@link Durability} says: whether nobody
  * else can be the master, and how many copies it takes. Thread-safe.
  */
+@NullMarked
 public final class DurabilityGuard {
   /** What a write waits for may come without news of the topology. */
   private static final Duration PACE = Duration.ofMillis(5);

@@ -6,9 +6,11 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.multiplex.Batch;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /** The replicated writes of many callers, with one question for copies behind them. */
+@NullMarked
 public final class DurableBatch implements Batch {
   private final CallScope context;
   private final NodePool master;

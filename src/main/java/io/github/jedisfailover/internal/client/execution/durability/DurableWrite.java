@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
@@ -31,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * One write, or several that travel together, with all attempts: its caller has the reply only if
  * that will last. Not thread-safe.
  */
+@NullMarked
 public final class DurableWrite implements WriteCheck {
   private final DurabilityGuard guard;
   private final CallScope context;

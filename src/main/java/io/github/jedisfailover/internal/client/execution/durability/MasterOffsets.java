@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -16,6 +17,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * has. The history is asked once per connection, since {@code ROLE} costs the server half of what
  * {@code INFO} does. Thread-safe.
  */
+@NullMarked
 final class MasterOffsets {
   private static final CommandArguments ROLE = new CommandArguments(Command.ROLE);
 

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.routing.ReplicationStreamSize;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -18,6 +19,7 @@ import redis.clients.jedis.CommandArguments;
  * @param commands all that were sent, including reads
  * @param after the offset after the reply; {@code null} if none has arrived
  */
+@NullMarked
 public record SentWrite(
     NodeAddress master, Position before, List<CommandArguments> commands, Position after) {
   /** Whether an offset is known that the next master's can be compared with. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -11,6 +12,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * @param copies how many replicas have it; negative if that is not the reason
  * @param cause {@code null} if nothing broke
  */
+@NullMarked
 public record UnconfirmedWrite(String why, int copies, RuntimeException cause) {
   public UnconfirmedWrite(String why, RuntimeException cause) {
     this(why, -1, cause);

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.pool.LentConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -19,6 +20,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * are sure to be told: one that changes no data and that the replicas are told of all the same.
  * Thread-safe.
  */
+@NullMarked
 public final class WaitCommand {
   private static final byte[] NO_FUNCTIONS = { // as FUNCTION DUMP of a server that has none
     0x0a, 0x00, 0x5d, (byte) 0x9b, 0x5c, 0x40, 0x0f, 0x7f, (byte) 0xa2, (byte) 0xda

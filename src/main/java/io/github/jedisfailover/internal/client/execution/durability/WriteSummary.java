@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.Pops;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -13,6 +14,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Summarizes the writes of one attempt and their replies in constant memory, and decides whether
  * {@code WAIT} needs a trace (see {@link WaitCommand}). Pure, and not thread-safe.
  */
+@NullMarked
 final class WriteSummary {
   private CommandArguments last;
   private long writes;

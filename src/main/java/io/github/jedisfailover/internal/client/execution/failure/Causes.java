@@ -1,6 +1,9 @@
 package io.github.jedisfailover.internal.client.execution.failure;
 
+import org.jspecify.annotations.NullMarked;
+
 /** Extracts the text of a failure's root cause, which Jedis wraps several times. */
+@NullMarked
 public final class Causes {
   private Causes() {}
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
@@ -11,6 +12,7 @@ import redis.clients.jedis.Protocol.Command;
  * Decides whether a script may publish a message before its first write. A replica delivers that
  * message and then refuses the write, so a retry would deliver it twice. Pure.
  */
+@NullMarked
 public final class EarlyMessages {
   private static final String PUBLISH = "publish";
 

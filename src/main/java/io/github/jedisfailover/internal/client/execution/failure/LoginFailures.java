@@ -3,11 +3,13 @@ package io.github.jedisfailover.internal.client.execution.failure;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.security.cert.CertificateException;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultRedisCredentialsProvider;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Whether a node that does not let a client in will do so later, without a change of settings. */
+@NullMarked
 public final class LoginFailures {
   private static final List<String> WORDS =
       List.of("WRONGPASS", "NOAUTH", "ERR invalid password", "ERR Client sent AUTH");

@@ -1,6 +1,9 @@
 package io.github.jedisfailover.internal.client.execution.failure;
 
+import org.jspecify.annotations.NullMarked;
+
 /** Why an attempt failed, as far as the node is concerned: four failures, kept apart. */
+@NullMarked
 public enum NodeFault {
   /** The connection broke, none could be made, or the node has lost its role. */
   GONE(true, true),

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.execution.failure;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** The master has answered a write, and was lost before it could tell of its copies. */
+@NullMarked
 public final class WaitReplyLostException extends JedisConnectionException {
   private static final long serialVersionUID = 1L;
 

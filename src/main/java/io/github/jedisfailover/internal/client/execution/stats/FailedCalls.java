@@ -8,11 +8,13 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The calls of one client that failed last, and the log of all of them: the first one at once,
  * those that follow it soon together. Thread-safe.
  */
+@NullMarked
 final class FailedCalls {
   private static final int MOST = 20;
   private static final Log log = Log.of(CallWatch.class);

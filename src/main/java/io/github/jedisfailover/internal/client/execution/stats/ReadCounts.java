@@ -5,8 +5,10 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.NullMarked;
 
 /** How many reads replicas might have served, and why the master served some. Thread-safe. */
+@NullMarked
 public final class ReadCounts {
   private final FailoverMetrics metrics;
   private final LongAdder all = new LongAdder();

@@ -2,11 +2,13 @@ package io.github.jedisfailover.internal.client.execution.stats;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.concurrent.locks.ReentrantLock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * How many long reads may run once more after a time-out: a share of all calls. The first run goes
  * on at its node, so that many of them at once would leave no node free. Thread-safe.
  */
+@NullMarked
 final class RetryBudget {
   private static final double SHARE = 0.1;
   private static final double MOST = 10;

@@ -4,6 +4,7 @@ import java.util.LinkedList;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -17,6 +18,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * mistaken for the borrower's replies. Only the borrower may use this class, except that another
  * thread may send commands to a subscription.
  */
+@NullMarked
 final class CheckedWrites {
   private final WriteCheck check;
   private final boolean speaksUp;

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /** Told of each command that the master has run, in the thread that got the reply. Quick. */
 @FunctionalInterface
+@NullMarked
 public interface CommandListener {
   /** Tells nobody. */
   CommandListener NOBODY = (command, reply) -> {};

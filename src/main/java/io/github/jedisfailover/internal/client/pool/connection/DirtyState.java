@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -15,6 +16,7 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * What the commands of a borrower leave on the connection for whoever has it next: replies to the
  * wrong caller, another user's rights, another database. Of the borrower.
  */
+@NullMarked
 public final class DirtyState {
   /** What a command does to the connection. */
   private enum Effect {

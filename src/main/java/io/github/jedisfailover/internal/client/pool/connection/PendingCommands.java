@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -12,6 +13,7 @@ import redis.clients.jedis.args.Rawable;
  * Which reply on a connection is to which command. What stands in a transaction is run by its
  * {@code EXEC}. Not thread-safe: of the borrower.
  */
+@NullMarked
 final class PendingCommands {
   private static final int MOST_WHOLE = 64;
   private static final int SMALL_BYTES = 256;

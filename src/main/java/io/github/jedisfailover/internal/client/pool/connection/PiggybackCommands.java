@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -8,6 +9,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Questions of ours that travel in the packet of a borrower's command, and their answers, which the
  * borrower never sees. Not thread-safe: one per connection.
  */
+@NullMarked
 public final class PiggybackCommands {
   private final NodeConnection connection;
   private CommandArguments first;

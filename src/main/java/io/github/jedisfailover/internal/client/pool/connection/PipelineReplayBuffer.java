@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
@@ -14,6 +15,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * that was demoted in the middle has refused the end of it, in replies that few programs look at:
  * the next master runs that part. Not thread-safe.
  */
+@NullMarked
 final class PipelineReplayBuffer {
   /** No more is kept than this: replies are fetched early then. */
   private static final long MOST_BYTES = 8 << 20;

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandObject;
@@ -10,6 +11,7 @@ import redis.clients.jedis.CommandObject;
  * Jedis} object over a given connection builds its commands for RESP2, whatever is spoken there:
  * the reply tells. All else that it reads has the same form, or is read by it already.
  */
+@NullMarked
 public final class Resp3PairReplies {
   private static final Builder<?> TUPLES =
       either(BuilderFactory.TUPLE_LIST, BuilderFactory.TUPLE_LIST_RESP3);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.connection;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -14,6 +15,7 @@ import redis.clients.jedis.util.SafeEncoder;
  * Who is at the other end of a connection: which process, with which data. Asked together with what
  * Jedis sends after the login, where that saves a round trip. Not thread-safe: one per connection.
  */
+@NullMarked
 public final class ServerIdentity {
   private final NodeConnection connection;
   private final UnreadRequestDetector request;

@@ -4,8 +4,10 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.NullMarked;
 
 /** A connection of a node's, for those who share it. */
+@NullMarked
 public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
     implements SharedSocket {
   @Override

@@ -7,6 +7,7 @@ import java.net.UnknownHostException;
 import java.util.function.BooleanSupplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -25,6 +26,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  *
  * Not thread-safe: one per connection.
  */
+@NullMarked
 final class UnreadRequestDetector {
   private static final Pattern ADDRESSES = Pattern.compile(" addr=(\\S+) laddr=(\\S+) ");
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 
@@ -7,6 +8,7 @@ import redis.clients.jedis.Connection;
  * Looks after the writes of whoever has borrowed a connection: what it asks travels in their
  * packet, and is answered before the replies to them count. Of the borrower.
  */
+@NullMarked
 public interface WriteCheck {
   /**
    * A command is about to be sent.

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /** Runs calls together, with something of its own behind them. */
+@NullMarked
 public interface Batch {
   /**
    * Sends all, and gives each its reply.

@@ -7,12 +7,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The calls of one connection: those that wait, and those that are sent, in the order of their
  * replies. Anybody offers and ends; one thread at a time takes, and one at a time answers. Never
  * blocks.
  */
+@NullMarked
 final class CallQueue {
   static final int MOST_CALLS = 65_536;
   static final int MOST_BYTES = 64 << 20;

@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -20,6 +21,7 @@ import redis.clients.jedis.util.RedisOutputStream;
  * <p>No call is forgotten, since each who gives a role up looks again afterwards: a writer for more
  * calls and for somebody to read, a reader for calls that had no room and for the next reader.
  */
+@NullMarked
 final class Multiplexer implements Transport {
   /** Calls wait for company no longer, while further ones come. */
   private static final long GATHER_NANOS = 200_000;

@@ -4,11 +4,13 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
 /** Reads replies with Jedis' parser, and notes how long they are. One thread at a time. */
+@NullMarked
 final class ReplyReader {
   /** A longer reply is better off on a connection of its own. */
   static final int LARGE_BYTES = 16 << 10;

@@ -4,11 +4,13 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One batch at a time, by the connection's own thread: for batches that end with a command which
  * waits. Whatever was sent behind that would wait with it, and be in doubt for longer.
  */
+@NullMarked
 final class SerialBatchRunner implements Transport {
   private final CallQueue queue;
   private final SharedSocket link;

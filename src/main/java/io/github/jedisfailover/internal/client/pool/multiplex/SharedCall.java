@@ -4,12 +4,14 @@ import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
 /**
  * One command on a shared connection, with the questions that travel beside it. Its caller prepares
  * it; what others write here they write before the change of state that hands it back.
  */
+@NullMarked
 public final class SharedCall {
   /** Who changes it first decides what becomes of the call. */
   public enum State {

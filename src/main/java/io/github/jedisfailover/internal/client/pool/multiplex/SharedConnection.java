@@ -8,10 +8,12 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One connection for the calls of many threads, from its first call to its end. Thread-safe. */
+@NullMarked
 public final class SharedConnection {
   private static final long UNUSED_NANOS = 60_000_000_000L;
   private static final long LOOK_NANOS = 1_000_000_000;

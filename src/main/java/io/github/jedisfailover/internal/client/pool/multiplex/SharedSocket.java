@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /** A connection to a node, logged in, as those need it who share it. */
+@NullMarked
 public interface SharedSocket {
   /** Jedis' own object; not to be used for I/O beside the streams. */
   Connection connection();

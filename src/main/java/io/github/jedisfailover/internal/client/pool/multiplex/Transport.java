@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 
 /** Who takes the calls of a queue to the server, and brings their replies. */
+@NullMarked
 sealed interface Transport permits Multiplexer, SerialBatchRunner {
   /** By a caller, whose call is in the queue. */
   void offered(SharedCall call);

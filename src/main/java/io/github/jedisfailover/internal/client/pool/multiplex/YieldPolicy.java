@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Whether it pays to give the processor away for a moment. It does while other callers get it: they
@@ -8,6 +9,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
  * for milliseconds: then nobody yields for a while, longer each time. Thread-safe; what two threads
  * note at once may be lost.
  */
+@NullMarked
 final class YieldPolicy {
   private static final long PATIENCE_NANOS = 2_000_000;
   private static final long PER_CALL_NANOS = 20_000;

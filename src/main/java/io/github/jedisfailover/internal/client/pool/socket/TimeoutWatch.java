@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Closes the sockets of one client whose time-out is over.
@@ -17,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
  * one it is a single call, and about a sixth of what a short command costs the client. So a thread
  * of ours knows the time, and wakes no more often than once per time-out.
  */
+@NullMarked
 public final class TimeoutWatch {
   private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
   private static final long REMIND_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -7,6 +7,7 @@ import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.SSLSocketWrapper;
@@ -16,6 +17,7 @@ import redis.clients.jedis.SslOptions;
  * TLS by Jedis' settings and its defaults, over a socket that stays in sight. What waits for a TLS
  * socket, its own {@code close()} too, ends at once only if the socket below is closed.
  */
+@NullMarked
 public final class TlsLayer {
   private TlsLayer() {}
 

@@ -11,11 +11,13 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A socket whose time-outs a {@link TimeoutWatch} keeps. It is closed when one is over, which ends
  * every connection to Redis anyway: the late reply would be taken for the next one.
  */
+@NullMarked
 public final class WatchedSocket extends Socket {
   private static final long NOTHING = 0;
   private static final long OVER = 2;

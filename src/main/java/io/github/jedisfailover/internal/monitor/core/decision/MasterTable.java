@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides which node is master, from the group's record and fresh INFO replies. Pure.
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param members the other members that answer and do not look foreign, each with an INFO that is
  *     newer than the master's last change of process or role
  */
+@NullMarked
 public record MasterTable(
     GroupRecord record,
     MasterSettings settings,

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides whether a member may be made a replica of the accepted master, which overwrites its data.
@@ -12,6 +13,7 @@ import java.util.function.Predicate;
  * opposite: a node that restarts from an append-only file has a new run id and a new replication
  * ID, and may have no key in common with the master.
  */
+@NullMarked
 public enum MemberTable {
   /** Row 0: it is the master itself, under another address. */
   SAME_SERVER(""),

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One INFO reply of a node, interpreted with the group's record. It defines the terms of the
@@ -16,6 +17,7 @@ import io.github.jedisfailover.topology.NodeAddress;
  * @param obeys whether it would execute {@code REPLICAOF}
  * @param takesWrites {@code false} if it rejects writes because it cannot save
  */
+@NullMarked
 public record ReplicationStatus(
     NodeAddress address,
     InfoReport info,

@@ -6,12 +6,14 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Which replicas had all of their master's data at some moment since they were started. Only those
  * prove anything about writes that copies have confirmed: one that was started anew may have lost
  * what it had confirmed before.
  */
+@NullMarked
 public final class CaughtUpRule {
   private final CoreState s;
 

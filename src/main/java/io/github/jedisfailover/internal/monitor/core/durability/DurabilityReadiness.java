@@ -9,11 +9,13 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Where copies are counted: what keeps writes from being confirmed now, and a master from being
  * replaced if it failed now. Pure.
  */
+@NullMarked
 public final class DurabilityReadiness {
   private DurabilityReadiness() {}
 

@@ -16,6 +16,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Which replica has every write that copies have confirmed. Each was confirmed by some of the
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
  * <p>Each is told to copy nobody before it is asked: a master that still lives, for some of its
  * clients, gets no more writes confirmed by it. Priorities do not count.
  */
+@NullMarked
 public final class QuorumPromotionRule {
   /** Longest wait for those that are not needed: they may have more that nobody has confirmed. */
   private static final long OTHERS_WAIT = 50;

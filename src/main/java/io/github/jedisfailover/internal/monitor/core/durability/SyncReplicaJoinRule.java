@@ -20,12 +20,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Where copies are counted, a replica confirms writes as soon as it copies the master. So an order
  * that has it do so waits until a majority of the voters has stored that it may, and none of those
  * has voted for a later leader: whoever leads next asks a majority, and hears of it.
  */
+@NullMarked
 public final class SyncReplicaJoinRule {
   /** Clients of every release compare the obstacle with this text, so it must not change. */
   static final String STARTING = "most voters have not told yet what they count";

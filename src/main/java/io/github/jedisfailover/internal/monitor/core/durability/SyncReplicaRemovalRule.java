@@ -8,12 +8,14 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Lets go of replicas that people have taken away, where copies are counted: else each failover
  * would wait for them. People's word is {@code SENTINEL RESET}. It takes effect once the master no
  * longer lists them and enough others have all that they can have confirmed.
  */
+@NullMarked
 public final class SyncReplicaRemovalRule {
 
   private final CoreState s;

@@ -7,12 +7,14 @@ import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Opens a new epoch in which the same master goes on. Where copies are counted, nobody agrees that
  * a replica copies the master once there was a vote for a later leader: that one may be about to
  * promote another. If it has given up, or is gone, the master's replicas are left without one.
  */
+@NullMarked
 public final class EpochRenewalRule {
   private final CoreState s;
   private final Election election;

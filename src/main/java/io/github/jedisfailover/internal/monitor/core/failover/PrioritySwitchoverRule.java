@@ -7,11 +7,13 @@ import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Switches over to the preferred replica after a failover that promoted another one. A failover
  * takes the replica that is ahead, whatever its priority.
  */
+@NullMarked
 public final class PrioritySwitchoverRule {
   /** The delay after a failover, so that clients are not moved twice in quick succession. */
   private static final long DELAY_MILLIS = 5_000;

@@ -25,11 +25,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Determines a group's {@link Readiness} and logs its changes. The log, the health report, the
  * command line and {@code SENTINEL CKQUORUM} all report this one result.
  */
+@NullMarked
 public final class ReadinessRule {
   /** Permissions rarely change, and each refusal adds an entry to the node's ACL log. */
   private static final long PERIOD = 600_000;

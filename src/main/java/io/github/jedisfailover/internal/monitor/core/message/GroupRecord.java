@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What the monitors store about the servers of one group in one configuration epoch. Together with
@@ -18,6 +19,7 @@ import java.util.TreeMap;
  * @param durable whether the master has an append-only file or save points; assumed until known
  * @param members the processes that are known to belong to the group, at most one per address
  */
+@NullMarked
 public record GroupRecord(
     String runId, String replicationId, boolean durable, Map<NodeAddress, Member> members) {
   public static final GroupRecord NONE = new GroupRecord("", "", true, Map.of());

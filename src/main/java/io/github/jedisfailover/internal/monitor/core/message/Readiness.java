@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Whether a failover is possible, and what needs an operator. Each remark is two sentences without
@@ -10,6 +11,7 @@ import java.util.List;
  * @param limits problems that do not prevent a failover, such as a node that is left out
  * @param besides rejected commands that the monitors need for other purposes
  */
+@NullMarked
 public record Readiness(List<String> obstacles, List<String> limits, List<String> besides) {
   public static final Readiness FULL = new Readiness(List.of(), List.of(), List.of());
 

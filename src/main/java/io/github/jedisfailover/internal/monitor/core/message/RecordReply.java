@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * A monitor's reply to {@code SENTINEL DOUBTS}.
  *
@@ -7,6 +9,7 @@ package io.github.jedisfailover.internal.monitor.core.message;
  *     which name at most the run id of an elected master
  * @param votes whether that monitor can vote now
  */
+@NullMarked
 public record RecordReply(long epoch, GroupRecord record, boolean votes) {
   public static final long UNKNOWN_EPOCH = -1;
 

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** What a failover, or a planned switch, needs a node to obey. */
+@NullMarked
 public enum RequiredCommand {
   STATE("INFO", "info", "the node is excluded from failovers"),
   ROLE("SLAVEOF", "slaveof", "the node can be neither promoted nor made a replica"),

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.message;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What a voter knows of the copies of a master's writes.
@@ -12,6 +13,7 @@ import java.util.Set;
  * @param attached replicas that may have confirmed writes of it
  * @param level run ids of processes that had all of it at some moment since they were started
  */
+@NullMarked
 public record SyncReplicaReport(
     int copies, long epoch, String history, Set<NodeAddress> attached, Set<String> level) {
   /** Of a voter that does not count copies, or does not know the question. */

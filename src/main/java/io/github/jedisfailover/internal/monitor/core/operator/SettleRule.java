@@ -12,12 +12,14 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Executes {@code SENTINEL SETTLE}: an operator chooses the master where the monitors cannot, for
  * example without a majority or after restoring a backup. No election is held and no offset is
  * compared. The new configuration has an epoch that shows this, and all monitors follow it.
  */
+@NullMarked
 public final class SettleRule {
   private final CoreState s;
   private final Election election;

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Whether the master's process has ended: then nobody need wait for its silence.
@@ -17,6 +18,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
  * full, or cannot be reached, says nothing of its process, and is left to {@code
  * down-after-milliseconds}.
  */
+@NullMarked
 public final class CrashDetectionRule {
   /** A replica notices its loss within milliseconds, unless it is busy. */
   private static final long SOON = 300;

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Several voters with one identity: one of them runs on a copy of the other's state, from a machine
@@ -11,6 +12,7 @@ import io.github.jedisfailover.topology.NodeAddress;
  * for each of them, and one failover would have several leaders. Only the first of those that live
  * stands for election.
  */
+@NullMarked
 public final class DuplicateIdRule {
   private final CoreState s;
 

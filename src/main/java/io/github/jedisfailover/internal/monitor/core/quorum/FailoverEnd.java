@@ -6,8 +6,10 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /** Ends the failover that this monitor leads, whether it has succeeded or not. */
+@NullMarked
 public final class FailoverEnd {
   private FailoverEnd() {}
 

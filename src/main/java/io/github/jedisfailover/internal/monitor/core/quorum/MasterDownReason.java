@@ -6,8 +6,10 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /** Describes why a master cannot be used or was replaced, in words that follow its address. */
+@NullMarked
 public final class MasterDownReason {
   private MasterDownReason() {}
 

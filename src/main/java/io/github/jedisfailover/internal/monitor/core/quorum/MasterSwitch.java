@@ -6,11 +6,13 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Texts;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Changes the master of a group, as {@code sentinelResetMasterAndChangeAddress}. Unlike Sentinel it
  * keeps the links and the last INFO of the other replicas, so that clients continue to read.
  */
+@NullMarked
 public final class MasterSwitch {
   private MasterSwitch() {}
 

@@ -11,11 +11,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What is wrong with the voters themselves, told before a master dies: one is gone, too few of them
  * are left, or others vote too that are not in our list.
  */
+@NullMarked
 public final class VoterWatch {
   /** One that is there says hello every two seconds. */
   private static final long GONE = 10_000;

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * One server is one node, whatever it is called. Seeds, masters and replicas may name it by
@@ -19,6 +20,7 @@ import java.util.List;
  * <p>Each address is looked at, and the run id tells which of them lead to one process. One address
  * is the node; the others are never members, so nobody promotes, commands or shows them.
  */
+@NullMarked
 public final class AddressAliasRule {
   /** A copy begins sooner than this if the master can be reached. */
   private static final long CONNECT_MILLIS = 10_000;

@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.monitor.core.safety;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 
 /** What only an old master has is gone when it copies the new one. */
+@NullMarked
 final class DiscardedWrites {
   private DiscardedWrites() {}
 

@@ -23,11 +23,13 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Applies {@link MasterTable} to a group: collects its inputs, accepts a restarted master, detaches
  * endangered replicas, and keeps the group's record up to date.
  */
+@NullMarked
 public final class MasterRule {
   /** A replica is stale if its link is down for this many {@code downAfter}, as in Sentinel. */
   private static final int STALE_PERIODS = 9;

@@ -9,11 +9,13 @@ import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Exchanges the group's record with the other monitors, through {@code SENTINEL DOUBTS}. Within an
  * epoch, any monitor's acceptance of the running master process holds for all of them.
  */
+@NullMarked
 public final class RecordExchange {
   /** How long a monitor without a record waits for monitors that do not answer. */
   private static final long ANSWER_WAIT_MILLIS = 1_000;

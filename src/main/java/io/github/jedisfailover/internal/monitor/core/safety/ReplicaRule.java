@@ -12,8 +12,10 @@ import io.github.jedisfailover.internal.monitor.core.state.Texts;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /** Applies {@link MemberTable}: makes the other members replicas of the accepted master. */
+@NullMarked
 public final class ReplicaRule {
   private final CoreState s;
   private final HelloRule hellos;

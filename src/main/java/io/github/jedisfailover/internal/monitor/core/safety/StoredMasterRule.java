@@ -9,12 +9,14 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Holds clients until the master that this monitor named at startup is confirmed. Other monitors
  * may have replaced a stored master while this one was stopped. A majority of the monitors confirms
  * it or, if they cannot be reached, the absence of a rival among the nodes.
  */
+@NullMarked
 public final class StoredMasterRule {
   private final CoreState s;
 

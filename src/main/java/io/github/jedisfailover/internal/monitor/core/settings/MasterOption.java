@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.monitor.core.settings;
 
 import java.util.Arrays;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The options of a master, a row each, in the order in which Sentinel writes and shows them. {@code
  * sentinel.conf}, {@code SENTINEL SET} and {@code SENTINEL MASTER} derive from it: a new option
  * needs its row, a name in {@link MasterSettings}, and the rule that uses it.
  */
+@NullMarked
 public enum MasterOption {
   /** In the file a word of the line {@code monitor}. */
   QUORUM("quorum", Kind.COUNT, 0, Place.REPLY),

@@ -2,7 +2,10 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import org.jspecify.annotations.NullMarked;
+
 /** This monitor's last vote in one group, and when it may start an election itself. */
+@NullMarked
 public final class ElectionState {
   private String leader = "*";
   private long leaderEpoch;

@@ -10,8 +10,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import org.jspecify.annotations.NullMarked;
 
 /** The state of one failover that this monitor leads. The end of the failover discards it. */
+@NullMarked
 public final class FailoverAttempt {
   /** What started the failover. */
   public enum Trigger {

@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import org.jspecify.annotations.NullMarked;
 
 /** The state of a group under one master. A master switch replaces it as a whole. */
+@NullMarked
 public final class MasterTerm {
   /** The offset that replicas must have reached is at least this old. */
   private static final long OFFSET_AGE_MILLIS = 1_000;

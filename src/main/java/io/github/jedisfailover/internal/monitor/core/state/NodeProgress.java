@@ -3,11 +3,13 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.topology.NodeAddress;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The role and availability of one node under the current master. A master switch replaces it as a
  * whole, as {@code sentinelResetMasterAndChangeAddress} recreates its instances.
  */
+@NullMarked
 public final class NodeProgress {
   private boolean master;
   private long roleSince;

@@ -3,11 +3,13 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Which history continues which, and how far. Each promotion begins a new one, and a node tells of
  * the last one before it alone: after two it no longer shows what it has of its master's.
  */
+@NullMarked
 public final class ReplIdHistory {
   public static final long UNKNOWN = -1;
 

@@ -8,8 +8,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.NullMarked;
 
 /** The configured nodes of a group, and the addresses that their host names have resolved to. */
+@NullMarked
 public final class SeedList {
   private List<NodeAddress> current = List.of();
   private Map<NodeAddress, NodeAddress> resolved = Map.of();

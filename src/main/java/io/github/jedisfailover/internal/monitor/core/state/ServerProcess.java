@@ -5,8 +5,10 @@ import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /** What is known of one run of a Redis server. A new run id replaces it as a whole. */
+@NullMarked
 public final class ServerProcess {
   /** Empty before the first INFO. */
   final String runId;

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.internal.monitor.core.state;
 
+import org.jspecify.annotations.NullMarked;
+
 /**
  * Epochs that people open when they decide who is the master, without the votes of a majority. All
  * voters can tell them from those of elections, also later, and in the words of Sentinel: they are
  * round.
  */
+@NullMarked
 public final class SettleEpochs {
   private static final int ROUND = 100;
 

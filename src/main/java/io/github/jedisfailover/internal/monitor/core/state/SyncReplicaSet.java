@@ -10,11 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * The replicas of one master under one configuration epoch, where copies are counted: which of them
  * may have confirmed writes, and which have all.
  */
+@NullMarked
 public final class SyncReplicaSet {
   public final long epoch;
 

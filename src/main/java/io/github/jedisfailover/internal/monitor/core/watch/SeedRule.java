@@ -9,11 +9,13 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Follows the configured nodes to their current addresses. Pods and containers return under the
  * same host name with another address, and another server may get the previous one.
  */
+@NullMarked
 public final class SeedRule {
   private final CoreState s;
 

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * TILT: after a long stall of its own a monitor judges nobody, since what it knows is old. Sentinel
@@ -18,6 +19,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
  * counts as nobody's silence, and what it was elected for before has expired. Alone, it stays in
  * TILT for as long as Sentinel.
  */
+@NullMarked
 public final class TiltRule {
   private final CoreState s;
   private final Detection detection;

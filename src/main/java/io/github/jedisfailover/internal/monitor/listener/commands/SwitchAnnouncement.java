@@ -5,12 +5,14 @@ import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What an observer would ask when it hears of a new master. A voter says it unasked, ahead of the
  * event: else hundreds of them ask the same in the same moment. The frame has two parts where a
  * message has three, so older observers pass over it.
  */
+@NullMarked
 public final class SwitchAnnouncement {
   private SwitchAnnouncement() {}
 

@@ -5,8 +5,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.NullMarked;
 
 /** What COMMAND DOCS tells of a command's arguments and history. */
+@NullMarked
 final class CommandSyntax {
   private static final String CHANGED = "@ ";
   private static final String REPLACED = "! ";

@@ -7,8 +7,10 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
 
 /** Which group is meant if nobody named one, and what to say if there is no such group. Pure. */
+@NullMarked
 final class GroupChoice {
   private GroupChoice() {}
 

@@ -21,6 +21,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -30,6 +31,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * another one. A snapshot would be simpler, but a replica that has lost its master lets nobody have
  * one, and where the server writes its own the next one takes its place.
  */
+@NullMarked
 final class DataFile implements AutoCloseable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);

@@ -7,11 +7,13 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * Which nodes hold data that others lack, by what they prove of it: a history and a place in it.
  * What proves nothing counts as different. Pure.
  */
+@NullMarked
 final class DivergedDatasets {
   private static final Comparator<NodeFacts> MOST_FIRST =
       Comparator.comparing(NodeFacts::replica)

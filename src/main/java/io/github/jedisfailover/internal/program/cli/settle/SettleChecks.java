@@ -7,8 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /** What speaks against a decision, and what it risks; pure. */
+@NullMarked
 final class SettleChecks {
   private SettleChecks() {}
 

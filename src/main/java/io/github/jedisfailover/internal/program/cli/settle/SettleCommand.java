@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.NullMarked;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,6 +50,7 @@ import redis.clients.jedis.exceptions.JedisException;
       "  jedis-failover settle --sentinels 10.0.1.1:26379",
       "  jedis-failover settle 10.0.0.2:6379 --sentinels 10.0.1.1:26379"
     })
+@NullMarked
 public final class SettleCommand implements Callable<Integer> {
   private static final int VALUE_MILLIS = 60_000;
 

@@ -11,12 +11,14 @@ import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Tells one monitor what people have decided; the others hear it from that one. */
+@NullMarked
 final class SettleRequest {
   /** A monitor needs a moment to look at a node that it did not know. */
   private static final long PATIENCE_MILLIS = 20_000;

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * A decision that was carried out.
@@ -18,6 +19,7 @@ import java.util.Optional;
  * @param silent nodes that did not answer
  * @param notFollowing nodes that do not copy the new master yet, the silent ones too
  */
+@NullMarked
 record SettleResult(
     String group,
     Optional<NodeAddress> from,

@@ -17,8 +17,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
 
 /** What each node holds, for those who have to choose. */
+@NullMarked
 final class SettleText {
   private static final String UNKNOWN = "-";
   private static final DateTimeFormatter TODAY = DateTimeFormatter.ofPattern("HH:mm:ss");

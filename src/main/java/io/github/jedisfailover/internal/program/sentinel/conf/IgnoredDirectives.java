@@ -4,12 +4,14 @@ import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.NullMarked;
 
 /**
  * What other releases than 7.0, of Redis and of Valkey, have in their files and a sentinel does
  * without. Such lines stay as they are. Other unknown names are refused, as Redis does: one may be
  * a slip of the pen in an option that protects the monitor.
  */
+@NullMarked
 final class IgnoredDirectives {
   private static final Set<String> NAMES =
       names(
