@@ -9,6 +9,8 @@ import java.util.StringJoiner;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.pool2.ObjectPool;
 import org.slf4j.Logger;
 import redis.clients.jedis.Jedis;
@@ -18,7 +20,8 @@ import redis.clients.jedis.Jedis;
  * A packaged jar could be missing or older than the classes.
  */
 final class Launcher {
-  private static final String MAIN_CLASS = "io.github.jedisfailover.internal.program.sentinel.Main";
+  private static final Pattern MAIN_CLASS =
+      Pattern.compile("(?s)<id>sentinel-jar</id>.*?<mainClass>(.*?)</mainClass>");
 
   private Launcher() {}
 
@@ -32,7 +35,7 @@ final class Launcher {
     }
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
-    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, MAIN_CLASS);
+    manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, mainClass(project));
     manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH, classPath.toString());
     try (OutputStream file = Files.newOutputStream(directory.resolve("classes-sentinel.jar"));
         JarOutputStream jar = new JarOutputStream(file, manifest)) {
@@ -42,5 +45,15 @@ final class Launcher {
     Path launcher = directory.resolve("jedis-failover-sentinel");
     Files.writeString(launcher, script.replace("@project.build.finalName@", "classes"));
     return Files.setPosixFilePermissions(launcher, PosixFilePermissions.fromString("rwx------"));
+  }
+
+  /** Reads the name from the project, which may be a release with other package names. */
+  private static String mainClass(Path project) throws IOException {
+    Path pom = project.resolve("pom.xml");
+    Matcher name = MAIN_CLASS.matcher(Files.readString(pom));
+    if (!name.find()) {
+      throw new IllegalArgumentException(pom + " names no main class for the standalone monitor");
+    }
+    return name.group(1);
   }
 }

@@ -35,7 +35,7 @@ class MatrixIT {
               + "(redis.clients.jedis.RedisProtocol)",
           HA + "client.DurableWritesIT#withoutCopiesNothingIsConfirmed",
           HA + "client.DurableQueueIT",
-          HA + "internal.client.routing.StreamedWritesIT",
+          HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
   /** The same at length, the data rules, and what the servers say of their commands. */
@@ -61,7 +61,7 @@ class MatrixIT {
               "internal.client.routing.ServerFlagsIT",
               "internal.client.routing.SideEffectsIT",
               "client.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",
-              "internal.client.routing.StreamedWritesIT")
+              "internal.client.routing.AlwaysReplicatedWritesIT")
           .map(HA::concat)
           .toList();
 

@@ -43,8 +43,8 @@ public final class ReportedEvents {
   }
 
   private static List<Path> files() {
-    Path scripts = INTERNAL.resolve("process/ScriptQueue.java");
-    try (Stream<Path> core = Files.list(INTERNAL.resolve("failover"))) {
+    Path scripts = INTERNAL.resolve("program/sentinel/script/ScriptQueue.java");
+    try (Stream<Path> core = Files.walk(INTERNAL.resolve("monitor/core"))) {
       return Stream.concat(core, Stream.of(scripts))
           .filter(f -> f.toString().endsWith(".java"))
           .sorted()

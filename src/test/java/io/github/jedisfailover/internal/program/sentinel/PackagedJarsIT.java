@@ -18,8 +18,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the build has put where. */
 class PackagedJarsIT {
-  private static final String PROCESS = "io/github/jedisfailover/internal/program/sentinel/";
-  private static final String CLI = "io/github/jedisfailover/internal/program/cli/";
+  private static final String CLIENT = "io/github/jedisfailover/internal/client/";
+  private static final String PROGRAMS = "io/github/jedisfailover/internal/program/";
+  private static final String PROCESS = PROGRAMS + "sentinel/";
+  private static final String CLI = PROGRAMS + "cli/";
   private static final String PROVIDER = "META-INF/services/org.slf4j.spi.SLF4JServiceProvider";
 
   /** With this end of its name, and no longer classifier. */
@@ -58,8 +60,8 @@ class PackagedJarsIT {
     try (JarFile jar = jar("\\.jar")) {
       assertThat(names(jar))
           .contains("io/github/jedisfailover/RedisFailoverClient.class")
-          .noneMatch(n -> n.startsWith(PROCESS))
-          .noneMatch(n -> n.startsWith(CLI) || n.startsWith("picocli/"))
+          .anyMatch(n -> n.startsWith(CLIENT))
+          .noneMatch(n -> n.startsWith(PROGRAMS) || n.startsWith("picocli/"))
           .doesNotContain(PROVIDER);
     }
   }
@@ -74,7 +76,7 @@ class PackagedJarsIT {
       assertThat(names(jar))
           .contains(PROCESS + "Main.class", "redis/clients/jedis/Connection.class")
           .noneMatch(n -> n.startsWith("io/github/resilience4j/"))
-          .noneMatch(n -> n.startsWith("io/github/jedisfailover/internal/client/pool/"))
+          .noneMatch(n -> n.startsWith(CLIENT))
           .noneMatch(n -> n.startsWith("META-INF/versions/"));
     }
   }

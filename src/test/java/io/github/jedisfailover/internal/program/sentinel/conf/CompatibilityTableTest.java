@@ -3,9 +3,12 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.github.jedisfailover.internal.monitor.core.SentinelCore;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
@@ -26,7 +29,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -45,21 +47,6 @@ class CompatibilityTableTest {
   private static final String SAME = "same";
   private static final String IF_EMBEDDED = "different if embedded";
   private static final String NOT_SUPPORTED = "not supported";
-
-  /** The constant in the code for each row of the fixed limits. */
-  private static final Map<String, String> LIMITS =
-      Map.ofEntries(
-          Map.entry("Queued scripts", "ScriptQueue.MAX_QUEUE"),
-          Map.entry("Running scripts", "ScriptQueue.MAX_RUNNING"),
-          Map.entry("Runs of one script", "ScriptQueue.MAX_RUNS"),
-          Map.entry("Event payload, characters", "CoreState.MAX_PAYLOAD"),
-          Map.entry("INFO period for replicas in trouble, ms", "Times.INFO_PERIOD_IN_TROUBLE"),
-          Map.entry("ID length", "GlobalConf.ID_LENGTH"),
-          Map.entry("Exit status of a simulated crash", "Order.EXIT_STATUS"),
-          Map.entry("Timer interval, ms", "SentinelCore.TICK_MILLIS"),
-          Map.entry("Delay between candidates, ms", "Times.STAGGER"),
-          Map.entry("Queued commands per connection", "LinkQueue.MAX_KINDS"),
-          Map.entry("Channel names per connection, bytes", "Subscriptions.MAX_BYTES"));
 
   private final CompatibilityPage page = CompatibilityPage.read();
 
@@ -204,15 +191,32 @@ class CompatibilityTableTest {
 
   @Test
   void fixedFiguresHaveTheseValues() throws IOException {
-    Map<String, Row> figures = page.byName("Fixed limits");
-    assertThat(figures.keySet()).isEqualTo(LIMITS.keySet());
-    for (Row row : figures.values()) {
-      String[] place = LIMITS.get(row.names().get(0)).split("\\.");
-      String source = Files.readString(file(place[0]));
-      Matcher value = Pattern.compile(" " + place[1] + " = ([\\d_]+);").matcher(source);
-      assertThat(value.find()).as("%s in %s", place[1], place[0]).isTrue();
-      assertThat(row.cells().get(1)).as(place[1]).isEqualTo(value.group(1).replace("_", ""));
-    }
+    Map<String, Long> documented = new TreeMap<>();
+    page.byName("Fixed limits")
+        .forEach((name, row) -> documented.put(name, Long.valueOf(row.cells().get(1))));
+    assertThat(documented)
+        .isEqualTo(
+            Map.ofEntries(
+                Map.entry("Queued scripts", hidden("ScriptQueue", "MAX_QUEUE")),
+                Map.entry("Running scripts", hidden("ScriptQueue", "MAX_RUNNING")),
+                Map.entry("Runs of one script", hidden("ScriptQueue", "MAX_RUNS")),
+                Map.entry("Event payload, characters", hidden("CoreState", "MAX_PAYLOAD")),
+                Map.entry("INFO period for replicas in trouble, ms", Times.INFO_PERIOD_IN_TROUBLE),
+                Map.entry("ID length", (long) GlobalConf.ID_LENGTH),
+                Map.entry(
+                    "Exit status of a simulated crash", (long) Order.SimulateFailure.EXIT_STATUS),
+                Map.entry("Timer interval, ms", SentinelCore.TICK_MILLIS),
+                Map.entry("Delay between candidates, ms", hidden("Times", "STAGGER")),
+                Map.entry("Queued commands per connection", hidden("LinkQueue", "MAX_KINDS")),
+                Map.entry(
+                    "Channel names per connection, bytes", hidden("Subscriptions", "MAX_BYTES"))));
+  }
+
+  /** Reads a constant from the source, because this package cannot access it. */
+  private static long hidden(String type, String constant) throws IOException {
+    List<String> values = matches(file(type), " " + constant + " = ([\\d_]+);").toList();
+    assertThat(values).as("%s in %s", constant, type).hasSize(1);
+    return Long.parseLong(values.get(0).replace("_", ""));
   }
 
   private static Path file(String type) throws IOException {
