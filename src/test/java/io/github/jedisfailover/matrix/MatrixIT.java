@@ -28,13 +28,13 @@ class MatrixIT {
       List.of(
           HA + "testing.ReplicatedRedisIT#aKilledMasterIsReplacedAndHealingBringsItBackAsAReplica",
           HA + "testing.ReplicatedRedisIT#aPlannedSwitchGoesWhereItIsTold",
-          HA + "client.RoutingIT#writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas",
-          HA + "client.TransactionIT#aTransactionBehavesAsInJedis",
+          HA + "acceptance.reads.RoutingIT#writesGoToTheMasterAndReadsTakeTurnsOverTheReplicas",
+          HA + "acceptance.calls.TransactionIT#aTransactionBehavesAsInJedis",
           HA
-              + "client.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
+              + "acceptance.calls.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
               + "(redis.clients.jedis.RedisProtocol)",
-          HA + "client.DurableWritesIT#withoutCopiesNothingIsConfirmed",
-          HA + "client.DurableQueueIT",
+          HA + "acceptance.durability.DurableWritesIT#withoutCopiesNothingIsConfirmed",
+          HA + "acceptance.durability.DurableQueueIT",
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
@@ -42,25 +42,25 @@ class MatrixIT {
   private static final List<String> ALL =
       Stream.of(
               "testing.ReplicatedRedisIT",
-              "it.SwitchoverIT",
-              "it.EmptiedMasterIT",
-              "it.ChangedByPeopleIT",
-              "client.FailoverIT",
-              "client.RoutingIT",
-              "client.FollowingReadsIT",
-              "client.DurableDoorsIT",
-              "client.DurableWritesIT",
-              "client.DurableQueueIT",
-              "client.AtMostOnceIT",
-              "client.PipelineIT",
+              "acceptance.failover.SwitchoverIT",
+              "acceptance.safety.EmptiedMasterIT",
+              "acceptance.safety.ChangedByPeopleIT",
+              "acceptance.failover.FailoverIT",
+              "acceptance.reads.RoutingIT",
+              "acceptance.reads.FollowingReadsIT",
+              "acceptance.durability.DurableDoorsIT",
+              "acceptance.durability.DurableWritesIT",
+              "acceptance.durability.DurableQueueIT",
+              "acceptance.safety.AtMostOnceIT",
+              "acceptance.calls.PipelineIT",
               "matrix.EachDoorIT",
-              "client.TransactionIT",
-              "client.SubscriptionIT",
+              "acceptance.calls.TransactionIT",
+              "acceptance.calls.SubscriptionIT",
               "internal.monitor.link.RoleChangeIT",
               "internal.program.sentinel.conf.ServerOptionsIT",
               "internal.client.routing.ServerFlagsIT",
               "internal.client.routing.SideEffectsIT",
-              "client.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",
+              "acceptance.pools.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",
               "internal.client.routing.AlwaysReplicatedWritesIT")
           .map(HA::concat)
           .toList();

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.released;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.it.Workload;
 import java.io.IOException;
 import java.io.OutputStream;
 

@@ -1,0 +1,141 @@
+package io.github.jedisfailover.acceptance.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.event.FailoverEvent.SettingChanged;
+import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Builder;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/** Code of the application that runs inside of a call, and fails. All nodes are well. */
+class CallersCodeIT {
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private static <T> CommandObject<T> command(Command name, Function<Object, T> reader) {
+    return new CommandObject<>(
+        new CommandArguments(name).add("key"),
+        new Builder<>() {
+          @Override
+          public T build(Object reply) {
+            return reader.apply(reply);
+          }
+        });
+  }
+
+  private static <T> T fail(RuntimeException failure) {
+    throw failure;
+  }
+
+  @Test
+  void aReplyThatCannotBeReadIsNoReasonAgainstAReplica() {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.set("key", "1");
+      stage.syncReplicas();
+      redis.get("key"); // after this one replicas are known to have it
+      long before = stage.master.calls("get");
+      RuntimeException unreadable = new IllegalStateException("not the document we expected");
+      for (int i = 0; i < 50; i++) {
+        assertThatThrownBy(() -> redis.executeCommand(command(Command.GET, r -> fail(unreadable))))
+            .isSameAs(unreadable);
+        assertThat(redis.get("key")).isEqualTo("1");
+      }
+      assertThat(stage.master.calls("get") - before).isLessThan(5);
+      assertThat(stage.source.hints).isEmpty();
+    }
+  }
+
+  /** As of a call to another server, inside the code that reads the reply. */
+  @Test
+  void aWriteWhoseReplyCannotBeReadRunsOnce() {
+    RetryPolicy eager = RetryPolicy.DEFAULT.repeatingIdempotentWrites();
+    try (RedisFailoverClient redis = stage.client(b -> b.retry(eager))) {
+      RuntimeException nested = new JedisConnectionException("another server has gone");
+      assertThatThrownBy(() -> redis.executeCommand(command(Command.INCR, r -> fail(nested))))
+          .isSameAs(nested);
+      assertThat(redis.get("key")).isEqualTo("1");
+      assertThat(stage.source.hints).isEmpty();
+    }
+  }
+
+  @Test
+  void anErrorWhileAReplyIsReadLeavesNothingForTheNextCaller() {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.set("key", "1");
+      for (int i = 0; i < 20; i++) {
+        assertThatThrownBy(
+                () ->
+                    redis.executeCommand(
+                        command(
+                            Command.GET,
+                            r -> {
+                              throw new OutOfMemoryError("no room for a document");
+                            })))
+            .isInstanceOf(OutOfMemoryError.class);
+        assertThat(redis.get("key")).isEqualTo("1");
+      }
+    }
+  }
+
+  /** The inner one has given up; the outer one has been executed. */
+  @Test
+  void aTransactionIsNotRepeatedForOneInsideOfIt() {
+    try (RedisFailoverClient redis = stage.client()) {
+      NotAppliedException inner =
+          new NotAppliedException("somebody keeps changing the price", null);
+      assertThatThrownBy(
+              () ->
+                  redis.transact(
+                      t -> {
+                        t.decr("stock");
+                        return () -> fail(inner);
+                      }))
+          .isSameAs(inner);
+      assertThat(redis.get("stock")).isEqualTo("-1");
+      assertThatThrownBy(() -> redis.transact(t -> fail(inner))).isSameAs(inner);
+    }
+  }
+
+  @Test
+  void aListenerWhoseLibraryIsMissingLeavesTheOthersTheirEvents() {
+    AtomicInteger heard = new AtomicInteger();
+    FailoverListener broken =
+        new FailoverListener() {
+          @Override
+          public void onSettingChanged(SettingChanged event) {
+            throw new NoClassDefFoundError("optional/Library");
+          }
+        };
+    FailoverListener good =
+        new FailoverListener() {
+          @Override
+          public void onSettingChanged(SettingChanged event) {
+            heard.incrementAndGet();
+          }
+        };
+    try (RedisFailoverClient redis = stage.client(b -> b.listener(broken).listener(good))) {
+      for (int i = 1; i <= 3; i++) {
+        redis.settings().callTimeout(Duration.ofSeconds(i));
+      }
+      await().until(() -> heard.get() == 3);
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package io.github.jedisfailover.acceptance.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.github.jedisfailover.FailoverPipeline;
+import io.github.jedisfailover.FailoverView;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.testsupport.SlowLink;
+import java.time.Duration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Callers who would rather do without than wait. The socket time-out is 20 s. */
+class ImpatientViewsIT {
+  private static final Duration SHORT = Duration.ofMillis(500);
+  private static final Duration SOON = Duration.ofSeconds(15);
+
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  @Test
+  void aCallEndsWithItsLimitWhateverItWaitsFor() {
+    try (RedisFailoverClient redis = stage.client()) {
+      FailoverView brief = redis.within(SHORT);
+      assertThat(brief.set("key", "value")).isEqualTo("OK");
+      assertThat(brief.get("key")).isEqualTo("value");
+      stage.syncReplicas();
+      stage.master.freeze();
+      stage.one.freeze();
+      stage.two.freeze();
+      assertTimeoutPreemptively(
+          SOON,
+          () -> {
+            assertThatThrownBy(() -> brief.get("key"))
+                .isInstanceOf(ReplicaUnavailableException.class);
+            assertThatThrownBy(() -> brief.incr("n"))
+                .as("not sent if the connection was idle, and is asked first")
+                .isInstanceOfAny(OutcomeUnknownException.class, MasterUnavailableException.class);
+            FailoverPipeline pipeline = brief.pipelined();
+            pipeline.incr("n");
+            assertThatThrownBy(pipeline::sync).isInstanceOf(JedisConnectionException.class);
+          });
+      stage.master.thaw();
+      stage.one.thaw();
+      stage.two.thaw();
+      assertThat(redis.get("key")).isEqualTo("value");
+      assertThat(stage.source.hints).as("a short limit says nothing of a node").isEmpty();
+    }
+  }
+
+  @Test
+  void whoFailsFastDoesNotWaitForAMaster() {
+    try (RedisFailoverClient redis = stage.client()) {
+      FailoverView eager = redis.failingFast();
+      assertThat(eager.incr("n")).isEqualTo(1);
+      stage.master.kill();
+      assertTimeoutPreemptively(
+          SOON,
+          () -> {
+            for (int i = 0; i < 50; i++) {
+              assertThatThrownBy(() -> eager.incr("n"))
+                  .isInstanceOf(MasterUnavailableException.class);
+            }
+          });
+      stage.one.promote();
+      stage.source.say(stage.one, stage.two);
+      assertThat(eager.incr("n")).isPositive();
+    }
+  }
+
+  @Test
+  void aLimitThatCannotBeIsRefusedAtOnce() {
+    try (RedisFailoverClient redis = stage.client()) {
+      assertThatThrownBy(() -> redis.within(Duration.ZERO))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("callTimeout");
+    }
+  }
+
+  @Test
+  void aShortLimitDoesNotMakeOthersLeaveTheMaster() {
+    int master = stage.master.address().port();
+    try (SlowLink far = SlowLink.to(stage.master, Duration.ZERO);
+        RedisFailoverClient redis =
+            stage.client(
+                b ->
+                    b.readFrom(ReadFrom.MASTER_PREFERRED)
+                        .addressMapper(a -> a.getPort() == master ? at(far) : a))) {
+      redis.set("key", "value");
+      assertThat(redis.get("key")).isEqualTo("value");
+      far.delay(Duration.ofMillis(90));
+      redis.set("key", "next");
+      FailoverView brief = redis.within(Duration.ofMillis(30));
+      for (int i = 0; i < 5; i++) {
+        assertThat(catchThrowable(() -> brief.get("key"))).isInstanceOfAny(JedisException.class);
+        assertThat(redis.health().reasons()).isEmpty();
+      }
+    }
+  }
+
+  private static HostAndPort at(SlowLink link) {
+    return new HostAndPort(link.address().host(), link.address().port());
+  }
+}

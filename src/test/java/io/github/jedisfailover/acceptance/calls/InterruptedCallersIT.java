@@ -1,0 +1,57 @@
+package io.github.jedisfailover.acceptance.calls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** A request was cancelled, and its thread goes on with the flag set. */
+class InterruptedCallersIT {
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private static int answered(ThreadFactory kind, RedisFailoverClient redis) throws Exception {
+    AtomicInteger answered = new AtomicInteger();
+    Thread thread =
+        kind.newThread(
+            () -> {
+              Thread.currentThread().interrupt();
+              for (int i = 0; i < 100; i++) {
+                redis.set("key", "" + i);
+                boolean right = ("" + i).equals(redis.get("key"));
+                answered.addAndGet(right && Thread.currentThread().isInterrupted() ? 1 : 0);
+              }
+            });
+    thread.start();
+    thread.join(20_000);
+    return answered.get();
+  }
+
+  @Test
+  void aPlatformThreadGoesOn() throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      assertThat(answered(Thread::new, redis)).isEqualTo(100);
+    }
+  }
+
+  /** Its sockets would be closed under it. Only by name: Java 17 has none. */
+  @Test
+  void aVirtualThreadGoesOnAsWell() throws Exception {
+    assumeTrue(Runtime.version().feature() >= 21, "virtual threads");
+    Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
+    Class<?> type = Class.forName("java.lang.Thread$Builder");
+    ThreadFactory virtual = (ThreadFactory) type.getMethod("factory").invoke(builder);
+    try (RedisFailoverClient redis = stage.client()) {
+      assertThat(answered(virtual, redis)).isEqualTo(100);
+    }
+  }
+}

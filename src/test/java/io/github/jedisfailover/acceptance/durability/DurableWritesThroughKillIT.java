@@ -1,0 +1,201 @@
+package io.github.jedisfailover.acceptance.durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.FailoverPipeline;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.topology.WritePromise;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.ConnectionPoolConfig;
+
+/** What was confirmed is there after the death of the master, once; little is left in doubt. */
+class DurableWritesThroughKillIT {
+  private static final int WRITERS = 8;
+
+  /** Long, so that nothing that a master tells by itself could hide an increment. */
+  private static final String COUNTER = "a counter with a name of more than 40 letters";
+
+  private final FaultStage stage = new FaultStage();
+  private final AtomicInteger written = new AtomicInteger();
+  private volatile boolean done;
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  /** What one writer knows of its pushes. */
+  private record Known(String list, List<String> confirmed, List<String> unknown) {}
+
+  private Known write(RedisFailoverClient redis, int writer) {
+    Known known = new Known("list-" + writer, new ArrayList<>(), new ArrayList<>());
+    for (int i = 0; !done; i++) {
+      String value = Integer.toString(i);
+      try {
+        push(redis, writer, known.list(), value);
+        known.confirmed().add(value);
+        written.incrementAndGet();
+      } catch (OutcomeUnknownException e) {
+        known.unknown().add(value);
+      }
+    }
+    return known;
+  }
+
+  /** One in four by a transaction, and one in four by a pipeline. */
+  private static void push(RedisFailoverClient redis, int writer, String list, String value) {
+    if (writer % 4 == 0) {
+      redis.transact(t -> t.rpush(list, value));
+    } else if (writer % 4 == 1) {
+      try (FailoverPipeline pipeline = redis.pipelined()) {
+        pipeline.rpush(list, value);
+        pipeline.sadd("set", value);
+      }
+    } else {
+      redis.rpush(list, value);
+    }
+  }
+
+  private void awaitWrites(int more) {
+    int until = written.get() + more;
+    await().until(() -> written.get() >= until);
+  }
+
+  /** As the monitors do: the replicas leave the master first, and the one with more is promoted. */
+  private void replaceMaster() {
+    List<RedisNode> replicas = List.of(stage.one, stage.two);
+    replicas.forEach(r -> r.command("REPLICAOF", "127.0.0.1", "1"));
+    RedisNode next =
+        replicas.stream()
+            .max(
+                Comparator.comparingLong(
+                    r -> Long.parseLong(r.info("replication").get("master_repl_offset"))))
+            .orElseThrow();
+    RedisNode other = next == stage.one ? stage.two : stage.one;
+    next.promote();
+    other.replicaOf(next);
+    stage.source.say(next, other);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OFF", "ON"})
+  void whatWasConfirmedIsThereOnce(SharedConnections sharing) throws Exception {
+    stage.source.promise = new WritePromise(1, "");
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(WRITERS);
+    try (RedisFailoverClient redis =
+        stage.client(
+            b ->
+                b.durability(Durability.REPLICATED)
+                    .poolConfig(pool)
+                    .sharedConnections(sharing)
+                    .copyTimeout(Duration.ofSeconds(5)))) {
+      List<Future<Known>> writers =
+          IntStream.range(0, WRITERS)
+              .mapToObj(i -> stage.callers.submit(() -> write(redis, i)))
+              .toList();
+      awaitWrites(2_000);
+      stage.master.kill();
+      replaceMaster();
+      awaitWrites(500);
+      done = true;
+      int unknown = 0;
+      for (Future<Known> writer : writers) {
+        Known known = writer.get(20, TimeUnit.SECONDS);
+        unknown += known.unknown().size();
+        List<String> there = redis.lrange(known.list(), 0, -1);
+        assertThat(there).as(known.list()).doesNotHaveDuplicates().containsAll(known.confirmed());
+        there.removeAll(known.confirmed());
+        assertThat(known.unknown()).as("not confirmed, and there").containsAll(there);
+      }
+      System.out.println("durable writes through a kill: " + written + ", unknown: " + unknown);
+    }
+  }
+
+  private RedisFailoverClient counting() {
+    stage.source.promise = new WritePromise(1, "");
+    RedisFailoverClient redis =
+        stage.client(b -> b.durability(Durability.REPLICATED).copyTimeout(Duration.ofSeconds(20)));
+    assertThat(redis.incr(COUNTER)).isEqualTo(1);
+    return redis;
+  }
+
+  private Future<Long> cutIncrement(RedisFailoverClient redis) throws Exception {
+    Future<Long> increment = stage.callers.submit(() -> redis.incr(COUNTER));
+    stage.callers.stayBlocked(increment);
+    stage.master.kill();
+    return increment;
+  }
+
+  @Test
+  void aReplyThatTheNextMasterKnowsOfIsGiven() throws Exception {
+    try (RedisFailoverClient redis = counting()) {
+      stage.source.promise = new WritePromise(2, "");
+      stage.two.freeze(); // the other one has it
+      Future<Long> increment = cutIncrement(redis);
+      stage.two.thaw();
+      stage.source.promise = new WritePromise(1, "");
+      stage.switchToOne();
+      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(redis.get(COUNTER)).isEqualTo("2");
+    }
+  }
+
+  @Test
+  void aReplyThatWasLostWithItsMasterIsForgottenAndTheCommandRunAgain() throws Exception {
+    try (RedisFailoverClient redis = counting()) {
+      stage.one.command("REPLICAOF", "127.0.0.1", "1");
+      stage.two.command("REPLICAOF", "127.0.0.1", "1");
+      assertThat(redis.durable(Durability.ASYNC).incr(COUNTER)).isEqualTo(2); // is lost
+      Future<Long> increment = cutIncrement(redis);
+      stage.switchToOne();
+      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(redis.get(COUNTER)).isEqualTo("2");
+    }
+  }
+
+  @Test
+  void whatNobodyHasReadIsRunAgain() throws Exception {
+    try (RedisFailoverClient redis = counting()) {
+      stage.master.freeze();
+      Future<Long> increment = cutIncrement(redis);
+      stage.switchToOne();
+      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(redis.get(COUNTER)).isEqualTo("2");
+    }
+  }
+
+  /** The next master has more than this client knows of, and it may be this very increment. */
+  @Test
+  void whatSomebodyElseMayHaveHiddenStaysUnknown() throws Exception {
+    try (RedisFailoverClient redis = counting()) {
+      stage.master.command("SET", "another client", "has written " + "more ".repeat(20));
+      stage.syncReplicas();
+      redis.ping(); // a connection that was idle for long would be asked before it is used
+      stage.master.freeze();
+      Future<Long> increment = cutIncrement(redis);
+      stage.switchToOne();
+      assertThatThrownBy(() -> increment.get(20, TimeUnit.SECONDS))
+          .hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThat(redis.get(COUNTER)).isEqualTo("1");
+    }
+  }
+}

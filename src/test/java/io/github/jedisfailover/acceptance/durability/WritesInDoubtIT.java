@@ -1,0 +1,60 @@
+package io.github.jedisfailover.acceptance.durability;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.DurableStage;
+import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.ConnectionPoolConfig;
+
+/**
+ * How many of 64 writers a kill leaves in doubt, and that no write which was taken for not applied,
+ * and repeated, is there twice; {@code -Dkills=20} for more.
+ */
+class WritesInDoubtIT {
+  private static final int KILLS = Integer.getInteger("kills", 1);
+  private static final int WRITERS = 64;
+
+  @ParameterizedTest
+  @EnumSource(names = {"OFF", "ON"})
+  void noneIsSettledWrongly(SharedConnections sharing) {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(WRITERS);
+    pool.setMaxIdle(WRITERS);
+    long unknown = 0;
+    try (ReplicatedRedis redis = ReplicatedRedis.start();
+        RedisFailoverClient client =
+            redis
+                .clientBuilder()
+                .poolConfig(pool)
+                .sharedConnections(sharing)
+                .callTimeout(DurableStage.PATIENCE)
+                .build()) {
+      for (int kill = 0; kill < KILLS; kill++) {
+        String key = "list-" + kill;
+        Workload load =
+            Workload.start(
+                "push", WRITERS, (thread, turn) -> client.rpush(key, thread + "-" + turn));
+        try (load) {
+          load.awaitMore(3_000);
+          redis.awaitMasterOtherThan(redis.killMaster());
+          load.awaitMore(1_000);
+        }
+        List<String> kept = client.lrange(key, 0, -1);
+        assertThat(kept.size() - Set.copyOf(kept).size()).as("there twice").isZero();
+        assertThat(load.failures()).isEmpty();
+        unknown += load.unknown();
+        redis.heal();
+      }
+    }
+    System.out.printf(
+        "%d kills, %d writers, sharing %s: %d unknown outcomes%n",
+        KILLS, WRITERS, sharing, unknown);
+  }
+}

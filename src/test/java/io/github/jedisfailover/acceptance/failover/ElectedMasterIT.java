@@ -1,0 +1,110 @@
+package io.github.jedisfailover.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.StaleVoter;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** Sentinels tell who was elected long before they tell whom that one has promoted. */
+class ElectedMasterIT {
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
+
+  /** Longer than a client waits before it asks all voters. */
+  private static final Duration ROUND = Duration.ofSeconds(4);
+
+  private static final String LEADER = "ab".repeat(20);
+
+  /** Three voters that go on naming the old master, and a client that follows them. */
+  private static final class Scene implements AutoCloseable {
+    private final RedisServers servers = RedisServers.open();
+    private final RedisGroup group = servers.group(2);
+    private final RedisNode old = group.master();
+    private final List<NodeAddress> copies =
+        group.replicas().stream().map(RedisNode::address).toList();
+    private final List<StaleVoter> voters =
+        IntStream.range(0, 3)
+            .mapToObj(
+                i -> new StaleVoter(LocalMonitors.NAME, old.address(), 4).withReplicas(copies))
+            .toList();
+    private final RedisFailoverClient client =
+        RedisFailoverClient.builder()
+            .masterName(LocalMonitors.NAME)
+            .sentinels(voters.stream().map(StaleVoter::address).toArray(NodeAddress[]::new))
+            .callTimeout(PATIENCE)
+            .build();
+
+    Scene() {
+      assertThat(client.set("k", "before")).isEqualTo("OK");
+      group.awaitReplicated();
+      await("it listens to two")
+          .atMost(PATIENCE)
+          .until(() -> voters.stream().mapToInt(StaleVoter::subscribers).sum() == 2);
+    }
+
+    @Override
+    public void close() {
+      client.close();
+      voters.forEach(StaleVoter::close);
+      servers.close();
+    }
+  }
+
+  @Test
+  void aReplicaIsUsedAsSoonAsItLeadsAfterAnElection() {
+    try (Scene scene = new Scene()) {
+      scene.old.kill();
+      RedisNode next = scene.group.replicas().get(0);
+      next.promote();
+      await("it is used")
+          .atMost(PATIENCE)
+          .until(
+              () -> {
+                scene.voters.forEach(voter -> voter.vote(LEADER, 5));
+                return Stage.knows(scene.client.topology(), next);
+              });
+      assertThat(scene.client.set("k", "after")).isEqualTo("OK");
+      assertThat(next.command("GET", "k")).isEqualTo("after");
+      assertThat(scene.client.topology().current().version().configEpoch()).isEqualTo(5);
+
+      scene.old.start(); // as a master, and all voters still name it
+      boolean stays =
+          Stage.holds(
+              ROUND,
+              () -> {
+                scene.voters.forEach(StaleVoter::announce);
+                return Stage.knows(scene.client.topology(), next);
+              });
+      assertThat(stays).isTrue();
+    }
+  }
+
+  @Test
+  void oneVoterAloneElectsNobody() {
+    try (Scene scene = new Scene()) {
+      scene.old.kill();
+      RedisNode claimant = scene.group.replicas().get(0);
+      claimant.promote();
+      StaleVoter liar =
+          scene.voters.stream().filter(v -> v.subscribers() > 0).findFirst().orElseThrow();
+      boolean moved =
+          !Stage.holds(
+              ROUND,
+              () -> {
+                liar.vote(LEADER, 5);
+                return !Stage.knows(scene.client.topology(), claimant);
+              });
+      assertThat(moved).isFalse();
+    }
+  }
+}

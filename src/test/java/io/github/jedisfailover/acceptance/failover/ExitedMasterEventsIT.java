@@ -1,0 +1,31 @@
+package io.github.jedisfailover.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** The events about a master that was replaced before {@code downAfter} had passed. */
+class ExitedMasterEventsIT {
+  @Test
+  void noMonitorReportsTheKilledMasterAsReachableAgain() {
+    try (ReplicatedRedis redis =
+        ReplicatedRedis.builder().downAfter(Duration.ofSeconds(30)).start()) {
+      redis.awaitAllWell();
+      RedisNode killed = redis.killMaster();
+      redis.awaitMasterOtherThan(killed);
+
+      for (LocalVoter monitor : redis.monitors()) {
+        await()
+            .until(() -> monitor.events().stream().anyMatch(e -> e.startsWith("+switch-master")));
+        assertThat(monitor.events())
+            .noneMatch(
+                e -> e.startsWith("-sdown master") && e.endsWith(" " + killed.address().port()));
+      }
+    }
+  }
+}

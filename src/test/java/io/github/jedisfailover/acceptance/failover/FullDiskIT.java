@@ -1,0 +1,85 @@
+package io.github.jedisfailover.acceptance.failover;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.topology.NodeView;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Servers that cannot save their data refuse writes, and {@code PING}. */
+class FullDiskIT {
+  private static final Duration LIMIT = Duration.ofSeconds(20);
+  private static final String OBSTACLE = "in the way";
+
+  /** A directory where the snapshot should be cannot be written over, by root neither. */
+  private static Path snapshot(RedisNode node) {
+    List<?> answer = (List<?>) node.command("CONFIG", "GET", "dir");
+    return Path.of(String.valueOf(answer.get(1))).resolve("dump.rdb");
+  }
+
+  private static void fill(RedisNode node) throws IOException {
+    Path snapshot = snapshot(node);
+    Files.deleteIfExists(snapshot);
+    Files.createDirectories(snapshot.resolve(OBSTACLE));
+    node.command("CONFIG", "SET", "save", "3600 1");
+    save(node, "err");
+  }
+
+  private static void makeRoom(RedisNode node) throws IOException {
+    Files.delete(snapshot(node).resolve(OBSTACLE));
+    Files.delete(snapshot(node));
+    save(node, "ok");
+  }
+
+  private static void save(RedisNode node, String end) {
+    node.command("BGSAVE");
+    await()
+        .atMost(LIMIT)
+        .until(() -> end.equals(node.info("persistence").get("rdb_last_bgsave_status")));
+  }
+
+  private static long fitReplicas(Stage stage) {
+    return stage.client().topology().current().replicas().stream()
+        .filter(NodeView::fitForReads)
+        .count();
+  }
+
+  @Test
+  void aMasterWithoutADiskIsReplacedOnlyIfAReplicaTakesItsWrites() throws IOException {
+    try (Stage stage = Stage.open(2)) {
+      stage.client().set("order", "paid");
+      stage.group().awaitReplicated();
+      for (RedisNode node : stage.group().nodes()) {
+        fill(node);
+      }
+      await()
+          .atMost(LIMIT)
+          .untilAsserted(
+              () ->
+                  assertThat(stage.client().health().reasons()).anyMatch(r -> r.contains("MISC")));
+      assertThatThrownBy(() -> stage.client().set("order", "sent"))
+          .isInstanceOf(JedisDataException.class)
+          .hasMessageContaining("MISCONF");
+      await()
+          .atMost(LIMIT)
+          .during(Stage.DOWN_AFTER.multipliedBy(3))
+          .until(() -> fitReplicas(stage) == 2 && stage.monitors().switches().isEmpty());
+      assertThat(stage.client().get("order")).isEqualTo("paid");
+
+      RedisNode old = stage.group().master();
+      RedisNode next = stage.group().replicas().get(1);
+      makeRoom(next);
+      assertThat(stage.awaitClientLeft(old)).isEqualTo(next);
+      assertThat(stage.client().set("order", "sent")).isEqualTo("OK");
+    }
+  }
+}

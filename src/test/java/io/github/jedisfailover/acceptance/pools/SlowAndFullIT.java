@@ -1,0 +1,154 @@
+package io.github.jedisfailover.acceptance.pools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Nodes that are well, but have no time, or to which all connections are in use. */
+class SlowAndFullIT {
+  private static final String HALF_A_SECOND =
+      """
+      local start = redis.call('TIME')
+      local now
+      repeat now = redis.call('TIME')
+      until (now[1] - start[1]) * 1000000 + now[2] - start[2] > 500000
+      """;
+
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private RedisFailoverClient impatient(Consumer<RedisFailoverClient.Builder> more) {
+    DefaultJedisClientConfig config =
+        DefaultJedisClientConfig.builder().socketTimeoutMillis(200).build();
+    RedisFailoverClient redis =
+        stage.client(
+            b -> {
+              b.clientConfig(config);
+              more.accept(b);
+            });
+    redis.set("key", "value");
+    stage.syncReplicas();
+    redis.get("key"); // replicas are known to have it from here on
+    return redis;
+  }
+
+  private long runs() {
+    return stage.one.calls("eval_ro") + stage.two.calls("eval_ro");
+  }
+
+  @Test
+  void aLongReadRunsAtTwoNodesAtMostAndSparesTheMaster() {
+    try (RedisFailoverClient redis = impatient(b -> {})) {
+      assertThatThrownBy(() -> redis.evalReadonly(HALF_A_SECOND, List.of("key"), List.of()))
+          .isInstanceOf(JedisException.class)
+          .hasMessageContaining("the read timed out");
+      await().ignoreExceptions().until(() -> runs() > 0); // it is counted when it ends
+      redis.set("other", "value");
+      assertThat(runs()).isLessThanOrEqualTo(2);
+      assertThat(stage.master.calls("eval_ro")).isZero();
+    }
+  }
+
+  /** More than there are connections to the replicas. */
+  @Test
+  void manyLongReadsLeaveTheMasterFree() throws Exception {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(2);
+    Duration limit = Duration.ofSeconds(1);
+    try (RedisFailoverClient redis = impatient(b -> b.poolConfig(pool).callTimeout(limit))) {
+      List<Future<?>> reads = new ArrayList<>();
+      for (int i = 0; i < 50; i++) {
+        reads.add(
+            stage.callers.submit(
+                () ->
+                    assertThatThrownBy(
+                            () -> redis.evalReadonly(HALF_A_SECOND, List.of("key"), List.of()))
+                        .isInstanceOf(JedisException.class)));
+      }
+      for (int i = 0; i < 20; i++) {
+        redis.set("other", "value");
+        assertThat(redis.get("key")).isEqualTo("value");
+      }
+      for (Future<?> read : reads) {
+        read.get(60, TimeUnit.SECONDS);
+      }
+      assertThat(stage.master.calls("eval_ro")).isZero();
+    }
+    await().ignoreExceptions().until(() -> runs() > 0); // those that were left behind have ended
+  }
+
+  /** It cannot be what keeps them busy. */
+  @Test
+  void aQuickReadGoesOnToTheMaster() {
+    try (RedisFailoverClient redis = impatient(b -> {})) {
+      stage.one.freeze();
+      stage.two.freeze();
+      for (int i = 0; i < 5; i++) {
+        assertThat(redis.get("key")).isEqualTo("value");
+      }
+      stage.one.thaw();
+      stage.two.thaw();
+    }
+  }
+
+  private static ConnectionPoolConfig single() {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(1);
+    pool.setMaxWait(Duration.ofMillis(100));
+    return pool;
+  }
+
+  @Test
+  void aFullPoolOfAMasterThatIsWellIsToldAsThat() {
+    try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
+      try (AbstractTransaction open = redis.transaction(false)) {
+        open.get("key");
+        assertThatThrownBy(() -> redis.set("key", "value"))
+            .isInstanceOf(PoolExhaustedException.class)
+            .hasMessageContaining("1 in use");
+        assertThatThrownBy(redis::multi).isInstanceOf(PoolExhaustedException.class);
+        assertThatThrownBy(() -> redis.pipelined().set("key", "value").get())
+            .isInstanceOf(IllegalStateException.class);
+      }
+      redis.set("key", "value");
+      assertThat(stage.source.hints).isEmpty();
+    }
+  }
+
+  /** Its only connection hangs there. */
+  @Test
+  void theShortWaitForAConnectionIsNoneForANewMaster() throws Exception {
+    try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
+      redis.set("key", "value");
+      stage.syncReplicas();
+      stage.master.freeze();
+      stage.callers.stayBlocked(stage.callers.submit(() -> redis.set("key", "hangs")));
+      Future<String> write = stage.callers.submit(() -> redis.set("key", "other"));
+      await("the end of the pool's wait").until(() -> !stage.source.hints.isEmpty());
+      assertThat(write.isDone()).isFalse();
+      stage.switchToOne();
+      assertThat(write.get(10, TimeUnit.SECONDS)).isEqualTo("OK");
+      stage.master.thaw();
+    }
+  }
+}

@@ -1,0 +1,269 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Door;
+import io.github.jedisfailover.testsupport.JedisDoor;
+import io.github.jedisfailover.testsupport.Programs;
+import io.github.jedisfailover.testsupport.SlowLink;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.UnifiedJedis;
+
+/**
+ * Programs that are right on one server are right on a master with replicas, through each door:
+ * {@code -Dfollowing.operations=10000} for more of each.
+ */
+class FollowingReadsIT {
+  private static final int OPERATIONS = Integer.getInteger("following.operations", 400);
+
+  private static final Duration LIMIT = Duration.ofMinutes(1);
+
+  /** Redis' own setting lets replicas be 40 ms behind. */
+  private static ReplicatedRedis redis(boolean behind) {
+    return ReplicatedRedis.builder()
+        .serverArguments("--repl-disable-tcp-nodelay", behind ? "yes" : "no")
+        .start();
+  }
+
+  @ParameterizedTest(name = "replicas behind: {0}")
+  @ValueSource(booleans = {false, true})
+  void readsSeeWhatTheProgramHasDoneAndWasTold(boolean behind) throws Exception {
+    try (ReplicatedRedis redis = redis(behind);
+        RedisFailoverClient client = redis.clientBuilder().build();
+        RedisFailoverClient second = redis.clientBuilder().clientName("second").build();
+        RedisFailover parts = parts(redis);
+        RedisClient genuine = parts.redisClient()) {
+      Door plain = new JedisDoor(client, false);
+      Map<String, Door[]> doors = new LinkedHashMap<>();
+      doors.put("client", new Door[] {plain, plain});
+      doors.put("two clients", new Door[] {plain, new JedisDoor(second, false)});
+      doors.put("view", both(new JedisDoor(client.retrying(RetryPolicy.DEFAULT), false)));
+      doors.put("pipelines", both(new JedisDoor(client, true)));
+      doors.put("RedisClient", both(new JedisDoor(genuine, false)));
+      Map<String, Integer> wrong = new LinkedHashMap<>();
+      doors.forEach(
+          (name, pair) -> {
+            for (Programs program : Programs.values()) {
+              wrong.put(name + ", " + program, wrong(program, pair, name));
+            }
+          });
+      System.out.printf(
+          "reads that follow, replicas behind %s: %d operations each, wrong: %s%n",
+          behind, OPERATIONS, wrong);
+      assertThat(wrong.values()).containsOnly(0);
+    }
+  }
+
+  private static RedisFailover parts(ReplicatedRedis redis) {
+    return RedisFailover.builder()
+        .settings(Map.of("nodes", list(redis.nodes()), "monitors", list(redis.monitorAddresses())))
+        .build();
+  }
+
+  private static String list(List<?> addresses) {
+    return addresses.stream().map(Object::toString).collect(Collectors.joining(","));
+  }
+
+  private static Door[] both(Door door) {
+    return new Door[] {door, door};
+  }
+
+  private static int wrong(Programs program, Door[] doors, String name) {
+    try {
+      String prefix = "{" + name + program + "}";
+      return program.wrong(doors[0], doors[1], prefix, OPERATIONS);
+    } catch (Exception e) {
+      throw new IllegalStateException(name + ", " + program, e);
+    }
+  }
+
+  /** Only the reads right after a write are the master's, and connections are kept. */
+  @Test
+  void readsGoBackToTheReplicasAfterAWrite() {
+    try (ReplicatedRedis redis = redis(false)) {
+      RedisFailoverClient client = redis.client();
+      client.set("key", "value");
+      redis.awaitReplicasInSync();
+      client.get("key");
+      client.get("key");
+      client.get("key");
+      long atMaster = redis.master().calls("get");
+      long opened = connections(redis);
+      for (int i = 0; i < 100; i++) {
+        assertThat(client.get("key")).isEqualTo("value");
+      }
+      assertThat(redis.master().calls("get")).isEqualTo(atMaster);
+      assertThat(connections(redis)).as("with those of this test").isLessThan(opened + 50);
+    }
+  }
+
+  private static long connections(ReplicatedRedis redis) {
+    return redis.replicas().stream()
+        .map(replica -> NodeInfo.parse("" + replica.command("INFO", "stats")))
+        .mapToLong(info -> info.number("total_connections_received").orElseThrow())
+        .sum();
+  }
+
+  /** The socket time-out would be a minute. */
+  @Test
+  void noReadWaitsForAFrozenMasterThatAReplicaCanServe() {
+    try (ReplicatedRedis redis =
+            ReplicatedRedis.builder().downAfter(Duration.ofMinutes(5)).start();
+        RedisFailoverClient client =
+            redis
+                .clientBuilder()
+                .clientConfig(
+                    DefaultJedisClientConfig.builder().socketTimeoutMillis(60_000).build())
+                .build()) {
+      client.set("key", "old");
+      client.get("key"); // tells how long the master usually takes
+      client.set("key", "value");
+      redis.awaitReplicasInSync();
+      RedisNode master = redis.master();
+      master.freeze();
+      assertTimeoutPreemptively(
+          Duration.ofSeconds(30), () -> assertThat(client.get("key")).isEqualTo("value"));
+      master.thaw();
+      client.set("key", "other");
+      assertThat(client.get("key")).as("known to have it again").isEqualTo("other");
+    }
+  }
+
+  /** No node tells it how far it is, so the master serves its reads for a while after a write. */
+  @Test
+  void aUserWhoMayNotAskSeesWhatItHasDoneToo() throws Exception {
+    try (ReplicatedRedis redis = redis(true)) {
+      for (RedisNode node : redis.nodes()) {
+        node.command("ACL", "SETUSER", "shop", "on", ">secret", "~*", "&*", "+@all", "-info");
+      }
+      DefaultJedisClientConfig shop =
+          DefaultJedisClientConfig.builder().user("shop").password("secret").build();
+      try (RedisFailoverClient client = redis.clientBuilder().clientConfig(shop).build()) {
+        Door door = new JedisDoor(client, false);
+        assertThat(Programs.LOCK.wrong(door, door, "", OPERATIONS)).isZero();
+        assertThat(Programs.QUEUE.wrong(door, door, "", OPERATIONS)).isZero();
+      }
+    }
+  }
+
+  /** The other one tells how far it is, and serves what it has. */
+  @Test
+  void aReplicaThatMayNotBeAskedIsNoReasonAgainstTheOthers() {
+    try (ReplicatedRedis redis = redis(false)) {
+      for (RedisNode node : redis.nodes()) {
+        String info = node == redis.replicas().get(0) ? "-info" : "+info";
+        node.command("ACL", "SETUSER", "shop", "on", ">secret", "~*", "&*", "+@all", info);
+      }
+      DefaultJedisClientConfig shop =
+          DefaultJedisClientConfig.builder().user("shop").password("secret").build();
+      try (RedisFailoverClient client = redis.clientBuilder().clientConfig(shop).build()) {
+        RedisNode other = redis.replicas().get(1);
+        long before = other.calls("get");
+        for (int i = 0; i < OPERATIONS; i++) {
+          client.set("key", "" + i);
+          client.get("key"); // from the master, which tells how far it is
+          redis.awaitReplicasInSync();
+          assertThat(client.get("key")).isEqualTo("" + i);
+        }
+        assertThat(other.calls("get") - before).isGreaterThan(OPERATIONS / 4);
+      }
+    }
+  }
+
+  /** Each answer of it takes longer than a read would wait for one that is near. */
+  @Test
+  void aMasterFarAwayIsAskedAllTheSame() throws Exception {
+    try (ReplicatedRedis redis = redis(true);
+        SlowLink link = SlowLink.to(redis.master(), Duration.ofMillis(150));
+        RedisFailoverClient client =
+            redis
+                .clientBuilder()
+                .addressMapper(a -> isAt(a, redis.master()) ? at(link.address()) : a)
+                .build()) {
+      Door door = new JedisDoor(client, false);
+      assertThat(Programs.LOCK.wrong(door, door, "", 12)).isZero();
+      assertThat(Programs.OTHER_THREAD.wrong(door, door, "", 12)).isZero();
+      assertThat(client.health().reasons()).isEmpty();
+    }
+  }
+
+  private static boolean isAt(HostAndPort address, RedisNode node) {
+    return at(node.address()).equals(address);
+  }
+
+  private static HostAndPort at(NodeAddress node) {
+    return new HostAndPort(node.host(), node.port());
+  }
+
+  /** What a message is about was written before it was sent. */
+  @ParameterizedTest(name = "genuine RedisClient: {0}")
+  @ValueSource(booleans = {false, true})
+  void whoHearsAMessageSeesWhatItIsAbout(boolean genuine) throws Exception {
+    try (ReplicatedRedis redis = redis(true);
+        RedisFailover parts = parts(redis)) {
+      UnifiedJedis client = genuine ? parts.redisClient() : redis.client();
+      List<String> wrong = new CopyOnWriteArrayList<>();
+      AtomicInteger heard = new AtomicInteger();
+      JedisPubSub listener =
+          new JedisPubSub() {
+            @Override
+            public void onMessage(String channel, String number) {
+              if (!number.equals(client.get("text:" + number))) {
+                wrong.add(number);
+              }
+              if (heard.incrementAndGet() == OPERATIONS) {
+                unsubscribe();
+              }
+            }
+          };
+      Thread subscriber = new Thread(() -> client.subscribe(listener, "news"));
+      subscriber.start();
+      await().until(listener::isSubscribed);
+      for (int i = 0; i < OPERATIONS; i++) {
+        client.set("text:" + i, "" + i);
+        client.publish("news", "" + i);
+      }
+      subscriber.join(60_000);
+      assertThat(heard).hasValue(OPERATIONS);
+      assertThat(wrong).isEmpty();
+    }
+  }
+
+  /** What the test would find if it were not so. */
+  @Test
+  void withoutThatPromiseTheSameProgramsGoWrong() throws Exception {
+    try (ReplicatedRedis redis = redis(true);
+        RedisFailoverClient client =
+            redis.clientBuilder().consistency(Consistency.EVENTUAL).build()) {
+      Door door = new JedisDoor(client, false);
+      await("replicas that are behind")
+          .atMost(LIMIT)
+          .until(() -> Programs.LOCK.wrong(door, door, "a", OPERATIONS) > 0);
+      client.settings().consistency(Consistency.FOLLOWING);
+      assertThat(Programs.LOCK.wrong(door, door, "b", OPERATIONS)).isZero();
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Door;
+import io.github.jedisfailover.testsupport.JedisDoor;
+import io.github.jedisfailover.testsupport.Programs;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/**
+ * Programs that are right on one server stay right while replicas go and come, and through planned
+ * switches: {@code -Dfollowing.operations=10000} for more.
+ */
+class FollowingReadsThroughFaultsIT {
+  private static final int OPERATIONS = Integer.getInteger("following.operations", 1_500);
+
+  private enum Fault {
+    REPLICA_KILLED(redis -> killed(redis, false)),
+    REPLICA_EMPTIED(redis -> killed(redis, true)),
+    PLANNED_SWITCH(redis -> redis.client().switchover());
+
+    private final Consumer<ReplicatedRedis> strike;
+
+    Fault(Consumer<ReplicatedRedis> strike) {
+      this.strike = strike;
+    }
+  }
+
+  private static void killed(ReplicatedRedis redis, boolean emptied) {
+    RedisNode replica = redis.replicas().get(0);
+    if (emptied) {
+      replica.empty();
+    } else {
+      replica.kill();
+      replica.start();
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void noProgramGoesWrong(Fault fault) throws Exception {
+    try (ReplicatedRedis redis = ReplicatedRedis.start();
+        RedisFailoverClient client = redis.clientBuilder().build()) {
+      AtomicBoolean over = new AtomicBoolean();
+      Thread faults = new Thread(() -> strike(fault, redis, over));
+      faults.start();
+      Door door = new JedisDoor(client, false);
+      int locked = Programs.LOCK.wrong(door, door, "a", OPERATIONS);
+      int queued = Programs.QUEUE_WITH_WORKERS.wrong(door, door, "b", OPERATIONS);
+      int shown = Programs.OTHER_THREAD.wrong(door, door, "c", OPERATIONS);
+      over.set(true);
+      faults.join(60_000);
+      assertThat(locked).as("sold under a lock, and still there").isZero();
+      assertThat(queued).as("jobs without their data").isZero();
+      assertThat(shown).as("older than what was saved").isZero();
+    }
+  }
+
+  private static void strike(Fault fault, ReplicatedRedis redis, AtomicBoolean over) {
+    while (!over.get()) {
+      fault.strike.accept(redis);
+      redis.awaitReplicasInSync();
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.testing.RedisNode;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Somebody else writes, so nothing but its own reads tells this thread how far it is, and one of
+ * the replicas gets nothing any more.
+ */
+class MonotonicReadsIT {
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private List<String> reads(RedisFailoverClient redis) {
+    stage.master.command("SET", "n", "1");
+    stage.syncReplicas();
+    IntStream.range(0, 10).forEach(i -> redis.get("n")); // connected to both
+    stage.two.command("REPLICAOF", "127.0.0.1", "1");
+    stage.master.command("SET", "n", "2");
+    await().until(() -> "2".equals(value(stage.one)));
+    return IntStream.range(0, 20).mapToObj(i -> redis.get("n")).toList();
+  }
+
+  private static String value(RedisNode node) {
+    return "" + node.command("GET", "n");
+  }
+
+  @Test
+  void readsThatFollowOnlyTheProgramMayGoBackInTime() {
+    try (RedisFailoverClient redis = stage.client()) {
+      assertThat(reads(redis)).containsSubsequence("2", "1");
+    }
+  }
+
+  @Test
+  void readsNeverGoBackInTimeIfThatIsAskedFor() {
+    try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.MONOTONIC))) {
+      assertThat(reads(redis)).isSorted();
+    }
+  }
+}

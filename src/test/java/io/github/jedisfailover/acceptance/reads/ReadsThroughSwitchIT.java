@@ -1,0 +1,50 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.util.function.Consumer;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.UnifiedJedis;
+
+/** While the master is replaced there is always a replica to read from. */
+class ReadsThroughSwitchIT {
+  private enum Fault {
+    KILLED(RedisNode::kill),
+    FROZEN(RedisNode::freeze);
+
+    private final Consumer<RedisNode> strike;
+
+    Fault(Consumer<RedisNode> strike) {
+      this.strike = strike;
+    }
+  }
+
+  /** These readers would fail rather than wait for anything. */
+  @ParameterizedTest
+  @EnumSource
+  void noReaderOfReplicasIsLeftWithoutOne(Fault fault) {
+    try (ReplicatedRedis redis = ReplicatedRedis.start();
+        RedisFailoverClient client = redis.clientBuilder().readFrom(ReadFrom.REPLICA).build()) {
+      client.set("key", "value");
+      redis.awaitReplicasInSync();
+      UnifiedJedis eager = client.failingFast();
+      Workload.Call read = (thread, turn) -> assertThat(eager.get("key")).isEqualTo("value");
+      try (Workload reads = Workload.start("eager", 4, read)) {
+        reads.awaitMore(100);
+        RedisNode old = redis.master();
+        fault.strike.accept(old);
+        RedisNode next = redis.awaitMasterOtherThan(old);
+        client.set("key", "value"); // it has heard of the switch
+        redis.group().awaitInSync(next);
+        reads.awaitMore(100);
+        assertThat(reads.failures()).isEmpty();
+      }
+    }
+  }
+}

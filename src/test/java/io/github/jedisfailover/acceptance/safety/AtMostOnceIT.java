@@ -1,0 +1,350 @@
+package io.github.jedisfailover.acceptance.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.HandFedSource;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.RetryPolicy;
+import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.topology.WritePromise;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.Protocol;
+import redis.clients.jedis.Response;
+import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** A command is retried only on proof that it had no effect. */
+class AtMostOnceIT {
+  private final FaultStage stage = new FaultStage();
+
+  @BeforeEach
+  void countCopies() {
+    stage.source.promise = new WritePromise(1, "");
+    stage.source.leaseNanos = TimeUnit.MINUTES.toNanos(1);
+  }
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private RedisFailoverClient replicated() {
+    return stage.client(
+        b ->
+            b.durability(Durability.REPLICATED)
+                .copyTimeout(Duration.ofSeconds(30))
+                .callTimeout(Duration.ofSeconds(60)));
+  }
+
+  @Test
+  void aMasterWithANewReplicationIdDoesNotProveALoss() {
+    try (RedisFailoverClient redis = replicated()) {
+      redis.set("warm", "up");
+      stage.master.command("REPLICAOF", "127.0.0.1", "1");
+      stage.master.command("REPLICAOF", "NO", "ONE");
+      redis.set("warm", "again");
+      redis.set("warm", "once more");
+      stage.one.freeze();
+      stage.two.freeze();
+
+      Future<?> call = stage.callers.submit(() -> catchThrowable(() -> redis.incr("paid")));
+      await().until(() -> !waitingClient().isEmpty());
+      stage.master.command("CLIENT", "KILL", "ID", waitingClient());
+      stage.one.thaw();
+      stage.two.thaw();
+
+      await().until(call::isDone);
+      assertThat(stage.master.command("GET", "paid")).isEqualTo("1");
+    }
+  }
+
+  private String waitingClient() {
+    return stage
+        .master
+        .command("CLIENT", "LIST")
+        .toString()
+        .lines()
+        .filter(line -> line.contains(" cmd=wait ") && line.contains(" flags=b "))
+        .map(line -> line.replaceFirst("id=(\\d+) .*", "$1"))
+        .findFirst()
+        .orElse("");
+  }
+
+  @ParameterizedTest(name = "published by a script: {0}")
+  @ValueSource(booleans = {false, true})
+  void aMessageIsNotPublishedAgainWhenTheWritesBesideItAreLost(boolean script) throws Exception {
+    try (RedisFailoverClient redis = replicated()) {
+      redis.set("warm", "up");
+      stage.one.promote();
+      stage.two.replicaOf(stage.one);
+      await().until(() -> stage.two.isInSyncWith(stage.one.address()));
+      stage.master.command("CONFIG", "RESETSTAT");
+      stage.one.command("CONFIG", "RESETSTAT");
+      redis.durable(Durability.ASYNC).set("filler", "x".repeat(500));
+      catchThrowable(() -> redis.within(Duration.ofMillis(200)).set("position", "known"));
+
+      Future<Throwable> call =
+          stage.callers.submit(() -> catchThrowable(() -> ship(redis, script)));
+      await().until(() -> stage.master.calls("publish") == 1);
+      stage.master.kill();
+      stage.source.say(stage.one, stage.two);
+
+      assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+      assertThat(stage.one.command("EXISTS", "order")).isEqualTo(0L);
+    }
+  }
+
+  private static void ship(UnifiedJedis redis, boolean script) {
+    if (script) {
+      redis.eval(
+          "redis.call('SET', KEYS[1], 'paid') redis.call('PUBLISH', 'ship', '1')", 1, "order");
+    } else {
+      try (AbstractPipeline pipeline = redis.pipelined()) {
+        pipeline.set("order", "paid");
+        pipeline.publish("ship", "1");
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "a pipeline of Jedis: {0}")
+  @ValueSource(booleans = {false, true})
+  void aMessageThatADemotedMasterDeliveredIsNotRetriedWithTheWrites(boolean genuine)
+      throws Exception {
+    HandFedSource source = HandFedSource.of(stage.master, stage.two);
+    try (RedisFailoverClient own = stage.client();
+        RedisFailover failover =
+            RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
+      UnifiedJedis redis = genuine ? failover.redisClient() : own;
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+
+      Future<Throwable> call = stage.callers.submit(() -> catchThrowable(() -> ship(redis, false)));
+      await().until(() -> stage.master.calls("publish") > 0);
+      stage.source.say(stage.one, stage.master);
+      source.say(stage.one, stage.master);
+
+      assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+      assertThat(stage.one.command("GET", "order")).isEqualTo("paid");
+      assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, GET", "true, GET", "false, PUBLISH", "true, PUBLISH"})
+  void aScriptThatADemotedMasterRanIsRetriedUnlessItPublishes(boolean genuine, String command)
+      throws Exception {
+    String script = "return redis.call('%s', unpack(ARGV))".formatted(command);
+    List<String> arguments = command.equals("GET") ? List.of("order") : List.of("ship", "1");
+    HandFedSource source = HandFedSource.of(stage.master, stage.two);
+    try (RedisFailoverClient own = stage.client();
+        RedisFailover failover =
+            RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
+      AbstractPipeline pipeline = (genuine ? failover.redisClient() : own).pipelined();
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      pipeline.set("order", "paid");
+      Response<Object> reply = pipeline.eval(script, List.of(), arguments);
+
+      Future<Throwable> call = stage.callers.submit(() -> catchThrowable(pipeline::close));
+      await().until(() -> stage.master.calls("eval") > 0);
+      stage.source.say(stage.one, stage.master);
+      source.say(stage.one, stage.master);
+
+      if (command.equals("GET")) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(reply.get()).isEqualTo("paid");
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.one.calls("eval")).isZero();
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "ASYNC, BUSY the seat is taken",
+    "REPLICATED, BUSY the seat is taken",
+    "FENCED, LOADING the truck",
+    "REPLICATED, READONLY by decree",
+    "ASYNC, READONLY You can't write against a read only replica.",
+    "REPLICATED, NOREPLICAS Not enough good replicas to write.",
+    "ASYNC, NOSCRIPT No matching script. Please use EVAL."
+  })
+  void theErrorOfAScriptReachesItsCaller(Durability durability, String text) {
+    String script = "redis.call('INCR', KEYS[1]) return redis.error_reply(ARGV[1])";
+    try (RedisFailoverClient redis = stage.client(b -> b.durability(durability))) {
+      String digest = redis.scriptLoad(script);
+
+      assertThatThrownBy(() -> redis.evalsha(digest, List.of("runs"), List.of(text)))
+          .isInstanceOf(JedisDataException.class)
+          .hasMessage(text);
+      assertThat(stage.master.command("GET", "runs")).isEqualTo("1");
+    }
+  }
+
+  @Test
+  void anInterruptDoesNotHideThatAWriteMayHaveBeenApplied() {
+    RetryPolicy atLeastOnce = RetryPolicy.DEFAULT.repeating(SideEffect.ACCUMULATES);
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.retry(atLeastOnce).callTimeout(Duration.ofMinutes(1)))) {
+      redis.incr("n");
+      stage.master.command("CLIENT", "PAUSE", "60000", "WRITE");
+      AtomicReference<Throwable> thrown = new AtomicReference<>();
+      Thread caller = new Thread(() -> thrown.set(catchThrowable(() -> redis.incr("n"))));
+      caller.start();
+      await().until(() -> "1".equals(stage.master.info("clients").get("blocked_clients")));
+      stage.source.say((RedisNode) null, stage.one, stage.two);
+      await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
+
+      caller.interrupt();
+
+      await().until(() -> !caller.isAlive());
+      assertThat(thrown.get()).isInstanceOf(OutcomeUnknownException.class);
+    }
+  }
+
+  /** Redis closes the connection of a blocked client when it demotes the master. */
+  @ParameterizedTest
+  @EnumSource(names = {"ASYNC", "REPLICATED"})
+  void aPopThatADemotionUnblocksIsRetriedOnAnotherConnection(Durability durability)
+      throws Exception {
+    try (RedisFailoverClient redis = replicated()) {
+      Future<List<String>> pop =
+          stage.callers.submit(() -> redis.durable(durability).blpop(30, "jobs"));
+      await()
+          .until(() -> stage.master.command("CLIENT", "LIST").toString().contains(" cmd=blpop "));
+      stage.one.promote();
+      stage.two.replicaOf(stage.one);
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+      stage.source.say(stage.one, stage.two, stage.master);
+      stage.one.command("RPUSH", "jobs", "first");
+
+      assertThat(pop.get(30, TimeUnit.SECONDS)).containsExactly("jobs", "first");
+    }
+  }
+
+  @ParameterizedTest(name = "with a message: {0}")
+  @ValueSource(booleans = {false, true})
+  void aTransactionOfScriptsAtADemotedMasterIsRetriedUnlessItPublishes(boolean publishes)
+      throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+
+      Future<Throwable> call =
+          stage.callers.submit(
+              () ->
+                  catchThrowable(
+                      () ->
+                          redis.transact(
+                              t -> {
+                                t.sendCommand(
+                                    publishes ? Protocol.Command.PUBLISH : Protocol.Command.MGET,
+                                    "ship",
+                                    "1");
+                                return t.eval("return redis.call('INCR', KEYS[1])", 1, "paid");
+                              })));
+      await().until(() -> stage.master.calls("exec") > 0);
+      stage.source.say(stage.one, stage.master);
+
+      if (publishes) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(stage.one.command("GET", "paid")).isEqualTo("1");
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "publishes first: {0}, sent as {1}")
+  @CsvSource({
+    "true, EVAL",
+    "true, EVALSHA",
+    "true, PIPELINE",
+    "true, TRANSACTION",
+    "false, EVAL",
+    "false, EVALSHA",
+    "false, PIPELINE",
+    "false, TRANSACTION"
+  })
+  void aScriptThatADemotedMasterStoppedPublishesOnce(boolean publishesFirst, String form)
+      throws Exception {
+    String publish = "redis.call('PUBLISH', 'ship', '1') ";
+    String write = "redis.call('INCR', 'paid') ";
+    String script = publishesFirst ? publish + write : write + publish;
+    try (RedisFailoverClient redis = stage.client()) {
+      String digest = redis.scriptLoad(script);
+      stage.one.promote();
+      stage.master.replicaOf(stage.one);
+      await().until(() -> stage.master.isInSyncWith(stage.one.address()));
+
+      Future<Throwable> call =
+          stage.callers.submit(() -> catchThrowable(() -> run(redis, form, script, digest)));
+      await().until(() -> stage.master.calls("eval") + stage.master.calls("evalsha") > 0);
+      stage.source.say(stage.one, stage.master);
+
+      if (publishesFirst) {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
+      } else {
+        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(stage.one.calls("publish")).isEqualTo(1);
+      }
+    }
+  }
+
+  private static void run(RedisFailoverClient redis, String form, String script, String digest) {
+    switch (form) {
+      case "EVAL" -> redis.eval(script);
+      case "EVALSHA" -> redis.evalsha(digest);
+      case "TRANSACTION" -> redis.transact(t -> t.eval(script));
+      default -> {
+        try (AbstractPipeline pipeline = redis.pipelined()) {
+          pipeline.evalsha(digest);
+        }
+      }
+    }
+  }
+
+  @Test
+  void aStoredErrorTextDoesNotMakeATransactionRunAgain() {
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.set("error", "READONLY You can't write against a read only replica.");
+
+      Throwable thrown =
+          catchThrowable(
+              () ->
+                  redis.transact(
+                      t -> {
+                        t.eval("return redis.call('INCR', 'paid')");
+                        return t.eval("return redis.error_reply(redis.call('GET', 'error'))");
+                      }));
+
+      assertThat(thrown).hasMessageStartingWith("READONLY");
+      assertThat(stage.master.command("GET", "paid")).isEqualTo("1");
+    }
+  }
+}

@@ -1,0 +1,259 @@
+package io.github.jedisfailover.acceptance.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.acceptance.safety.ChaosLedger.Cause;
+import io.github.jedisfailover.acceptance.safety.ChaosLedger.Write;
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Two faults at a time, by chance, while clients write: {@code -Drounds=200} for more, {@code
+ * -Dchaos.seed=...} for others, {@code -Dchaos.first=40 -Drounds=1} for a certain one. Each
+ * acknowledged write is there in the end, or its loss has one of the causes that asynchronous
+ * replication leaves.
+ */
+class ChaosIT {
+  private static final int ROUNDS = Integer.getInteger("rounds", 3);
+  private static final int FIRST = Integer.getInteger("chaos.first", 1);
+  private static final long SEED = Long.getLong("chaos.seed", 1);
+  private static final int WRITERS = 4;
+  private static final Duration LIMIT = Duration.ofSeconds(90);
+  private static final String[] WAITS_FOR_A_REPLICA = {
+    "--min-replicas-to-write", "1", "--min-replicas-max-lag", "1"
+  };
+
+  private final boolean partitions = Partition.missing().isEmpty();
+  private final ChaosLedger ledger = new ChaosLedger();
+  private final Map<Cause, Integer> lost = new EnumMap<>(Cause.class);
+  private final Map<String, Long> earlier = new HashMap<>();
+  private long written;
+  private long mendedAt;
+
+  private RedisGroup group;
+  private LocalMonitors monitors;
+  private RedisFailoverClient client;
+
+  /** What goes wrong, and how it is mended. */
+  private enum Fault {
+    KILLED_MASTER,
+    KILLED_REPLICA,
+    EMPTIED_MASTER,
+    FROZEN_MASTER,
+    CUT_OFF_MASTER,
+    RESTARTED_VOTER,
+    SWITCHOVER;
+
+    boolean kills() {
+      return this == KILLED_MASTER || this == KILLED_REPLICA;
+    }
+  }
+
+  @Test
+  void noAcknowledgedWriteIsLostWithoutACause() throws InterruptedException {
+    try (RedisServers servers = RedisServers.open()) {
+      group = group(servers);
+      monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER);
+      monitors.awaitAgreement(group, group.master()).awaitVotes();
+      client =
+          RedisFailoverClient.builder()
+              .masterName(LocalMonitors.NAME)
+              .nodes(group.addresses())
+              .monitor(monitors.observer())
+              .callTimeout(Duration.ofSeconds(20))
+              .build();
+      try {
+        for (int round = FIRST; round < FIRST + ROUNDS; round++) {
+          play(round, new Random(SEED * 1_000 + round));
+        }
+      } finally {
+        client.close();
+        monitors.close();
+      }
+    }
+    System.out.printf("chaos: %d rounds, %d writes, lost: %s%n", ROUNDS, written, lost);
+  }
+
+  /** Addresses of their own, so that each can be cut off. */
+  private static RedisGroup group(RedisServers servers) {
+    List<RedisNode> nodes =
+        IntStream.rangeClosed(2, 4)
+            .mapToObj(i -> "127.0.0." + i)
+            .map(host -> new NodeAddress(host, servers.ports().any(host)))
+            .map(address -> servers.start(address, WAITS_FOR_A_REPLICA))
+            .toList();
+    nodes.stream().skip(1).forEach(n -> n.replicaOf(nodes.get(0)));
+    nodes.forEach(n -> n.command("CONFIG", "REWRITE"));
+    RedisGroup group = new RedisGroup(nodes);
+    group.awaitInSync(nodes.get(0));
+    return group;
+  }
+
+  private void play(int round, Random dice) throws InterruptedException {
+    String key = "round:" + round;
+    List<Fault> faults = List.of(any(dice), any(dice));
+    try (Workload writes = Workload.start("chaos", WRITERS, (t, turn) -> write(key, t, turn))) {
+      writes.awaitMore(100);
+      List<Runnable> repairs = new ArrayList<>();
+      List<Runnable> restarts = new ArrayList<>(); // they wait for an answer
+      for (Fault fault : faults) {
+        (fault.kills() ? restarts : repairs).add(begin(fault, dice));
+        TimeUnit.MILLISECONDS.sleep(dice.nextInt(1_500)); // the moment is part of the dice
+      }
+      TimeUnit.MILLISECONDS.sleep(dice.nextInt(4_000)); // so is how long it lasts
+      repairs.forEach(Runnable::run);
+      restarts.forEach(Runnable::run);
+      mendedAt = System.nanoTime();
+      await("the group is whole after " + faults).atMost(LIMIT).until(this::isWhole);
+      writes.awaitMore(100);
+    }
+    group.awaitReplicated();
+    account(round, faults, key);
+  }
+
+  private void write(String key, int thread, long turn) {
+    String element = thread + "-" + turn;
+    String before = master();
+    client.sadd(key, element);
+    ledger.acknowledged(element, before, master());
+  }
+
+  private String master() {
+    return client.topology().current().master().map(m -> m.address().toString()).orElse("none");
+  }
+
+  private static Fault any(Random dice) {
+    return Fault.values()[dice.nextInt(Fault.values().length)];
+  }
+
+  /** Returns how it is mended. */
+  private Runnable begin(Fault fault, Random dice) {
+    Optional<RedisNode> found = group.masters().stream().findFirst();
+    if (found.isEmpty()) {
+      return () -> {}; // the other fault has left none that answers
+    }
+    RedisNode master = found.get();
+    return switch (fault) {
+      case KILLED_MASTER -> killed(master);
+      case KILLED_REPLICA -> killed(group.nodes().get(dice.nextInt(group.nodes().size())));
+      case EMPTIED_MASTER -> emptied(master);
+      case FROZEN_MASTER -> frozen(master);
+      case CUT_OFF_MASTER -> partitions ? cutOff(master) : frozen(master);
+      case RESTARTED_VOTER -> restarted(monitors.voters().get(dice.nextInt(3)));
+      case SWITCHOVER -> switchedOver();
+    };
+  }
+
+  private Runnable killed(RedisNode node) {
+    ledger.befalls(Cause.KILLED, node.toString());
+    node.kill();
+    return () -> startIfDead(node);
+  }
+
+  private static void startIfDead(RedisNode node) {
+    if (!node.isAlive()) {
+      node.start();
+    }
+  }
+
+  private Runnable emptied(RedisNode master) {
+    ledger.befalls(Cause.KILLED, master.toString());
+    master.empty();
+    return () -> {};
+  }
+
+  private Runnable frozen(RedisNode node) {
+    if (!node.isAlive()) {
+      return () -> {};
+    }
+    ledger.befalls(Cause.CUT_OFF, node.toString());
+    node.freeze();
+    return () -> {
+      if (node.isAlive()) {
+        node.thaw();
+      }
+    };
+  }
+
+  private Runnable cutOff(RedisNode node) {
+    ledger.befalls(Cause.CUT_OFF, node.toString());
+    Partition cut = Partition.open().around(node.address().host());
+    return cut::close;
+  }
+
+  private static Runnable restarted(LocalVoter voter) {
+    if (!voter.isRunning()) {
+      return () -> {};
+    }
+    voter.stop();
+    return voter::start;
+  }
+
+  private Runnable switchedOver() {
+    try {
+      client.switchover();
+    } catch (SwitchoverFailedException e) {
+      // Refused or given up: the other fault is in its way.
+    }
+    return () -> {};
+  }
+
+  private boolean isWhole() {
+    List<RedisNode> masters = group.masters();
+    return masters.size() == 1
+        && monitors.voters().stream().allMatch(this::isCalm)
+        && group.nodes().stream()
+            .filter(n -> n != masters.get(0))
+            .allMatch(n -> n.isInSyncWith(masters.get(0).address()));
+  }
+
+  /** Until a voter has heard a master that was thawed, it may still replace it. */
+  private boolean isCalm(LocalVoter voter) {
+    long silence = Long.parseLong(field(voter, "last-ok-ping-reply"));
+    boolean heard = TimeUnit.MILLISECONDS.toNanos(silence) < System.nanoTime() - mendedAt;
+    return heard && field(voter, "flags").equals("master");
+  }
+
+  private static String field(LocalVoter voter, String name) {
+    List<?> fields = (List<?>) voter.ask("MASTER", LocalMonitors.NAME);
+    return fields.get(fields.indexOf(name) + 1).toString();
+  }
+
+  private void account(int round, List<Fault> faults, String key) {
+    RedisNode master = group.master();
+    monitors.awaitAgreement(group, master);
+    Set<String> kept = client.smembers(key);
+    long writes = ledger.count();
+    Map<Cause, List<Write>> gone = ledger.settle(kept);
+    System.out.printf("chaos %d: %s, %d writes, lost: ", round, faults, writes);
+    gone.forEach((cause, all) -> System.out.printf("%d, %s; ", all.size(), cause.text));
+    System.out.println(gone.isEmpty() ? "none" : "");
+    assertThat(gone).as("seed %d, round %d, %s", SEED, round, faults).doesNotContainKey(Cause.NONE);
+    earlier.forEach((old, size) -> assertThat(client.scard(old)).as(old).isEqualTo(size));
+    earlier.put(key, (long) kept.size());
+    gone.forEach((cause, all) -> lost.merge(cause, all.size(), Integer::sum));
+    written += writes;
+  }
+}

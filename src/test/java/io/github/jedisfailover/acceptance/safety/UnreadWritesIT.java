@@ -1,0 +1,72 @@
+package io.github.jedisfailover.acceptance.safety;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.Test;
+
+/** Writes that lie in the sockets of a master when it is killed. */
+class UnreadWritesIT {
+  private static final int CALLERS = 4;
+
+  private final FaultStage stage = new FaultStage();
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  @RepeatedTest(5)
+  void theyGoOnAtTheNextMasterAndNobodyIsLeftInDoubt() throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      FaultStage.warmUp(redis, CALLERS);
+      stage.master.freeze();
+      List<Future<Long>> writes = new ArrayList<>();
+      for (int i = 0; i < CALLERS; i++) {
+        writes.add(stage.callers.submit(() -> redis.incr("n")));
+      }
+      stage.callers.stayBlocked(writes.toArray(Future[]::new));
+      stage.master.kill();
+      // The switch closes the sockets, so the callers must have seen their reset before it.
+      stage.callers.stayBlocked(writes.toArray(Future[]::new));
+      stage.switchToOne();
+      for (Future<Long> write : writes) {
+        assertThat(write.get(1, TimeUnit.MINUTES)).isBetween(1L, (long) CALLERS);
+      }
+      assertThat(redis.get("n")).isEqualTo("" + CALLERS);
+    }
+  }
+
+  /**
+   * The process closes its connections in the order in which they were made. On a busy machine the
+   * system may let the second overtake the first.
+   */
+  @Test
+  void theConnectionThatTellsOfTheEndIsTheFirst() {
+    await().untilAsserted(this::assertSilentOneIsFirst);
+  }
+
+  private void assertSilentOneIsFirst() {
+    try (RedisFailoverClient redis = stage.client()) {
+      FaultStage.warmUp(redis, CALLERS);
+      String first =
+          stage
+              .master
+              .command("CLIENT", "LIST", "TYPE", "normal")
+              .toString()
+              .lines()
+              .filter(line -> line.contains(" cmd=get ") || line.contains(" cmd=NULL "))
+              .findFirst()
+              .orElseThrow();
+      assertThat(first).as("one that never said a word").contains(" cmd=NULL ");
+    }
+  }
+}

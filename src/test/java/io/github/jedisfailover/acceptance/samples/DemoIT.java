@@ -1,0 +1,58 @@
+package io.github.jedisfailover.acceptance.samples;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.samples.demo.FailoverDemo;
+import java.io.File;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The first command of the README, in a process of its own as there. */
+@Tag("alone") // its load would disturb the others
+class DemoIT {
+  @TempDir Path scratch;
+
+  @Test
+  void showsAFailoverAndFindsNothingWrong() throws Exception {
+    assertThat(run("--quick")).contains("first acknowledged write on the new master");
+  }
+
+  @Test
+  void losesNoDurableWrite() throws Exception {
+    assertThat(run("--quick", "--durable"))
+        .contains("PASS  no acknowledged durable write was lost (0)");
+  }
+
+  private String run(String... options) throws Exception {
+    File output = scratch.resolve("output").toFile();
+    List<String> command =
+        new ArrayList<>(
+            List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-Xmx512m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                FailoverDemo.class.getName()));
+    command.addAll(List.of(options));
+    Process demo =
+        new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();
+    try {
+      assertThat(demo.waitFor(120, TimeUnit.SECONDS)).as("it ends").isTrue();
+      assertThat(demo.exitValue()).as(Files.readString(output.toPath())).isZero();
+      assertThat(output)
+          .content()
+          .contains("PASS  nothing was applied twice", "PASS  no read failed (")
+          .contains("PASS  no thread is left", "PASS  no server is left")
+          .doesNotContain("FAIL");
+      return Files.readString(output.toPath());
+    } finally {
+      demo.destroyForcibly();
+    }
+  }
+}
