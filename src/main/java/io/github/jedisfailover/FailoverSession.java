@@ -2,11 +2,11 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.ClientRuntime;
+import io.github.jedisfailover.internal.client.execution.adapter.SessionConnections;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.lag.Position;
 import java.util.Optional;
 import redis.clients.jedis.AbstractTransaction;
-import redis.clients.jedis.providers.ConnectionProvider;
 
 /**
  * A view of a client whose reads see its own writes. Made by {@link RedisFailoverClient#session()};
@@ -29,14 +29,14 @@ import redis.clients.jedis.providers.ConnectionProvider;
 public final class FailoverSession extends CommonJedis {
   private final ClientRuntime runtime;
   private final SessionState state;
-  private final ConnectionProvider connections;
+  private final SessionConnections connections;
 
   FailoverSession(ClientRuntime runtime, ReadFrom policy, SessionState state) {
     this(runtime, policy, state, runtime.views().connections(state));
   }
 
   private FailoverSession(
-      ClientRuntime runtime, ReadFrom policy, SessionState state, ConnectionProvider connections) {
+      ClientRuntime runtime, ReadFrom policy, SessionState state, SessionConnections connections) {
     super(
         runtime.context(),
         runtime.views().reading(policy, state),

@@ -36,7 +36,6 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.executors.CommandExecutor;
-import redis.clients.jedis.providers.ConnectionProvider;
 
 /**
  * Makes what a client works with, and what reads or repeats otherwise over its pools. Thread-safe.
@@ -167,7 +166,7 @@ public final class Views {
   }
 
   /** For the session's iterations and transactions; no proof lasts for a whole iteration. */
-  public ConnectionProvider connections(SessionState session) {
+  public SessionConnections connections(SessionState session) {
     RouteSource master = new ViewRoutes(routes, ReadFrom.MASTER, probes);
     return new SessionConnections(connections.view(context.with(master)), session);
   }

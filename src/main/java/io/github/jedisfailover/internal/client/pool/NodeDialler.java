@@ -6,7 +6,6 @@ import io.github.jedisfailover.topology.NodeRole;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -37,12 +36,12 @@ public final class NodeDialler {
    *     is none: nothing was sent
    * @throws JedisException if interrupted; the flag stays set
    */
-  public Connection dial() {
+  public NodeConnection dial() {
     owner.refuseIfRetired();
     open.incrementAndGet(); // before: one that is being connected counts too
     boolean connected = false;
     try {
-      Connection made = factory.makeObject().getObject();
+      NodeConnection made = (NodeConnection) factory.makeObject().getObject();
       connected = true;
       return made;
     } catch (Exception e) {
@@ -60,49 +59,32 @@ public final class NodeDialler {
    *
    * @param loans tells when whatever holds the connection was given back and lent
    */
-  public boolean mayBeLent(Connection connection, PooledObject<?> loans) {
-    return !owner.isRetired()
-        && connection.isConnected()
-        && factory.mayBeLent((NodeConnection) connection, loans);
+  public boolean mayBeLent(NodeConnection connection, PooledObject<?> loans) {
+    return !owner.isRetired() && connection.isConnected() && factory.mayBeLent(connection, loans);
   }
 
   /** Asks the node. */
-  public boolean answers(Connection connection) {
+  public boolean answers(NodeConnection connection) {
     return !owner.isRetired() && factory.validateObject(new DefaultPooledObject<>(connection));
   }
 
   /** Whether it was lent as a master's and heard that the node takes no writes (any more). */
-  public boolean isDemoted(Connection connection) {
-    return owner.role() == NodeRole.MASTER && ((NodeConnection) connection).refusedWrite();
+  public boolean isDemoted(NodeConnection connection) {
+    return owner.role() == NodeRole.MASTER && connection.refusedWrite();
   }
 
   /**
    * Goes back to rest; renews its credentials if they changed. One that its holder has logged in,
    * subscribed or left in a transaction is closed. Never throws.
    */
-  public void rest(Connection connection) {
+  public void rest(NodeConnection connection) {
     factory.rest(new DefaultPooledObject<>(connection));
   }
 
-  /** Whether a holder has chosen a database, by whichever command. */
-  public boolean hasSelected(Connection connection) {
-    return ((NodeConnection) connection).leftovers().hasSelected();
-  }
-
-  /** It is in the database of the configuration again. */
-  public void selectedBack(Connection connection) {
-    ((NodeConnection) connection).leftovers().selectedBack();
-  }
-
   /** Closes it. Once per connection. */
-  public void end(Connection connection) {
+  public void end(NodeConnection connection) {
     factory.destroyObject(new DefaultPooledObject<>(connection));
     open.decrementAndGet();
-  }
-
-  /** Closes its socket, so that it is never lent again; it still has to be ended. */
-  public void cut(Connection connection) {
-    ((NodeConnection) connection).cut();
   }
 
   /**

@@ -103,6 +103,11 @@ public final class NodePool {
     sharedByDurable = new SharedSlot(this, factory, live, sharing, clock, true);
   }
 
+  /** Returns the pool that lent a connection. The connection must come from {@link #borrow()}. */
+  public static NodePool lenderOf(NodeConnection lent) {
+    return ((NodeConnectionPool) lent.home()).owner();
+  }
+
   public NodeAddress address() {
     return address;
   }
@@ -137,7 +142,7 @@ public final class NodePool {
    * @throws LeaseFailedException if there is none: nothing was sent
    * @throws JedisException if interrupted; the flag stays set
    */
-  public Connection borrow() {
+  public NodeConnection borrow() {
     return borrowWithin(pool.getMaxWaitDuration(), null);
   }
 
@@ -146,11 +151,11 @@ public final class NodePool {
    *
    * @param maxWait longest wait, if shorter than the pool's own
    */
-  public Connection borrow(Duration maxWait) {
+  public NodeConnection borrow(Duration maxWait) {
     return borrow(maxWait, null);
   }
 
-  private Connection borrow(Duration maxWait, BooleanSupplier worth) {
+  private NodeConnection borrow(Duration maxWait, BooleanSupplier worth) {
     Duration own = pool.getMaxWaitDuration();
     return borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth);
   }
@@ -160,7 +165,7 @@ public final class NodePool {
    *
    * @param dialMillis longest wait for each answer of the node
    */
-  public Connection borrow(Duration maxWait, int dialMillis) {
+  public NodeConnection borrow(Duration maxWait, int dialMillis) {
     return borrow(maxWait, dialMillis, null);
   }
 
@@ -170,23 +175,23 @@ public final class NodePool {
    * @param worth whether to go on waiting while all connections are in use, asked now and then;
    *     {@code null} for yes
    */
-  public Connection borrow(Duration maxWait, int dialMillis, BooleanSupplier worth) {
+  public NodeConnection borrow(Duration maxWait, int dialMillis, BooleanSupplier worth) {
     return NodeConnectionFactory.within(dialMillis, () -> borrow(maxWait, worth));
   }
 
   /**
    * @param maxWait negative for ever
    */
-  private Connection borrowWithin(Duration maxWait, BooleanSupplier worth) {
+  private NodeConnection borrowWithin(Duration maxWait, BooleanSupplier worth) {
     refuseIfRetired();
     long begin = meter.begin();
     boolean entered = false;
-    Connection lent = null;
+    NodeConnection lent = null;
     try {
       Duration left = loans.enter(maxWait, worth);
       entered = true;
       boolean waited = role == NodeRole.MASTER && left.compareTo(maxWait) < 0;
-      lent = waited ? takeWithin(left) : loans.take(left, refusal);
+      lent = waited ? takeWithin(left) : take(left);
       meter.lent(lent, begin);
       return lent;
     } catch (Exception e) {
@@ -198,10 +203,14 @@ public final class NodePool {
     }
   }
 
+  private NodeConnection take(Duration left) throws Exception {
+    return (NodeConnection) loans.take(left, refusal); // The pool's factory makes no other kind.
+  }
+
   /** A caller that has waited for its turn does not get the whole timeout again to connect. */
-  private Connection takeWithin(Duration left) throws Exception {
+  private NodeConnection takeWithin(Duration left) throws Exception {
     int millis = (int) Math.max(SHORTEST_ATTEMPT_MILLIS, left.toMillis());
-    return NodeConnectionFactory.within(millis, () -> loans.take(left, refusal));
+    return NodeConnectionFactory.within(millis, () -> take(left));
   }
 
   /**
@@ -288,13 +297,13 @@ public final class NodePool {
    * Which server process answers on a connection that this pool lent: its run id, or the address if
    * the user may not run INFO.
    */
-  public String processOf(Connection lent) {
-    return ((NodeConnection) lent).server().process(address.toString());
+  public String processOf(NodeConnection lent) {
+    return lent.server().process(address.toString());
   }
 
   /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
   public PubSubLink borrowForPubSub() {
-    NodeConnection connection = (NodeConnection) borrow();
+    NodeConnection connection = borrow();
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
     PubSubLink link = new PubSubLink(connection, () -> held(-1));
     held(1);
@@ -357,10 +366,8 @@ public final class NodePool {
    *
    * @param failed the connection, lent by this pool
    */
-  public void distrustConnectionsAsOldAs(Connection failed) {
-    if (failed instanceof NodeConnection connection) {
-      live.distrust(connection.era());
-    }
+  public void distrustConnectionsAsOldAs(NodeConnection failed) {
+    live.distrust(failed.era());
   }
 
   /**

@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.PoolMetrics;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import redis.clients.jedis.Connection;
 
 /**
  * The name of a pool and what it measures; without somebody who asks, nothing. Pools are made where
@@ -58,12 +57,12 @@ final class PoolMeter {
     }
   }
 
-  void lent(Connection connection, long beginNanos) {
+  void lent(NodeConnection connection, long beginNanos) {
     if (measures()) {
       guard.run(
           () -> {
             long now = clock.nanos();
-            ((NodeConnection) connection).lentAt(now);
+            connection.lentAt(now);
             metrics.waited(now - beginNanos);
           });
     }

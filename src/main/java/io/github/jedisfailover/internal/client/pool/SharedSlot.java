@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -95,19 +94,15 @@ final class SharedSlot {
   }
 
   private void openAndServe() {
-    Connection connection = null;
+    NodeConnection connection = null;
     try {
       SharedConnection shared;
       try {
         connection = dialler.dial();
-        ((NodeConnection) connection).socket().widen();
+        connection.socket().widen();
         shared =
             new SharedConnection(
-                new SharedNodeSocket((NodeConnection) connection, live),
-                pool.mostLent(),
-                whole,
-                clock,
-                this::sent);
+                new SharedNodeSocket(connection, live), pool.mostLent(), whole, clock, this::sent);
         current = shared;
       } finally {
         opening.set(false);

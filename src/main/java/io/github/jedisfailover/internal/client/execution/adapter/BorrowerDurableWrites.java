@@ -3,15 +3,14 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 
 /**
@@ -35,17 +34,9 @@ final class BorrowerDurableWrites implements WriteCheck {
   }
 
   /** Makes the writes on a borrowed connection durable, if the client or view requires that. */
-  static Connection guard(CallContext context, Connection lent) {
-    if (context.writes().isAsked()) {
-      LentConnection.lenderOf(lent).ifPresent(node -> guard(context, node, lent));
-    }
-    return lent;
-  }
-
-  /** The same for a connection that may still have the check of an earlier borrower. */
-  static void guard(CallContext context, NodePool node, Connection lent) {
+  static void guard(CallContext context, NodePool node, NodeConnection lent) {
     boolean durable = context.writes().isAsked();
-    LentConnection.checkedBy(lent, durable ? new BorrowerDurableWrites(context, node) : null);
+    lent.checkedBy(durable ? new BorrowerDurableWrites(context, node) : null, true);
   }
 
   private long leftNanos() {
@@ -69,7 +60,7 @@ final class BorrowerDurableWrites implements WriteCheck {
 
   /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
   @Override
-  public void ask(Connection connection) {
+  public void ask(NodeConnection connection) {
     start = context.clock().nanos();
     write.renewLease();
     write.ask(connection);
@@ -81,7 +72,7 @@ final class BorrowerDurableWrites implements WriteCheck {
   }
 
   @Override
-  public void answered(Connection connection) {
+  public void answered(NodeConnection connection) {
     write.answered(connection);
   }
 

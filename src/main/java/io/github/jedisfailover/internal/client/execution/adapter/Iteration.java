@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
@@ -74,7 +75,7 @@ final class Iteration extends Connection {
         turn,
         context.clock().nanos(),
         lane -> {
-          try (Connection connection = lane.pool().borrow()) {
+          try (NodeConnection connection = lane.pool().borrow()) {
             if (!catchUp.isDone(lane, connection)) {
               return ReplicaCatchUpWait.BEHIND;
             }
@@ -90,7 +91,7 @@ final class Iteration extends Connection {
   private Object goOn(CommandArguments command) {
     long start = context.clock().nanos();
     for (int attempt = 1; ; attempt++) {
-      try (Connection connection = home.lane().pool().borrow()) {
+      try (NodeConnection connection = home.lane().pool().borrow()) {
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
           throw CursorSteps.lost(command, "was issued before a restart of " + address(), null);
         }

@@ -5,9 +5,9 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodeDialler;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -78,7 +78,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       context.trouble().accept(made.node.address());
     } finally {
       if (!fit) {
-        made.dialler().end(made.getConnection());
+        made.dialler().end(made.connection);
       }
     }
     if (fit) {
@@ -98,13 +98,13 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
     LentJedis jedis = (LentJedis) pooled.getObject();
     if (jedis.node == demoted
         || !isFirstChoice(jedis)
-        || !jedis.dialler().mayBeLent(jedis.getConnection(), pooled)) {
+        || !jedis.dialler().mayBeLent(jedis.connection, pooled)) {
       throw new NotConnectedException(new JedisConnectionException("stale"));
     }
     int database = context.config().clientConfig().getDatabase();
-    if (jedis.getDB() != database || jedis.dialler().hasSelected(jedis.getConnection())) {
+    if (jedis.getDB() != database || jedis.connection.leftovers().hasSelected()) {
       jedis.select(database);
-      jedis.dialler().selectedBack(jedis.getConnection());
+      jedis.connection.leftovers().selectedBack();
     }
   }
 
@@ -115,26 +115,27 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   @Override
   public boolean validateObject(PooledObject<Jedis> pooled) {
     LentJedis jedis = (LentJedis) pooled.getObject();
-    return jedis.dialler().answers(jedis.getConnection());
+    return jedis.dialler().answers(jedis.connection);
   }
 
   @Override
   public void passivateObject(PooledObject<Jedis> pooled) {
     LentJedis jedis = (LentJedis) pooled.getObject();
-    jedis.dialler().rest(jedis.getConnection());
+    jedis.dialler().rest(jedis.connection);
   }
 
   @Override
   public void destroyObject(PooledObject<Jedis> pooled) {
     LentJedis jedis = (LentJedis) pooled.getObject();
-    jedis.dialler().end(jedis.getConnection());
+    jedis.dialler().end(jedis.connection);
   }
 
   /** An object is lent from here on, until {@link #isBack}. */
   public Jedis lent(Jedis jedis) {
     LentJedis lent = (LentJedis) jedis;
     lent.lent.set(true);
-    BorrowerDurableWrites.guard(context, lent.node, LentConnection.held(jedis.getConnection()));
+    lent.connection.held();
+    BorrowerDurableWrites.guard(context, lent.node, lent.connection);
     return jedis;
   }
 
@@ -151,7 +152,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   public void settle(Jedis jedis) {
     try {
       jedis.resetState();
-      if (jedis instanceof LentJedis lent && lent.dialler().isDemoted(lent.getConnection())) {
+      if (jedis instanceof LentJedis lent && lent.dialler().isDemoted(lent.connection)) {
         discard(jedis);
       }
     } catch (RuntimeException e) {
@@ -163,12 +164,12 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   /** Has its socket closed, so that it is never lent again, and the node looked at if it failed. */
   public void discard(Jedis jedis) {
     if (jedis instanceof LentJedis lent) {
-      boolean refused = lent.dialler().isDemoted(lent.getConnection());
+      boolean refused = lent.dialler().isDemoted(lent.connection);
       boolean failed = (refused || lent.isBroken()) && !lent.node.isRetired();
       if (refused && failed) {
         demoted = lent.node;
       }
-      lent.dialler().cut(lent.getConnection());
+      lent.connection.cut();
       if (failed) {
         lent.dialler().doubt();
         context.trouble().accept(lent.node.address());
@@ -179,11 +180,17 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   /** Remembers where it came from, and whether it is lent. */
   private static final class LentJedis extends Jedis {
     private final NodePool node;
+    private final NodeConnection connection;
     private final AtomicBoolean lent = new AtomicBoolean();
 
     LentJedis(NodePool node) {
-      super(node.dialler().dial());
+      this(node, node.dialler().dial());
+    }
+
+    private LentJedis(NodePool node, NodeConnection connection) {
+      super(connection);
       this.node = node;
+      this.connection = connection;
     }
 
     NodeDialler dialler() {

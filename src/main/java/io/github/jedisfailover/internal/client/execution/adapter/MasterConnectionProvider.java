@@ -1,8 +1,9 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.Map;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -41,7 +42,10 @@ public final class MasterConnectionProvider extends PooledConnectionProvider {
 
   @Override
   public Connection getConnection() {
-    return LentConnection.followedBy(connections.getConnection(), next);
+    NodeConnection lent = connections.getConnection();
+    NodePool master = NodePool.lenderOf(lent);
+    lent.followedBy((sent, replies) -> next.run(master, sent, replies));
+    return lent;
   }
 
   /** For one command, whole. */

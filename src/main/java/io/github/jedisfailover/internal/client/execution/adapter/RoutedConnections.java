@@ -4,8 +4,8 @@ import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -52,13 +52,17 @@ public final class RoutedConnections implements ConnectionProvider {
 
   /** Waits for a master, and for a free connection to it, at most the call's deadline. */
   @Override
-  public Connection getConnection() {
-    return BorrowerDurableWrites.guard(context, getConnection(context.clock().nanos()));
+  public NodeConnection getConnection() {
+    NodeConnection lent = getConnection(context.clock().nanos());
+    BorrowerDurableWrites.guard(context, NodePool.lenderOf(lent), lent);
+    return lent;
   }
 
   /** As {@link #getConnection()} for a call that began at this time. */
-  public Connection getConnection(long start) {
-    return LentConnection.held(atMaster(lane -> lane.pool().borrow(), start));
+  public NodeConnection getConnection(long start) {
+    NodeConnection lent = atMaster(lane -> lane.pool().borrow(), start);
+    lent.held();
+    return lent;
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import redis.clients.jedis.CommandArguments;
@@ -24,7 +25,7 @@ public final class SessionConnections implements ConnectionProvider {
   }
 
   @Override
-  public Connection getConnection() {
+  public NodeConnection getConnection() {
     ConnectionPool pool = loans.get();
     if (pool == null) {
       // Owns nothing and keeps nothing idle: one made in vain needs no end.
@@ -33,7 +34,7 @@ public final class SessionConnections implements ConnectionProvider {
           new ConnectionPool(new MasterLoans(this::lend, session::takeBack), MasterLoans.config()));
       pool = loans.get();
     }
-    return pool.getResource();
+    return (NodeConnection) pool.getResource(); // It passes on what the master lends.
   }
 
   private Connection lend() {

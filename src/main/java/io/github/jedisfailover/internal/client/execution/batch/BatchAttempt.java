@@ -8,12 +8,11 @@ import io.github.jedisfailover.internal.client.execution.durability.DurableWrite
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -43,10 +42,10 @@ final class BatchAttempt {
       DurableWrite write) {
     BatchAttempt attempt = new BatchAttempt();
     ReadGuard.Call guard = rounds.guard();
-    try (Connection connection = Attempt.borrow(lane, rounds)) {
-      LentConnection.limit(connection, rounds.patienceMillis());
+    try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
+      connection.limit(rounds.patienceMillis());
       if (rounds.intent() == CommandIntent.MASTER_ONLY) {
-        LentConnection.writes(connection, rounds.start());
+        connection.writingSince(rounds.start());
       }
       try {
         if (write != null) {
@@ -98,7 +97,7 @@ final class BatchAttempt {
 
   private void exchange(
       Lane lane,
-      Connection connection,
+      NodeConnection connection,
       List<QueuedCommand<?>> commands,
       ScriptMemory.Speller speller,
       ReadGuard.Call guard) {
@@ -106,21 +105,21 @@ final class BatchAttempt {
     CommandArguments question = guard.question(lane, connection);
     Object answer = null;
     if (question != null) {
-      LentConnection.ask(connection, question);
+      connection.ask(question);
     }
     send(connection, commands, speller);
     CommandArguments last = guard.lastQuestion(lane);
     if (last != null) {
-      LentConnection.ask(connection, last);
+      connection.ask(last);
     }
     try {
       int patience = guard.questionMillis(lane);
       answer =
           question == null
               ? null
-              : guard.running(lane, () -> LentConnection.answerWithin(connection, patience));
+              : guard.running(lane, () -> connection.questions().answerWithin(patience));
       guard.running(lane, () -> receive(connection, commands));
-      answer = last == null ? answer : LentConnection.answerWithin(connection, 0);
+      answer = last == null ? answer : connection.questions().answerWithin(0);
     } catch (JedisConnectionException e) {
       guard.failed(lane, e, answer);
       throw e;
@@ -129,13 +128,13 @@ final class BatchAttempt {
   }
 
   private void exchange(
-      Connection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
+      NodeConnection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
     send(connection, commands, speller);
     receive(connection, commands);
   }
 
   private void send(
-      Connection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
+      NodeConnection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
     for (QueuedCommand<?> queued : commands) {
       queued.leaves();
       // When it throws, the last bytes of this command have not been written: a node cannot run it.
@@ -144,7 +143,7 @@ final class BatchAttempt {
     }
   }
 
-  private int receive(Connection connection, List<QueuedCommand<?>> commands) {
+  private int receive(NodeConnection connection, List<QueuedCommand<?>> commands) {
     for (QueuedCommand<?> queued : commands) {
       queued.arrived(next(connection));
       replies++;
@@ -153,7 +152,7 @@ final class BatchAttempt {
   }
 
   /** The first read sends what is left in the buffer. */
-  private Object next(Connection connection) {
+  private Object next(NodeConnection connection) {
     try {
       return replies == 0 ? connection.getOne() : connection.getUnflushedObject();
     } catch (JedisDataException e) {

@@ -16,8 +16,8 @@ import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -33,7 +33,6 @@ import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -60,7 +59,7 @@ final class PinnedTransaction extends AbstractTransaction {
   private final CallContext context;
   private final CommandClassifier classifier;
   private final ScriptMemory scripts;
-  private final Connection connection;
+  private final NodeConnection connection;
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
   private boolean inMulti;
@@ -74,13 +73,13 @@ final class PinnedTransaction extends AbstractTransaction {
       CommandClassifier classifier,
       ScriptMemory scripts,
       CommandObjects commandObjects,
-      Connection connection) {
+      NodeConnection connection) {
     super(commandObjects);
     this.context = context;
     this.classifier = classifier;
     this.scripts = scripts;
     this.connection = connection;
-    LentConnection.check(connection, null); // each exchange has a look-out of its own
+    connection.checkedBy(null, false); // each exchange has a look-out of its own
   }
 
   @Override
@@ -206,7 +205,7 @@ final class PinnedTransaction extends AbstractTransaction {
   }
 
   private NodePool node() {
-    return LentConnection.lenderOf(connection).orElseThrow();
+    return NodePool.lenderOf(connection);
   }
 
   @Override
@@ -240,7 +239,7 @@ final class PinnedTransaction extends AbstractTransaction {
     }
     CallTrace trace =
         context.watch().batch("MULTI", commands.stream().map(CommandObject::getArguments).toList());
-    LentConnection.lenderOf(connection).ifPresent(trace::at);
+    trace.at(node());
     return trace;
   }
 
@@ -248,7 +247,7 @@ final class PinnedTransaction extends AbstractTransaction {
     long start = context.clock().nanos();
     DurableWrite write =
         guarded("MULTI", commands.stream().anyMatch(c -> DataWrites.contain(c.getArguments())));
-    LentConnection.writes(connection, start);
+    connection.writingSince(start);
     try {
       if (write != null) {
         write.begin(node(), connection);
@@ -258,7 +257,7 @@ final class PinnedTransaction extends AbstractTransaction {
       connection.sendCommand(Command.EXEC); // stays in the buffer until the reply is asked for
       List<?> replies = executed(errors, write);
       refuseIfDemoted(replies);
-      LentConnection.lenderOf(connection).ifPresent(node -> context.watch().wrote(node, start));
+      context.watch().wrote(node(), start);
       List<Object> answers = answers(replies);
       if (write != null) {
         if (write.isCut()) {
@@ -275,8 +274,8 @@ final class PinnedTransaction extends AbstractTransaction {
       noticeTrouble();
       throw notApplied("the connection broke before EXEC was sent", e);
     } finally {
-      LentConnection.writes(connection, 0);
-      LentConnection.check(connection, null);
+      connection.writingSince(0);
+      connection.checkedBy(null, false);
     }
   }
 

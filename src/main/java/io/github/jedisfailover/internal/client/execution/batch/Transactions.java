@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
@@ -13,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObjects;
-import redis.clients.jedis.Connection;
 
 /** Opens transactions, and repeats those that were given as a function. Thread-safe. */
 public final class Transactions {
@@ -53,7 +53,8 @@ public final class Transactions {
   }
 
   /** On this connection, which is closed with it. */
-  public AbstractTransaction open(CommandObjects commands, boolean multi, Connection connection) {
+  public AbstractTransaction open(
+      CommandObjects commands, boolean multi, NodeConnection connection) {
     PinnedTransaction opened = on(connection, commands);
     if (multi) {
       opened.multi();
@@ -61,7 +62,7 @@ public final class Transactions {
     return opened;
   }
 
-  private PinnedTransaction on(Connection connection, CommandObjects commands) {
+  private PinnedTransaction on(NodeConnection connection, CommandObjects commands) {
     return new PinnedTransaction(context, classifier, scripts, commands, connection);
   }
 

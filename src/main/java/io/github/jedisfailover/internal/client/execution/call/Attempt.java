@@ -9,8 +9,8 @@ import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderExc
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -38,15 +37,15 @@ public final class Attempt {
    * @param start when it began
    */
   static <T> T write(Lane lane, CommandObject<T> command, long start) {
-    Connection connection = borrow(lane);
+    NodeConnection connection = borrow(lane);
     noteWrite(connection, command, start);
     return answer(lane, connection, command, null, null);
   }
 
   /** One that is to wait at the server waits for other things than the master. */
-  private static void noteWrite(Connection connection, CommandObject<?> command, long start) {
+  private static void noteWrite(NodeConnection connection, CommandObject<?> command, long start) {
     if (!command.getArguments().isBlocking()) {
-      LentConnection.writes(connection, start);
+      connection.writingSince(start);
     }
   }
 
@@ -57,7 +56,7 @@ public final class Attempt {
    */
   static <T> T run(
       Lane lane, CommandObject<T> command, CandidateRounds rounds, DurableWrite write) {
-    Connection connection = borrow(lane, rounds);
+    NodeConnection connection = borrow(lane, rounds);
     if (rounds.intent() == CommandIntent.MASTER_ONLY) {
       noteWrite(connection, command, rounds.start());
     }
@@ -65,7 +64,7 @@ public final class Attempt {
     if (millis == 0) {
       return answer(lane, connection, command, rounds.guard(), write);
     }
-    LentConnection.limit(connection, millis);
+    connection.limit(millis);
     try {
       return answer(lane, connection, command, rounds.guard(), write);
     } catch (JedisConnectionException e) {
@@ -80,7 +79,7 @@ public final class Attempt {
   }
 
   /** A read that a replica could serve does not wait for long to connect to the master. */
-  public static Connection borrow(Lane lane, CandidateRounds rounds) {
+  public static NodeConnection borrow(Lane lane, CandidateRounds rounds) {
     ReadGuard.Call guard = rounds.guard();
     Duration maxWait = rounds.remaining();
     int patience = guard == null ? 0 : guard.patienceMillis(lane);
@@ -105,7 +104,7 @@ public final class Attempt {
   }
 
   /** No thread or no memory may be left. */
-  private static Connection borrow(Lane lane) {
+  private static NodeConnection borrow(Lane lane) {
     try {
       return lane.pool().borrow();
     } catch (Error e) {
@@ -120,7 +119,7 @@ public final class Attempt {
    * @throws TooStaleException if the connection leads to another process than the one that is known
    */
   static <T> T run(Lane lane, CommandObject<T> command, Proofs.Standing proof) {
-    Connection connection = borrow(lane);
+    NodeConnection connection = borrow(lane);
     if (!ReadGuard.speaksFor(proof, connection)) {
       connection.close(); // once: a second time would end it
       lane.answered();
@@ -131,7 +130,7 @@ public final class Attempt {
 
   private static <T> T answer(
       Lane lane,
-      Connection connection,
+      NodeConnection connection,
       CommandObject<T> command,
       ReadGuard.Call guard,
       DurableWrite write) {
@@ -159,8 +158,7 @@ public final class Attempt {
       if (connection.isBroken() && !isTimeout(e)) {
         lane.pool().distrustConnectionsAsOldAs(connection);
       }
-      boolean mapped =
-          write == null && LentConnection.hasReplied(connection) && !connection.isBroken();
+      boolean mapped = write == null && connection.hasReplied() && !connection.isBroken();
       throw mapped ? new ReplyBuilderException(e) : e;
     } catch (Error e) {
       lane.released();

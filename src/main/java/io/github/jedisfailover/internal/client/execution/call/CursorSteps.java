@@ -2,24 +2,24 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 
 /** Runs a step of the SCAN family, only on the server process that gave its cursor. */
 public final class CursorSteps {
   private CursorSteps() {}
 
-  static <T> T execute(NodePool pool, Connection connection, CommandObject<T> command) {
+  static <T> T execute(NodePool pool, NodeConnection connection, CommandObject<T> command) {
     CommandArguments arguments = command.getArguments();
     Object reply = step(pool, connection, arguments, Cursors.index(arguments));
     return command.getBuilder().build(reply);
   }
 
   private static Object step(
-      NodePool pool, Connection connection, CommandArguments command, int at) {
+      NodePool pool, NodeConnection connection, CommandArguments command, int at) {
     int mark = Cursors.mark(pool.processOf(connection));
     String cursor = CommandNames.exact(command, at);
     int asked = Cursors.markOf(cursor);

@@ -2,8 +2,8 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.connection.KnownScripts;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -15,7 +15,6 @@ import java.util.Locale;
 import java.util.Set;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -105,7 +104,7 @@ public final class ScriptMemory {
   }
 
   /** For one attempt at a pipeline: the same, but for what the node was told of late. */
-  public Speller speller(Connection connection) {
+  public Speller speller(NodeConnection connection) {
     return new Speller(connection);
   }
 
@@ -152,11 +151,11 @@ public final class ScriptMemory {
 
   /** Writes the first use of each script with its text, so that the later ones find it. */
   public final class Speller {
-    private final Connection connection;
+    private final NodeConnection connection;
     private Set<String> told; // null until there is a script
     private KnownScripts known; // null if nothing may be taken for known
 
-    private Speller(Connection connection) {
+    private Speller(NodeConnection connection) {
       this.connection = connection;
     }
 
@@ -171,7 +170,7 @@ public final class ScriptMemory {
       }
       if (told == null) {
         told = new HashSet<>();
-        known = connection == null ? null : LentConnection.scriptsAt(connection);
+        known = connection == null ? null : connection.scripts();
       }
       return isKnown(digest) || !told.add(digest) ? arguments : spelt(arguments, text);
     }

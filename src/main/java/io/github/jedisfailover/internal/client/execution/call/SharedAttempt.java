@@ -14,9 +14,10 @@ import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderExc
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.Multiplexing;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.Resp3PairReplies;
 import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
@@ -31,7 +32,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -130,7 +130,7 @@ final class SharedAttempt<T> {
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
     if (copies) {
       attempt.replicated = write;
-      call.goesWith(new DurableBatch(context, lane.pool()));
+      call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
     }
     return attempt;
   }
@@ -212,8 +212,8 @@ final class SharedAttempt<T> {
   }
 
   /** To tell by, never for I/O. */
-  private Connection connection() {
-    return shared.connection();
+  private NodeConnection connection() {
+    return (NodeConnection) shared.connection();
   }
 
   /** Sends it and waits; the reply is made in this thread, whoever has read it. */
@@ -237,7 +237,7 @@ final class SharedAttempt<T> {
     }
     witness(call.reply());
     try {
-      return LentConnection.build(command, call.reply());
+      return Resp3PairReplies.of(command).getBuilder().build(call.reply());
     } catch (RuntimeException e) {
       throw new ReplyBuilderException(e);
     }

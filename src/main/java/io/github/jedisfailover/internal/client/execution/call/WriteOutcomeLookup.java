@@ -6,13 +6,12 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -70,8 +69,8 @@ public final class WriteOutcomeLookup {
   private static WriteOutcome askMasters(
       CallContext context, CandidateRounds rounds, DurableWrite write, SentWrite sent) {
     for (Lane lane = rounds.next(); lane != null; lane = rounds.next()) {
-      try (Connection connection = Attempt.borrow(lane, rounds)) {
-        LentConnection.limit(connection, rounds.patienceMillis());
+      try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
+        connection.limit(rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
         Optional<Progress> next = ReplicationInfo.ask(connection);
         WriteOutcome fate =

@@ -3,10 +3,9 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 
 /**
  * Where a thread has read last, for one whose reads never go back in time: it stays there, or goes
@@ -37,8 +36,8 @@ final class LastRead {
   }
 
   /** Whether the read at the far end of this connection can see no less than the last one. */
-  boolean isKept(NodeAddress other, Connection connection) {
-    return isNone() || isAt(other) && LentConnection.wasOpenAt(connection, endedNanos);
+  boolean isKept(NodeAddress other, NodeConnection connection) {
+    return isNone() || isAt(other) && connection.wasOpenAt(endedNanos);
   }
 
   /** Whether it may be worth asking another node. */

@@ -9,9 +9,9 @@ import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException.Reason;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.internal.client.routing.ExpensiveReads;
@@ -27,7 +27,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -137,8 +136,8 @@ public final class ReadGuard {
    * A proof is of the process that answered. A connection that was made later may lead to another
    * one, which started again without its data.
    */
-  public static boolean speaksFor(Proofs.Standing proof, Connection connection) {
-    return proof != null && LentConnection.wasOpenAt(connection, proof.askedNanos());
+  public static boolean speaksFor(Proofs.Standing proof, NodeConnection connection) {
+    return proof != null && connection.wasOpenAt(proof.askedNanos());
   }
 
   /**
@@ -325,7 +324,7 @@ public final class ReadGuard {
      * @throws TooStaleException if the node is not proven to have what is needed, or not to the end
      *     of the read
      */
-    public <T> T run(Lane lane, Connection connection, CommandObject<T> command) {
+    public <T> T run(Lane lane, NodeConnection connection, CommandObject<T> command) {
       probe(lane, connection);
       CommandArguments question = question(lane, connection);
       CommandArguments last = lastQuestion(lane);
@@ -335,16 +334,16 @@ public final class ReadGuard {
         reply =
             running(
                 lane,
-                () -> LentConnection.executeBetween(connection, question, patience, command, last));
+                () -> connection.questions().executeBetween(question, patience, command, last));
       } catch (JedisConnectionException e) {
-        failed(lane, e, LentConnection.answerOn(connection));
+        failed(lane, e, connection.questions().firstAnswer());
         throw e;
       }
       confirm(
           lane,
           last == null
-              ? LentConnection.answerOn(connection)
-              : LentConnection.lastAnswerOn(connection));
+              ? connection.questions().firstAnswer()
+              : connection.questions().lastAnswer());
       return reply;
     }
 
@@ -369,7 +368,7 @@ public final class ReadGuard {
      * @throws TooStaleException if the replica is behind
      * @throws LeaseFailedException if there is no answer; the read was not sent
      */
-    public void probe(Lane lane, Connection connection) {
+    public void probe(Lane lane, NodeConnection connection) {
       if (!needsProbe(lane)) {
         return;
       }
@@ -380,8 +379,8 @@ public final class ReadGuard {
       }
       Object answer;
       try {
-        LentConnection.ask(connection, question);
-        answer = LentConnection.answerWithin(connection, patienceMillis(lane));
+        connection.ask(question);
+        answer = connection.questions().answerWithin(patienceMillis(lane));
       } catch (JedisConnectionException e) {
         failed(lane, e, null);
         throw new LeaseFailedException(
@@ -411,7 +410,7 @@ public final class ReadGuard {
      *
      * @return {@code null} for nothing; else its answer is for {@link #confirm}
      */
-    public CommandArguments question(Lane lane, Connection connection) {
+    public CommandArguments question(Lane lane, NodeConnection connection) {
       asks = false;
       askedNanos = 0;
       if (need.isNothing() && footing == null) {

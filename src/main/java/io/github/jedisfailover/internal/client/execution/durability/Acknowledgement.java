@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.internal.client.lag.Position;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -21,7 +21,7 @@ final class Acknowledgement {
   private static final long LEASE_CHECK_MILLIS = 50;
 
   private final CallScope context;
-  private final Connection connection;
+  private final NodeConnection connection;
   private final int wanted;
   private final WaitCommand.Patience patience;
   private final WaitCommand.Question question;
@@ -31,7 +31,7 @@ final class Acknowledgement {
 
   /** Sends the question behind the writes. */
   Acknowledgement(
-      CallScope context, Connection connection, boolean traced, int wanted, long leftNanos) {
+      CallScope context, NodeConnection connection, boolean traced, int wanted, long leftNanos) {
     this.context = context;
     this.connection = connection;
     this.wanted = wanted;

@@ -1,38 +1,39 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.Batch;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 
 /** The replicated writes of many callers, with one question for copies behind them. */
 @NullMarked
 public final class DurableBatch implements Batch {
   private final CallScope context;
   private final NodePool master;
+  private final NodeConnection connection;
   private DurableWrite all;
 
-  public DurableBatch(CallScope context, NodePool master) {
+  public DurableBatch(CallScope context, NodePool master, NodeConnection connection) {
     this.context = context;
     this.master = master;
+    this.connection = connection;
   }
 
   @Override
-  public void run(Connection connection, List<SharedCall> calls) {
+  public void run(List<SharedCall> calls) {
     all = new DurableWrite(context.writes(), context, Durability.REPLICATED, () -> Long.MAX_VALUE);
     all.at(master);
     all.notePosition(connection);
     for (SharedCall call : calls) {
       all.concerns(call.command());
-      LentConnection.ask(connection, call.command());
+      connection.ask(call.command());
     }
     all.ask(connection);
     for (SharedCall call : calls) {
-      Object reply = LentConnection.answerWithin(connection, 0);
+      Object reply = connection.questions().answerWithin(0);
       call.replied(reply);
       all.replied(reply);
     }

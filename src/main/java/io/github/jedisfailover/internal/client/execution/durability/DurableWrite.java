@@ -9,10 +9,10 @@ import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderExc
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.Position;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException.Reason;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
@@ -80,7 +80,7 @@ public final class DurableWrite implements WriteCheck {
    *
    * @throws WaitReplyLostException if no word came of its copies
    */
-  public <T> T run(NodePool node, Connection connection, CommandObject<T> command) {
+  public <T> T run(NodePool node, NodeConnection connection, CommandObject<T> command) {
     begin(node, connection);
     T reply;
     try {
@@ -88,7 +88,7 @@ public final class DurableWrite implements WriteCheck {
     } catch (JedisDataException e) {
       throw confirmed(e);
     } catch (RuntimeException e) {
-      throw LentConnection.hasReplied(connection) ? new ReplyBuilderException(e) : e;
+      throw connection.hasReplied() ? new ReplyBuilderException(e) : e;
     }
     return confirmed(reply);
   }
@@ -152,17 +152,17 @@ public final class DurableWrite implements WriteCheck {
   }
 
   /** The master has what was written to the last one: from here on its copies count. */
-  public void recount(NodePool node, Connection connection) {
+  public void recount(NodePool node, NodeConnection connection) {
     master = node;
     guard.lastingObstacle(context, promised, leftNanos, "WAIT"); // its replicas may be on their way
     renewLease();
-    LentConnection.check(connection, null);
+    connection.checkedBy(null, false);
     cut = null;
     acknowledgement = acknowledgement(connection, false, leftNanos.getAsLong());
     acknowledgement.await(false, this::isLeased);
   }
 
-  private Acknowledgement acknowledgement(Connection connection, boolean traced, long left) {
+  private Acknowledgement acknowledgement(NodeConnection connection, boolean traced, long left) {
     return new Acknowledgement(context, connection, traced, guard.promise().copies(), left);
   }
 
@@ -179,7 +179,7 @@ public final class DurableWrite implements WriteCheck {
    *
    * @throws NotAppliedException if the user may not ask for copies
    */
-  public void begin(NodePool node, Connection connection) {
+  public void begin(NodePool node, NodeConnection connection) {
     at(node);
     if (promised == Durability.REPLICATED && !guard.copies().isAnswered()) {
       if (tried(connection) instanceof JedisDataException e
@@ -192,20 +192,20 @@ public final class DurableWrite implements WriteCheck {
       }
     }
     notePosition(connection);
-    LentConnection.check(connection, this);
+    connection.checkedBy(this, false);
   }
 
   /**
    * Must precede the first command: Jedis writes to the socket whenever its buffer is full, and
    * other threads then see offsets that include those commands.
    */
-  void notePosition(Connection connection) {
+  void notePosition(NodeConnection connection) {
     before = isReplicated() ? guard.copies().offsets().latest(connection) : null;
   }
 
   /** Asks for no replicas, to see whether the user may ask. */
-  private RuntimeException tried(Connection connection) {
-    LentConnection.check(connection, null);
+  private RuntimeException tried(NodeConnection connection) {
+    connection.checkedBy(null, false);
     Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
     none.await(false, () -> true);
     if (none.failure() instanceof JedisConnectionException e) {
@@ -244,7 +244,7 @@ public final class DurableWrite implements WriteCheck {
 
   /** The time that Jedis needs to send a long pipeline is not taken from that for replication. */
   @Override
-  public void ask(Connection connection) {
+  public void ask(NodeConnection connection) {
     if (isReplicated()) {
       long left = context.isLimited() ? leftNanos.getAsLong() : leftAtStart;
       acknowledgement = acknowledgement(connection, writes.isTraced(), left);
@@ -257,7 +257,7 @@ public final class DurableWrite implements WriteCheck {
   }
 
   @Override
-  public void answered(Connection connection) {
+  public void answered(NodeConnection connection) {
     if (isReplicated()) {
       acknowledgement.await(writes.needsLateTrace(), this::isLeased);
       if (acknowledgement.failure() instanceof JedisConnectionException) {

@@ -3,12 +3,11 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -32,14 +31,14 @@ final class MasterOffsets {
    *
    * @return what was sent, for {@link #answer}; {@code null} if nothing was
    */
-  CommandArguments ask(Connection lent) {
-    if (NOT_TOLD.equals(LentConnection.historyOn(lent))) {
+  CommandArguments ask(NodeConnection lent) {
+    if (NOT_TOLD.equals(lent.server().history())) {
       return null;
     }
     // A master can get a new replication ID while its connections stay open.
     CommandArguments question =
         roleDenied || latest(lent) == null ? ReplicationInfo.QUESTION : ROLE;
-    LentConnection.ask(lent, question);
+    lent.ask(question);
     return question;
   }
 
@@ -48,11 +47,11 @@ final class MasterOffsets {
    *
    * @return {@code null} if it does not tell
    */
-  Position answer(Connection lent, CommandArguments asked) {
+  Position answer(NodeConnection lent, CommandArguments asked) {
     if (asked == null) {
       return null;
     }
-    Object answer = LentConnection.answerWithin(lent, 0);
+    Object answer = lent.questions().answerWithin(0);
     if (answer instanceof JedisDataException error) {
       if (!FailureClassifier.isRefusal(error.getMessage())) {
         denied(lent, asked);
@@ -63,33 +62,33 @@ final class MasterOffsets {
       return ReplicationInfo.read(answer).map(said -> position(lent, said)).orElse(null);
     }
     if (answer instanceof List<?> role && role.get(1) instanceof Long offset) {
-      Position told = new Position(LentConnection.historyOn(lent), offset);
+      Position told = new Position(lent.server().history(), offset);
       hear(told);
       return told;
     }
     return null;
   }
 
-  private void denied(Connection lent, CommandArguments asked) {
+  private void denied(NodeConnection lent, CommandArguments asked) {
     if (asked == ROLE) {
       roleDenied = true;
     } else {
-      LentConnection.noteHistory(lent, NOT_TOLD);
+      lent.server().history(NOT_TOLD);
     }
   }
 
   /** Asks a node that was demoted where its own writes ended; {@code ROLE} does not tell that. */
-  Position askDemoted(Connection lent) {
-    if (NOT_TOLD.equals(LentConnection.historyOn(lent))) {
+  Position askDemoted(NodeConnection lent) {
+    if (NOT_TOLD.equals(lent.server().history())) {
       return null;
     }
-    LentConnection.ask(lent, ReplicationInfo.QUESTION);
+    lent.ask(ReplicationInfo.QUESTION);
     return answer(lent, ReplicationInfo.QUESTION);
   }
 
-  private Position position(Connection lent, Progress said) {
+  private Position position(NodeConnection lent, Progress said) {
     if (said.kind() == Progress.Kind.MASTER) {
-      LentConnection.noteHistory(lent, said.position().history());
+      lent.server().history(said.position().history());
       hear(said.position());
       return said.position();
     }
@@ -114,9 +113,9 @@ final class MasterOffsets {
    *
    * @return {@code null} if that is not known of the server at the other end
    */
-  Position latest(Connection lent) {
+  Position latest(NodeConnection lent) {
     Position known = latest;
-    boolean same = known != null && known.history().equals(LentConnection.historyOn(lent));
+    boolean same = known != null && known.history().equals(lent.server().history());
     return same ? known : null;
   }
 }

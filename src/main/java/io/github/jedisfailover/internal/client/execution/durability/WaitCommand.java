@@ -2,13 +2,12 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.lag.Position;
-import io.github.jedisfailover.internal.client.pool.LentConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -70,7 +69,7 @@ public final class WaitCommand {
    * @param copies as soon as so many have all, the master answers
    * @param patience how long it may take
    */
-  Question ask(Connection lent, boolean traced, int copies, Patience patience) {
+  Question ask(NodeConnection lent, boolean traced, int copies, Patience patience) {
     int trace = traced ? NO_TRACE : permitted(0);
     if (!traced && trace == NO_TRACE) {
       denied.set(0); // An operator may have granted a permission since.
@@ -79,13 +78,13 @@ public final class WaitCommand {
     return askBehind(lent, trace, copies, patience);
   }
 
-  private Question askBehind(Connection lent, int trace, int copies, Patience patience) {
+  private Question askBehind(NodeConnection lent, int trace, int copies, Patience patience) {
     if (trace != NO_TRACE) {
-      LentConnection.ask(lent, TRACES.get(trace));
+      lent.ask(TRACES.get(trace));
     }
     CommandArguments offset = offsets.ask(lent);
     CommandArguments wait = new CommandArguments(Command.WAIT);
-    LentConnection.ask(lent, wait.add(copies).add(patience.serverMillis()));
+    lent.ask(wait.add(copies).add(patience.serverMillis()));
     return new Question(lent, trace, offset, copies, patience);
   }
 
@@ -120,7 +119,7 @@ public final class WaitCommand {
 
   /** One that is under way. Not thread-safe. */
   final class Question {
-    private final Connection lent;
+    private final NodeConnection lent;
     private final int trace;
     private final CommandArguments offset;
     private final int copies;
@@ -128,7 +127,7 @@ public final class WaitCommand {
     private Position place;
 
     private Question(
-        Connection lent, int trace, CommandArguments offset, int copies, Patience patience) {
+        NodeConnection lent, int trace, CommandArguments offset, int copies, Patience patience) {
       this.lent = lent;
       this.trace = trace;
       this.offset = offset;
@@ -145,9 +144,9 @@ public final class WaitCommand {
      * @throws redis.clients.jedis.exceptions.JedisConnectionException if there is none
      */
     Object answer(Supplier<Patience> rest) {
-      Object traced = trace == NO_TRACE ? null : LentConnection.answerWithin(lent, 0);
+      Object traced = trace == NO_TRACE ? null : lent.questions().answerWithin(0);
       place = offsets.answer(lent, offset);
-      Object count = LentConnection.answerIn(lent, (int) patience.millis());
+      Object count = lent.questions().answerIn((int) patience.millis());
       if (count instanceof JedisDataException && place == null) {
         place = offsets.askDemoted(lent);
       }

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -22,7 +21,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 final class CheckedWrites {
   private final WriteCheck check;
   private final boolean speaksUp;
-  private final Connection connection;
+  private final NodeConnection connection;
   private final Supplier<Object> socket;
 
   /** Replies that are outstanding. A subscription gets more than it is owed. */
@@ -42,7 +41,7 @@ final class CheckedWrites {
    * @param socket reads the next reply, and throws it if it is an error
    */
   CheckedWrites(
-      WriteCheck check, boolean speaksUp, Connection connection, Supplier<Object> socket) {
+      WriteCheck check, boolean speaksUp, NodeConnection connection, Supplier<Object> socket) {
     this.check = check;
     this.speaksUp = speaksUp;
     this.connection = connection;

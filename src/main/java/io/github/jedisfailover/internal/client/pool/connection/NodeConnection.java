@@ -94,9 +94,12 @@ public final class NodeConnection extends Connection {
     return era;
   }
 
-  /** The process that answers now has answered since then: a connection outlives none. */
-  public long openedNanos() {
-    return openedNanos;
+  /**
+   * Whether the connection was open at this time. If so, its server is the process that has
+   * answered on any other connection since.
+   */
+  public boolean wasOpenAt(long nanos) {
+    return openedNanos - nanos <= 0;
   }
 
   public void openedAt(long nanos) {
@@ -150,8 +153,15 @@ public final class NodeConnection extends Connection {
     writingSince = nanos;
   }
 
-  /** Until it is given back. */
+  /**
+   * Shortens the timeouts until the connection is returned.
+   *
+   * @param millis 0 keeps the usual timeouts
+   */
   public void limit(int millis) {
+    if (millis <= 0) {
+      return;
+    }
     socket.limitWrites(millis);
     int usual = getSoTimeout();
     if (usual == 0 || millis < usual) {

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 
 /**
  * Looks after the writes of whoever has borrowed a connection: what it asks travels in their
@@ -19,7 +18,7 @@ public interface WriteCheck {
   boolean concerns(CommandArguments command);
 
   /** What was sent is about to leave, with one of those commands in it: the place for questions. */
-  void ask(Connection connection);
+  void ask(NodeConnection connection);
 
   /** A reply to a command ahead of those questions has come. An error is a reply too. */
   void replied(Object reply);
@@ -28,7 +27,7 @@ public interface WriteCheck {
    * The answers to those questions are next, and no other reply is outstanding. Throws nothing:
    * what it finds out is asked for later.
    */
-  void answered(Connection connection);
+  void answered(NodeConnection connection);
 
   /**
    * For a holder that does not know of this check: whether he may have the reply.

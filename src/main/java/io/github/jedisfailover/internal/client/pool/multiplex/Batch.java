@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
-import redis.clients.jedis.Connection;
 
 /** Runs calls together, with something of its own behind them. */
 @NullMarked
@@ -12,5 +11,5 @@ public interface Batch {
    *
    * @throws redis.clients.jedis.exceptions.JedisConnectionException if the connection breaks
    */
-  void run(Connection connection, List<SharedCall> calls);
+  void run(List<SharedCall> calls);
 }

@@ -52,7 +52,7 @@ final class SerialBatchRunner implements Transport {
     first.batchSize = calls.size();
     first.queuedNanos = clock.nanos() - first.queuedAt;
     calls.forEach(call -> call.goesWith(first.batch));
-    first.batch.run(link.connection(), calls);
+    first.batch.run(calls);
     heardAt = clock.nanos();
     if (link.connection().isBroken()) {
       queue.seal(); // behind the last reply

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -29,7 +28,7 @@ class CheckedWritesTest {
     }
 
     @Override
-    public void ask(Connection connection) {
+    public void ask(NodeConnection connection) {
       told.add("asked");
     }
 
@@ -39,7 +38,7 @@ class CheckedWritesTest {
     }
 
     @Override
-    public void answered(Connection connection) {
+    public void answered(NodeConnection connection) {
       told.add(failed ? "answered after an error" : "answered");
       failed = false;
     }
