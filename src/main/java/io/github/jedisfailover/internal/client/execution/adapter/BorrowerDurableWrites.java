@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
@@ -23,14 +24,15 @@ final class BorrowerDurableWrites implements WriteCheck {
   private final DurableWrite write;
   private final CallContext context;
   private final NodePool node;
-  private long start;
+  private final Deadline deadline;
   private boolean admitted;
   private boolean begun;
 
   private BorrowerDurableWrites(CallContext context, NodePool node) {
     this.context = context;
     this.node = node;
-    this.write = context.writes().write(context, this::leftNanos);
+    this.deadline = context.deadline(0); // Each write restarts it.
+    this.write = context.writes().write(context, deadline);
   }
 
   /** Makes the writes on a borrowed connection durable, if the client or view requires that. */
@@ -39,15 +41,11 @@ final class BorrowerDurableWrites implements WriteCheck {
     lent.checkedBy(durable ? new BorrowerDurableWrites(context, node) : null, true);
   }
 
-  private long leftNanos() {
-    return context.config().callTimeout().toNanos() - (context.clock().nanos() - start);
-  }
-
   @Override
   public boolean concerns(CommandArguments command) {
     admitted &= command.getCommand() != Command.DISCARD;
     if (!admitted && DataWrites.contain(command)) {
-      start = context.clock().nanos();
+      deadline.restart();
       write.await(CommandNames.name(command));
       admitted = true;
       if (!begun) {
@@ -61,7 +59,7 @@ final class BorrowerDurableWrites implements WriteCheck {
   /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
   @Override
   public void ask(NodeConnection connection) {
-    start = context.clock().nanos();
+    deadline.restart();
     write.renewLease();
     write.ask(connection);
   }

@@ -99,10 +99,10 @@ final class Iteration extends Connection {
       } catch (CursorLostException e) {
         throw e;
       } catch (JedisConnectionException e) {
-        long spent = context.clock().nanos() - start;
+
         boolean there = !home.lane().pool().isRetired() && !context.closed().getAsBoolean();
         boolean again = repeatable(command, e) && there;
-        if (!again || spent >= context.config().callTimeout().toNanos()) {
+        if (!again || context.deadline(start).hasPassed()) {
           throw CursorSteps.lost(command, "was lost with the connection to " + address(), e);
         }
         context.trouble().accept(home.lane().pool().address());

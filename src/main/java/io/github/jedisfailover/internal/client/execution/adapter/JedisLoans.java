@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
@@ -17,6 +18,7 @@ import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.NoSuchElementException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import redis.clients.jedis.Jedis;
@@ -62,8 +64,9 @@ public final class JedisLoans {
    * @throws JedisException if all objects are in use, the pool is closed or the caller interrupted
    */
   public Jedis borrow(Duration maxWait) {
-    Call call = new Call(maxWait.isNegative() ? context.config().callTimeout() : maxWait);
-    enter(call);
+    Duration limit = maxWait.isNegative() ? context.config().callTimeout() : maxWait;
+    Deadline call = context.deadlineIn(limit);
+    enter(call, limit);
     Jedis lent = null;
     try {
       lent = seek(call);
@@ -78,10 +81,10 @@ public final class JedisLoans {
     }
   }
 
-  private void enter(Call call) {
+  private void enter(Deadline call, Duration limit) {
     refuseIfClosed(null);
     try {
-      loans.enter(call.limit);
+      loans.enter(limit);
     } catch (NoSuchElementException e) {
       refuseIfClosed(e);
       RuntimeException why = trouble;
@@ -93,13 +96,13 @@ public final class JedisLoans {
     }
   }
 
-  private Jedis seek(Call call) {
-    try (Parking.Visit parked = context.watch().parking().visit(CallWatch.BORROW, call.start)) {
+  private Jedis seek(Deadline call) {
+    try (Parking.Visit parked = context.watch().parking().visit(CallWatch.BORROW, call.start())) {
       return seek(call, parked);
     }
   }
 
-  private Jedis seek(Call call, Parking.Visit parked) {
+  private Jedis seek(Deadline call, Parking.Visit parked) {
     CallRetry.Attempts attempts = retry.newCall();
     RuntimeException last = null;
     while (true) {
@@ -118,19 +121,18 @@ public final class JedisLoans {
           backoffMillis = attempts.failed(last);
         }
       }
-      Duration left = call.left();
-      if (left.isZero() || backoffMillis < 0) {
+      if (call.hasPassed() || backoffMillis < 0) {
         throw noNode(call, attempts.made(), last);
       }
       parked.waits();
-      awaitNews(call, table.version(), Math.min(Math.max(1, left.toMillis()), backoffMillis));
+      awaitNews(call, table.version(), backoffMillis);
     }
   }
 
-  private void awaitNews(Call call, TopologySnapshot.Version seen, long millis) {
+  private void awaitNews(Deadline call, TopologySnapshot.Version seen, long millis) {
     seeking.incrementAndGet();
     try {
-      context.topology().awaitNewerThan(seen, Duration.ofMillis(millis));
+      call.awaitTopology(seen, TimeUnit.MILLISECONDS.toNanos(millis));
     } catch (JedisException e) {
       throw interrupted(call, e);
     } finally {
@@ -138,9 +140,10 @@ public final class JedisLoans {
     }
   }
 
-  private Jedis take(Call call) throws NotConnectedException {
+  private Jedis take(Deadline call) throws NotConnectedException {
     try {
-      return loans.take(call.left(), () -> refuseIfClosed(null));
+      return loans.take(
+          Duration.ofNanos(Math.max(0, call.leftNanos())), () -> refuseIfClosed(null));
     } catch (NotConnectedException | JedisException e) {
       throw e;
     } catch (NoSuchElementException e) {
@@ -186,14 +189,18 @@ public final class JedisLoans {
     }
   }
 
-  private JedisException exhausted(Call call, NoSuchElementException cause) {
+  private JedisException exhausted(Deadline call, NoSuchElementException cause) {
     return new JedisException(
-        group() + "no Jedis instance became free within " + call.millis() + " ms" + figures(""),
+        group()
+            + "no Jedis instance became free within "
+            + call.elapsedMillis()
+            + " ms"
+            + figures(""),
         cause);
   }
 
-  private JedisException noNode(Call call, int attempts, RuntimeException last) {
-    String what = call.millis() + " ms" + figures(attempts + " attempts; ");
+  private JedisException noNode(Deadline call, int attempts, RuntimeException last) {
+    String what = call.elapsedMillis() + " ms" + figures(attempts + " attempts; ");
     if (!context.config().readFrom().allowsMaster()) {
       return context
           .watch()
@@ -218,8 +225,9 @@ public final class JedisLoans {
                 last));
   }
 
-  private JedisException interrupted(Call call, Exception cause) {
-    String what = "interrupted after " + call.millis() + " ms of waiting for a Jedis instance";
+  private JedisException interrupted(Deadline call, Exception cause) {
+    String what =
+        "interrupted after " + call.elapsedMillis() + " ms of waiting for a Jedis instance";
     return new JedisException(group() + what + figures(""), cause);
   }
 
@@ -236,25 +244,5 @@ public final class JedisLoans {
             pool.getMaxTotal() < 0 ? "any number" : pool.getMaxTotal(),
             pool.getNumIdle(),
             waiting());
-  }
-
-  /** When it began and how long it may take. */
-  private final class Call {
-    private final long start = context.clock().nanos();
-    private final Duration limit;
-
-    Call(Duration limit) {
-      this.limit = limit;
-    }
-
-    /** Not negative. */
-    Duration left() {
-      Duration left = limit.minusNanos(context.clock().nanos() - start);
-      return left.isNegative() ? Duration.ZERO : left;
-    }
-
-    long millis() {
-      return (context.clock().nanos() - start) / 1_000_000;
-    }
   }
 }

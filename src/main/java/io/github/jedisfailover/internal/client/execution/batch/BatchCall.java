@@ -73,7 +73,7 @@ final class BatchCall {
     boolean writes = commands.stream().anyMatch(BatchCall::isWrite);
     this.write =
         writes && context.writes().isAsked()
-            ? context.writes().write(context, rounds::remainingNanos)
+            ? context.writes().write(context, rounds.deadline())
             : null;
     if (write != null) {
       rounds.ofDurableWrite();

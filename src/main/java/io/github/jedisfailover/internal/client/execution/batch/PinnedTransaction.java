@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.execution.failure.EarlyMessages;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -198,8 +199,8 @@ final class PinnedTransaction extends AbstractTransaction {
     if (!writes || !context.writes().isAsked()) {
       return null;
     }
-    long deadline = context.clock().nanos() + context.config().callTimeout().toNanos();
-    DurableWrite write = context.writes().write(context, () -> deadline - context.clock().nanos());
+    Deadline deadline = context.deadlineIn(context.config().callTimeout());
+    DurableWrite write = context.writes().write(context, deadline);
     write.await(what);
     return write;
   }

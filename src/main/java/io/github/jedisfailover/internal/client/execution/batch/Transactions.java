@@ -5,11 +5,12 @@ import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnectio
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
-import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
@@ -100,7 +101,7 @@ public final class Transactions {
           throw failure;
         }
       }
-      pauseOrGiveUp(seen, attempts, start, failure);
+      pauseOrGiveUp(seen, attempts, context.deadline(start), failure);
     }
   }
 
@@ -115,19 +116,17 @@ public final class Transactions {
   private void pauseOrGiveUp(
       TopologySnapshot.Version seen,
       CallRetry.Attempts attempts,
-      long start,
+      Deadline deadline,
       NotAppliedException failure) {
     long backoffMillis = attempts.failed(failure);
-    long spent = (context.clock().nanos() - start) / 1_000_000;
-    long left = context.config().callTimeout().toMillis() - spent;
-    if (left <= 0 || backoffMillis < 0 || context.closed().getAsBoolean()) {
+    if (deadline.hasPassed() || backoffMillis < 0 || context.closed().getAsBoolean()) {
       String text =
           "Transaction not applied within %d ms (%d attempts): %s"
-              .formatted(spent, attempts.made(), failure.getMessage());
+              .formatted(deadline.elapsedMillis(), attempts.made(), failure.getMessage());
       NotAppliedException last = new NotAppliedException(text, failure);
       throw context.watch().refused(CallWatch.TRANSACTION, last);
     }
     context.watch().metrics().retried(CallWatch.TRANSACTION, CallWatch.TRANSACTION);
-    context.topology().awaitNewerThan(seen, Duration.ofMillis(Math.min(left, backoffMillis)));
+    deadline.awaitTopology(seen, TimeUnit.MILLISECONDS.toNanos(backoffMillis));
   }
 }

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.client.execution.durability.DurabilityGu
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -37,9 +38,9 @@ public final class CandidateRounds {
   private final ReadGuard.Call guard;
   private final Supplier<String> what;
   private final CallRetry.Attempts attempts;
-  private final List<Lane> tried = new ArrayList<>(4);
+  private final List<Lane> tried = new ArrayList<>();
   private final List<Lane> behind = new ArrayList<>(); // of those that were tried
-  private long start; // moved on by the time that does not count
+  private final Deadline deadline;
   private RouteTable<Lane> round;
   private long roundNanos; // when it began
   private long backoffMillis;
@@ -72,7 +73,7 @@ public final class CandidateRounds {
     this.intent = intent;
     this.turn = turn;
     this.round = table;
-    this.start = start;
+    this.deadline = context.deadline(start);
     this.roundNanos = start;
     this.guard = guard;
     this.what = what;
@@ -97,7 +98,7 @@ public final class CandidateRounds {
    * @throws redis.clients.jedis.exceptions.JedisException if interrupted
    */
   public Lane next() {
-    while (!exhausted && remainingNanos() > 0 && !context.closed().getAsBoolean()) {
+    while (!isOver() && !context.closed().getAsBoolean()) {
       Lane lane = candidate();
       if (lane != null) {
         return lane;
@@ -280,7 +281,7 @@ public final class CandidateRounds {
   /** The node answered what the call is about. */
   public void succeeded(Lane lane) {
     if (intent == CommandIntent.MASTER_ONLY) {
-      context.watch().wrote(lane.pool(), start);
+      context.watch().wrote(lane.pool(), start());
     } else if (guard != null && lane.pool().role() == NodeRole.MASTER) {
       boolean replicasFirst = context.routes().policy().order() == Order.REPLICA_PREFERRED;
       if (toldStale || replicasFirst) {
@@ -292,7 +293,7 @@ public final class CandidateRounds {
   /** The call is not served at once, or not at all. */
   public void noteTrouble() {
     if (intent == CommandIntent.MASTER_ONLY) {
-      context.watch().troubled(start);
+      context.watch().troubled(start());
     }
   }
 
@@ -307,7 +308,7 @@ public final class CandidateRounds {
   /** The call counts as one that waits from here to its end. */
   private void park() {
     if (parked == null) {
-      parked = context.watch().parking().visit(what.get(), start);
+      parked = context.watch().parking().visit(what.get(), start());
       parked.waits();
       noteTrouble();
     }
@@ -339,13 +340,13 @@ public final class CandidateRounds {
       return;
     }
     park();
-    long left = Math.min(remainingNanos(), mostNanos);
+    long left = mostNanos;
     if (round.candidates(intent) > 0 || !tried.isEmpty()) {
       long pause = Math.max(shortestPause, backoffMillis);
       left = Math.min(left, Duration.ofMillis(pause).toNanos());
     }
     left = guard == null ? left : Math.min(left, guard.patienceNanos());
-    context.topology().awaitNewerThan(round.version(), Duration.ofNanos(Math.max(0, left)));
+    deadline.awaitTopology(round.version(), left);
     begin(context.routes().table());
   }
 
@@ -370,7 +371,7 @@ public final class CandidateRounds {
 
   /** How long an answer may take, in milliseconds; 0 for as long as the connection waits. */
   public int patienceMillis() {
-    return AttemptTimeout.millis(context, context.clock().nanos() - start);
+    return AttemptTimeout.millis(context, deadline.elapsedNanos());
   }
 
   /** A timeout that only the short deadline of a view has caused says nothing about the node. */
@@ -380,25 +381,20 @@ public final class CandidateRounds {
 
   /** Whether there will be no further attempt. */
   boolean isOver() {
-    return exhausted || remainingNanos() <= 0;
-  }
-
-  /** Moves the deadline. */
-  void forgive(long nanos) {
-    start += nanos;
+    return exhausted || deadline.hasPassed();
   }
 
   Duration remaining() {
-    return Duration.ofNanos(Math.max(1, remainingNanos()));
+    return Duration.ofNanos(Math.max(1, deadline.leftNanos()));
   }
 
-  public long remainingNanos() {
-    return context.config().callTimeout().toNanos() - (context.clock().nanos() - start);
+  public Deadline deadline() {
+    return deadline;
   }
 
   /** When the call began, without the time that does not count. */
   public long start() {
-    return start;
+    return deadline.start();
   }
 
   public CommandIntent intent() {
@@ -415,7 +411,6 @@ public final class CandidateRounds {
   }
 
   public String spent() {
-    long millis = (context.clock().nanos() - start) / 1_000_000;
-    return millis + " ms (" + CallMessages.attempts(attempts.made()) + ")";
+    return deadline.elapsedMillis() + " ms (" + CallMessages.attempts(attempts.made()) + ")";
   }
 }

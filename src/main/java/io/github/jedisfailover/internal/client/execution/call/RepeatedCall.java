@@ -109,7 +109,7 @@ final class RepeatedCall<T> {
       try {
         T reply = attempt(lane);
         if (blocked.isPresent()) {
-          rounds.forgive(context.clock().nanos() - attemptStart);
+          rounds.deadline().extend(context.clock().nanos() - attemptStart);
         }
         rounds.succeeded(lane);
         return reply;
@@ -151,7 +151,7 @@ final class RepeatedCall<T> {
     NodeFault why = Attempt.book(lane, failure, context.trouble());
     last = failure;
     if (blocked.isPresent() && blocked.get().hasWaited(Failure.UNKNOWN, failure)) {
-      rounds.forgive(context.clock().nanos() - attemptStart);
+      rounds.deadline().extend(context.clock().nanos() - attemptStart);
     }
     rounds.failed(lane, failure, why);
     WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
@@ -202,7 +202,7 @@ final class RepeatedCall<T> {
     }
     last = failure;
     if (blocked.isPresent() && blocked.get().hasWaited(kind, failure)) {
-      rounds.forgive(context.clock().nanos() - attemptStart);
+      rounds.deadline().extend(context.clock().nanos() - attemptStart);
     }
     String reason = kind.label();
     if (rounds.intent() == CommandIntent.ANY_NODE) {

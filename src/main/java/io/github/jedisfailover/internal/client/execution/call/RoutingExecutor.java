@@ -236,7 +236,7 @@ public final class RoutingExecutor implements CommandExecutor {
     if (intent == CommandIntent.MASTER_ONLY
         && writes.isAsked()
         && DataWrites.contain(command.getArguments())) {
-      write = writes.write(context, rounds::remainingNanos);
+      write = writes.write(context, rounds.deadline());
       rounds.ofDurableWrite();
     }
     return new RepeatedCall<>(context, scripts, session, command, rounds, start, trace, write);

@@ -2,17 +2,22 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /** The settings and services of a client or view that a durable write needs. */
 @NullMarked
 public interface CallScope {
+  Supplier<FailoverConfig> settings();
+
   FailoverConfig config();
 
   MonotonicClock clock();
@@ -35,6 +40,16 @@ public interface CallScope {
 
   /** Whether each attempt ends at the call's deadline instead of at the socket timeout. */
   boolean isLimited();
+
+  /** Returns the deadline of a call that began at this time. */
+  default Deadline deadline(long start) {
+    return new Deadline(clock(), topology(), settings(), start);
+  }
+
+  /** Returns a deadline at a fixed time from now. */
+  default Deadline deadlineIn(Duration limit) {
+    return new Deadline(clock(), topology(), limit);
+  }
 
   /** The beginning of each exception message. */
   default String messagePrefix() {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.topology.MasterLease;
@@ -9,7 +10,6 @@ import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisException;
@@ -77,13 +77,9 @@ public final class DurabilityGuard {
     return asked.get() != Durability.ASYNC;
   }
 
-  /**
-   * For one write, or for those that travel together.
-   *
-   * @param leftNanos what is left of the call's time
-   */
-  public DurableWrite write(CallScope context, LongSupplier leftNanos) {
-    return new DurableWrite(this, context, asked.get(), leftNanos);
+  /** For one write, or for those that travel together. */
+  public DurableWrite write(CallScope context, Deadline deadline) {
+    return new DurableWrite(this, context, asked.get(), deadline);
   }
 
   public WaitCommand copies() {
@@ -150,16 +146,14 @@ public final class DurabilityGuard {
   /**
    * As {@link #obstacle}, once it is gone or the time is over.
    *
-   * @param leftNanos of the call
    * @param what name of the call for people
    */
-  String lastingObstacle(
-      CallScope context, Durability promised, LongSupplier leftNanos, String what) {
-    return awaitNone(context, () -> obstacle(context, promised), leftNanos, what);
+  String lastingObstacle(CallScope context, Durability promised, Deadline deadline, String what) {
+    return awaitNone(context, () -> obstacle(context, promised), deadline, what);
   }
 
   private static String awaitNone(
-      CallScope context, Supplier<String> obstacles, LongSupplier leftNanos, String what) {
+      CallScope context, Supplier<String> obstacles, Deadline deadline, String what) {
     String obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
@@ -168,7 +162,7 @@ public final class DurabilityGuard {
     try (Parking.Visit parked = context.watch().parking().visit(what, start)) {
       while (obstacle != null
           && !isPermanent(obstacle)
-          && leftNanos.getAsLong() > 0
+          && !deadline.hasPassed()
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
         parked.waits();
@@ -186,15 +180,14 @@ public final class DurabilityGuard {
    *
    * @param inTime whether it did
    */
-  UnconfirmedWrite doubtOf(
-      CallScope context, NodePool master, boolean inTime, LongSupplier leftNanos) {
+  UnconfirmedWrite doubtOf(CallScope context, NodePool master, boolean inTime, Deadline deadline) {
     if (isLeased(master)) {
       return null;
     }
     try {
       Supplier<String> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : CUT_OFF;
-      boolean known = awaitNone(context, obstacle, leftNanos, "lease") == null;
+      boolean known = awaitNone(context, obstacle, deadline, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
           : new UnconfirmedWrite("the master replied, but " + CUT_OFF, null);

@@ -5,12 +5,16 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.multiplex.Batch;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
+import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /** The replicated writes of many callers, with one question for copies behind them. */
 @NullMarked
 public final class DurableBatch implements Batch {
+  /** Each caller keeps its own deadline, so only {@code copyTimeout} limits the batch. */
+  private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
+
   private final CallScope context;
   private final NodePool master;
   private final NodeConnection connection;
@@ -24,7 +28,9 @@ public final class DurableBatch implements Batch {
 
   @Override
   public void run(List<SharedCall> calls) {
-    all = new DurableWrite(context.writes(), context, Durability.REPLICATED, () -> Long.MAX_VALUE);
+    all =
+        new DurableWrite(
+            context.writes(), context, Durability.REPLICATED, context.deadlineIn(UNLIMITED));
     all.at(master);
     all.notePosition(connection);
     for (SharedCall call : calls) {

@@ -7,6 +7,7 @@ import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.WaitReplyLostException;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -16,10 +17,10 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.WriteCheck;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
@@ -37,7 +38,7 @@ public final class DurableWrite implements WriteCheck {
   private final DurabilityGuard guard;
   private final CallScope context;
   private final Durability promised;
-  private final LongSupplier leftNanos;
+  private final Deadline deadline;
   // Of the present attempt:
   private NodePool master;
   private WriteSummary writes = new WriteSummary();
@@ -48,12 +49,11 @@ public final class DurableWrite implements WriteCheck {
   private Acknowledgement acknowledgement; // null until it is asked for
   private RuntimeException cut; // null unless a shared connection broke before its last reply
 
-  DurableWrite(
-      DurabilityGuard guard, CallScope context, Durability promised, LongSupplier leftNanos) {
+  DurableWrite(DurabilityGuard guard, CallScope context, Durability promised, Deadline deadline) {
     this.guard = guard;
     this.context = context;
     this.promised = promised;
-    this.leftNanos = leftNanos;
+    this.deadline = deadline;
   }
 
   /** Why it should not begin now; {@code null} if it may. */
@@ -68,7 +68,7 @@ public final class DurableWrite implements WriteCheck {
    * @throws MasterUnavailableException if that takes longer than the call may
    */
   public void await(String what) {
-    String obstacle = guard.lastingObstacle(context, promised, leftNanos, what);
+    String obstacle = guard.lastingObstacle(context, promised, deadline, what);
     if (obstacle != null) {
       String why = context.notSent(what, obstacle);
       throw context.watch().refused(CallWatch.BORROW, new MasterUnavailableException(why, null));
@@ -148,17 +148,17 @@ public final class DurableWrite implements WriteCheck {
 
   /** How much of the call's time is left. */
   public long leftNanos() {
-    return leftNanos.getAsLong();
+    return deadline.leftNanos();
   }
 
   /** The master has what was written to the last one: from here on its copies count. */
   public void recount(NodePool node, NodeConnection connection) {
     master = node;
-    guard.lastingObstacle(context, promised, leftNanos, "WAIT"); // its replicas may be on their way
+    guard.lastingObstacle(context, promised, deadline, "WAIT"); // its replicas may be on their way
     renewLease();
     connection.checkedBy(null, false);
     cut = null;
-    acknowledgement = acknowledgement(connection, false, leftNanos.getAsLong());
+    acknowledgement = acknowledgement(connection, false, deadline.leftNanos());
     acknowledgement.await(false, this::isLeased);
   }
 
@@ -219,7 +219,7 @@ public final class DurableWrite implements WriteCheck {
   public void at(NodePool node) {
     master = node;
     writes = new WriteSummary();
-    leftAtStart = leftNanos.getAsLong();
+    leftAtStart = deadline.leftNanos();
     leaseEnd = OptionalLong.empty();
     renewLease();
     before = null;
@@ -246,7 +246,7 @@ public final class DurableWrite implements WriteCheck {
   @Override
   public void ask(NodeConnection connection) {
     if (isReplicated()) {
-      long left = context.isLimited() ? leftNanos.getAsLong() : leftAtStart;
+      long left = context.isLimited() ? deadline.leftNanos() : leftAtStart;
       acknowledgement = acknowledgement(connection, writes.isTraced(), left);
     }
   }
@@ -328,10 +328,9 @@ public final class DurableWrite implements WriteCheck {
    */
   private UnconfirmedWrite doubtOfMaster() {
     if (!writes.mayBlock()) {
-      return guard.doubtOf(context, master, isInTime(), leftNanos);
+      return guard.doubtOf(context, master, isInTime(), deadline);
     }
-    long end =
-        context.clock().nanos() + Math.min(leftAtStart, context.config().copyTimeout().toNanos());
-    return guard.doubtOf(context, master, isInTime(), () -> end - context.clock().nanos());
+    long limit = Math.min(leftAtStart, context.config().copyTimeout().toNanos());
+    return guard.doubtOf(context, master, isInTime(), context.deadlineIn(Duration.ofNanos(limit)));
   }
 }

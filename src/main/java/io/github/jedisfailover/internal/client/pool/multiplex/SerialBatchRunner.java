@@ -51,13 +51,17 @@ final class SerialBatchRunner implements Transport {
     SharedCall first = calls.get(0);
     first.batchSize = calls.size();
     first.queuedNanos = clock.nanos() - first.queuedAt;
-    calls.forEach(call -> call.goesWith(first.batch));
+    for (SharedCall call : calls) {
+      call.goesWith(first.batch);
+    }
     first.batch.run(calls);
     heardAt = clock.nanos();
     if (link.connection().isBroken()) {
       queue.seal(); // behind the last reply
     }
-    calls.forEach(call -> queue.answered());
+    for (int i = 0; i < calls.size(); i++) {
+      queue.answered();
+    }
   }
 
   @Override
