@@ -69,7 +69,7 @@ public final class NodeOrders {
   /** Without INFO no replica is known to have a copy: then the master serves all reads. */
   private static String ofItself(Connection connection, String... section) {
     try {
-      return send(connection, Command.INFO, section);
+      return Connections.ask(connection, Command.INFO, section);
     } catch (JedisDataException e) {
       return "role:" + RoleQuery.byGreeting(connection) + "\r\n";
     }
@@ -82,7 +82,7 @@ public final class NodeOrders {
     talks.ask(
         node,
         c -> {
-          send(c, Command.REPLICAOF, master.host(), Integer.toString(master.port()));
+          Connections.ask(c, Command.REPLICAOF, master.host(), Integer.toString(master.port()));
           return kept(c, node);
         });
   }
@@ -94,7 +94,7 @@ public final class NodeOrders {
     talks.ask(
         node,
         c -> {
-          send(c, Command.REPLICAOF, "NO", "ONE");
+          Connections.ask(c, Command.REPLICAOF, "NO", "ONE");
           return kept(c, node);
         });
   }
@@ -102,7 +102,7 @@ public final class NodeOrders {
   /** Without a config file it is not kept over a restart, and that is no failure. */
   private static boolean kept(Connection connection, NodeAddress node) {
     try {
-      send(connection, Command.CONFIG, "REWRITE");
+      Connections.ask(connection, Command.CONFIG, "REWRITE");
       return true;
     } catch (JedisDataException e) {
       log.debug("CONFIG REWRITE failed on {}: {}", node, e.getMessage());
@@ -127,12 +127,7 @@ public final class NodeOrders {
   }
 
   private String order(NodeAddress node, ProtocolCommand command, String... arguments) {
-    return talks.ask(node, c -> send(c, command, arguments));
-  }
-
-  private static String send(Connection connection, ProtocolCommand command, String... arguments) {
-    connection.sendCommand(command, arguments);
-    return Connections.text(connection.getOne());
+    return talks.ask(node, c -> Connections.ask(c, command, arguments));
   }
 
   public void close() {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateExpiredException;
+import java.util.List;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.commands.ProtocolCommand;
@@ -47,9 +48,21 @@ public final class Connections {
         : String.valueOf(reply);
   }
 
-  public static String ask(Connection connection, ProtocolCommand command, String... arguments) {
+  /** The texts of an array reply; empty for any other reply. */
+  public static List<String> texts(Object reply) {
+    return reply instanceof List<?> list
+        ? list.stream().map(Connections::text).toList()
+        : List.of();
+  }
+
+  /** Sends one command and returns its reply. An error reply is thrown. */
+  public static Object reply(Connection connection, ProtocolCommand command, String... arguments) {
     connection.sendCommand(command, arguments);
-    return text(connection.getOne());
+    return connection.getOne();
+  }
+
+  public static String ask(Connection connection, ProtocolCommand command, String... arguments) {
+    return text(reply(connection, command, arguments));
   }
 
   /** PING; an error reply is an answer too. */

@@ -4,12 +4,16 @@ import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** One instance in a reply of {@code SENTINEL MASTER}, {@code REPLICAS} and the like, in RESP2. */
+/**
+ * One instance in a reply of {@code SENTINEL MASTER}, {@code REPLICAS} and the like, in RESP2. The
+ * replies to {@code HELLO} and {@code CONFIG GET} have the same form.
+ */
 public final class InstanceFields {
   private final Map<String, String> fields = new HashMap<>();
 
@@ -37,8 +41,16 @@ public final class InstanceFields {
     return fields.getOrDefault(name, otherwise);
   }
 
+  public Map<String, String> asMap() {
+    return Collections.unmodifiableMap(fields);
+  }
+
+  public List<String> flags() {
+    return Arrays.asList(get("flags", "").split(","));
+  }
+
   public boolean hasFlag(String flag) {
-    return Arrays.asList(get("flags", "").split(",")).contains(flag);
+    return flags().contains(flag);
   }
 
   public Optional<NodeAddress> address() {

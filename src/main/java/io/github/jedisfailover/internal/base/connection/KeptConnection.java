@@ -1,66 +1,61 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * One question that is asked again and again over one connection. Who cannot be reached is left out
- * for some rounds: each time costs the others a quarter of a second. Used by one thread.
+ * A connection to one node or monitor that is opened by the first query, kept for later ones and
+ * closed when a query fails. The owner decides when to try again. Only {@link #cut()} may be called
+ * by a second thread.
  */
 @NullMarked
-public final class KeptConnection<T> implements AutoCloseable {
-  private static final int PATIENCE_MILLIS = 250;
-  private static final int ROUNDS_LEFT_OUT = 5;
-
-  private final NodeAddress address;
+public final class KeptConnection {
   private final LinkSocket socket;
-  private final Function<Connection, T> question;
-  private Connection connection;
-  private int leftOut;
+  private @Nullable Connection connection;
 
-  public KeptConnection(
-      NodeAddress address, JedisClientConfig login, Function<Connection, T> question) {
-    this.address = address;
-    this.question = question;
-    this.socket =
-        new LinkSocket(
-            address, new LinkConfig(login, "observer", PATIENCE_MILLIS, PATIENCE_MILLIS));
+  /** Opens no connection. */
+  public KeptConnection(NodeAddress address, JedisClientConfig config) {
+    this.socket = new LinkSocket(address, config);
   }
 
-  public NodeAddress address() {
-    return address;
-  }
-
-  /** Empty if there is no answer. */
-  public Optional<T> ask() {
-    if (leftOut > 0) {
-      leftOut--;
-      return Optional.empty();
-    }
-    boolean kept = connection != null;
+  /**
+   * Runs the query, after connecting if necessary.
+   *
+   * @throws JedisException if connecting or the query fails; the connection is then closed
+   */
+  public <T> T ask(Function<Connection, T> query) {
     try {
-      connection = kept ? connection : socket.connect();
-      return Optional.of(question.apply(connection));
-    } catch (JedisException e) {
-      close();
-      if (kept) {
-        return ask(); // a change of its role kills the connections to a node
+      if (connection == null) {
+        connection = socket.connect();
       }
-      leftOut = ROUNDS_LEFT_OUT;
-      return Optional.empty();
+      return query.apply(connection);
+    } catch (JedisException e) {
+      release();
+      throw e;
     }
   }
 
-  @Override
-  public void close() {
+  /** Whether the next query reuses a connection, which the server may have closed meanwhile. */
+  public boolean isOpen() {
+    return connection != null;
+  }
+
+  /** Closes the connection. The next query opens a new one. */
+  public void release() {
     if (connection != null) {
       Connections.close(connection);
       connection = null;
     }
+    socket.drop(); // Jedis leaves the socket open if a credentials provider throws.
+  }
+
+  /** Aborts a query that is in flight, and makes all later ones fail. Thread-safe. */
+  public void cut() {
+    socket.cut();
   }
 }

@@ -17,8 +17,8 @@ public final class RoleQuery {
   /** {@code master}, or another word. */
   public static String of(Connection connection) {
     try {
-      connection.sendCommand(Command.ROLE);
-      return connection.getOne() instanceof List<?> reply && !reply.isEmpty()
+      return Connections.reply(connection, Command.ROLE) instanceof List<?> reply
+              && !reply.isEmpty()
           ? Connections.text(reply.get(0))
           : "";
     } catch (JedisDataException e) {
@@ -28,14 +28,6 @@ public final class RoleQuery {
 
   /** From Redis 6 on; in RESP2 names and values come in turn. */
   public static String byGreeting(Connection connection) {
-    connection.sendCommand(Command.HELLO);
-    if (connection.getOne() instanceof List<?> fields) {
-      for (int i = 0; i + 1 < fields.size(); i += 2) {
-        if (Connections.text(fields.get(i)).equals("role")) {
-          return Connections.text(fields.get(i + 1));
-        }
-      }
-    }
-    return "";
+    return new InstanceFields(Connections.reply(connection, Command.HELLO)).get("role", "");
   }
 }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.client.probe;
 
-import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.client.lag.Progress;
@@ -28,8 +28,7 @@ final class ProbeLink implements Runnable {
   private boolean asked;
   private long askedNanos;
   private int failures;
-  private final LinkSocket socket;
-  private Connection connection; // of the thread that asks
+  private final KeptConnection connection;
   private volatile boolean closed;
 
   ProbeLink(
@@ -40,7 +39,7 @@ final class ProbeLink implements Runnable {
       String client) {
     this.probes = probes;
     this.node = node;
-    this.socket = new LinkSocket(node, config);
+    this.connection = new KeptConnection(node, config);
     this.clock = clock;
     this.client = client;
   }
@@ -54,7 +53,7 @@ final class ProbeLink implements Runnable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
-      drop();
+      connection.release();
     }
   }
 
@@ -72,9 +71,7 @@ final class ProbeLink implements Runnable {
     asked = true;
     askedNanos = clock.nanos();
     try {
-      Connection open = connected();
-      askedNanos = clock.nanos();
-      Optional<Progress> progress = ReplicationInfo.ask(open);
+      Optional<Progress> progress = connection.ask(this::query);
       probes.took(node, clock.nanos() - askedNanos);
       failures = 0;
       progress.ifPresentOrElse(
@@ -96,16 +93,12 @@ final class ProbeLink implements Runnable {
   private void failed() {
     failures = Math.min(failures + 1, MOST_RESTS);
     probes.silent(node);
-    drop();
+    connection.release();
   }
 
-  private Connection connected() {
-    Connection open = connection;
-    if (open == null) {
-      open = socket.connect();
-      connection = open;
-    }
-    return open;
+  private Optional<Progress> query(Connection open) {
+    askedNanos = clock.nanos(); // The time for connecting is not part of the node's latency.
+    return ReplicationInfo.ask(open);
   }
 
   private void warn(String why) {
@@ -116,11 +109,6 @@ final class ProbeLink implements Runnable {
           node,
           why);
     }
-  }
-
-  private void drop() {
-    connection = null;
-    socket.drop();
   }
 
   boolean isClosed() {
@@ -135,6 +123,6 @@ final class ProbeLink implements Runnable {
   /** From any thread: ends a question under way. */
   void close() {
     closed = true;
-    socket.cut();
+    connection.cut();
   }
 }

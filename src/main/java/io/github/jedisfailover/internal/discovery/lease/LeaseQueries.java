@@ -1,13 +1,11 @@
 package io.github.jedisfailover.internal.discovery.lease;
 
-import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LastVote;
-import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -37,10 +35,8 @@ final class LeaseQueries {
 
   /** Until its failover has ended a leader describes the old master. */
   private static Optional<NodeAddress> current(Connection connection, String masterName) {
-    connection.sendCommand(Command.SENTINEL, "GET-MASTER-ADDR-BY-NAME", masterName);
-    return connection.getMany(1).get(0) instanceof List<?> address && address.size() == 2
-        ? Parsed.address(Connections.text(address.get(0)), Connections.text(address.get(1)))
-        : Optional.empty();
+    return SentinelQueries.address(
+        SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS).get(0));
   }
 
   static Optional<VoterStatus> word(List<Object> replies) {
@@ -52,7 +48,7 @@ final class LeaseQueries {
   private static VoterStatus word(NodeAddress watched, InstanceFields fields, LastVote vote) {
     return new VoterStatus(
         watched,
-        Arrays.asList(fields.get("flags", "").split(",")),
+        fields.flags(),
         fields.get("failover-state", ""),
         silence(fields),
         number(fields, "down-after-milliseconds"),

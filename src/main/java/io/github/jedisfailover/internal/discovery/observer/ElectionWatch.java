@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.discovery.observer;
 
-import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.internal.base.connection.LastVote;
 import io.github.jedisfailover.internal.base.connection.RoleQuery;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -115,9 +114,9 @@ final class ElectionWatch implements VoterEvents.Watcher {
 
   /** Empty if there is none, or nobody wins it. */
   private Optional<Long> awaitElection(Finding known) {
-    List<KeptConnection<Optional<LastVote>>> talks =
+    List<PolledServer<Optional<LastVote>>> talks =
         voters.stream()
-            .map(v -> new KeptConnection<>(v, access.login(), c -> vote(c, known.master())))
+            .map(v -> new PolledServer<>(v, access.login(), c -> vote(c, known.master())))
             .toList();
     try {
       return await(
@@ -126,7 +125,7 @@ final class ElectionWatch implements VoterEvents.Watcher {
           () -> troubleAt + ELECTION_MILLIS,
           ELECTION_PACE_MILLIS);
     } finally {
-      talks.forEach(KeptConnection::close);
+      talks.forEach(PolledServer::close);
     }
   }
 
@@ -136,7 +135,7 @@ final class ElectionWatch implements VoterEvents.Watcher {
   }
 
   /** Stops at a majority: one that does not answer takes its time. */
-  private Optional<Long> elected(List<KeptConnection<Optional<LastVote>>> talks, Finding known) {
+  private Optional<Long> elected(List<PolledServer<Optional<LastVote>>> talks, Finding known) {
     List<LastVote> votes = new ArrayList<>();
     Optional<Long> epoch = Optional.empty();
     for (int i = 0; i < talks.size() && epoch.isEmpty(); i++) {
@@ -147,16 +146,16 @@ final class ElectionWatch implements VoterEvents.Watcher {
   }
 
   private Optional<NodeAddress> awaitPromotion(Finding known) {
-    List<KeptConnection<String>> talks =
+    List<PolledServer<String>> talks =
         known.belief().replicas().stream()
-            .map(replica -> new KeptConnection<>(replica.address(), nodeLogin, RoleQuery::of))
+            .map(replica -> new PolledServer<>(replica.address(), nodeLogin, RoleQuery::of))
             .toList();
     Set<NodeAddress> copies = new HashSet<>(ElectionRule.copies(known.belief()));
     long end = clock.millis() + PROMOTION_MILLIS;
     try {
       return await(() -> leader(talks, copies), known, () -> end, PROMOTION_PACE_MILLIS);
     } finally {
-      talks.forEach(KeptConnection::close);
+      talks.forEach(PolledServer::close);
     }
   }
 
@@ -166,9 +165,9 @@ final class ElectionWatch implements VoterEvents.Watcher {
    * @param copies known to have copied the master; any other one that leads may do so for long
    */
   private static Optional<NodeAddress> leader(
-      List<KeptConnection<String>> talks, Set<NodeAddress> copies) {
+      List<PolledServer<String>> talks, Set<NodeAddress> copies) {
     List<NodeAddress> leaders = new ArrayList<>();
-    for (KeptConnection<String> node : talks) {
+    for (PolledServer<String> node : talks) {
       String role = node.ask().orElse("");
       if (role.equals("master") && copies.contains(node.address())) {
         leaders.add(node.address());

@@ -4,9 +4,9 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
-import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
@@ -126,8 +126,8 @@ final class ServerCheck implements AutoCloseable {
       Connection connection,
       String masterName,
       Function<NodeAddress, String> trouble) {
-    connection.sendCommand(Command.SENTINEL, "GET-MASTER-ADDR-BY-NAME", masterName);
-    Object reply = connection.getMany(1).get(0);
+    Object reply =
+        SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS).get(0);
     if (reply instanceof JedisDataException error) {
       if (!String.valueOf(error.getMessage()).startsWith("ERR unknown command")) {
         throw error;
@@ -136,10 +136,7 @@ final class ServerCheck implements AutoCloseable {
     }
     if (reply instanceof List<?> pair && pair.size() == 2) {
       String master = Connections.text(pair.get(0)) + ":" + Connections.text(pair.get(1));
-      String why =
-          Parsed.address(Connections.text(pair.get(0)), Connections.text(pair.get(1)))
-              .map(trouble)
-              .orElse("");
+      String why = SentinelQueries.address(reply).map(trouble).orElse("");
       String text = "reports the master " + master + (why.isEmpty() ? "" : ", which " + why);
       return new ServerDiagnosis(monitor, State.MASTER, text);
     }
@@ -148,8 +145,8 @@ final class ServerCheck implements AutoCloseable {
 
   private static ServerDiagnosis otherGroups(
       NodeAddress monitor, Connection connection, String masterName) {
-    connection.sendCommand(Command.SENTINEL, "MASTERS");
-    List<InstanceFields> masters = InstanceFields.all(connection.getOne());
+    List<InstanceFields> masters =
+        InstanceFields.all(Connections.reply(connection, Command.SENTINEL, "MASTERS"));
     List<String> names = masters.stream().map(m -> m.get("name", "")).sorted().toList();
     if (names.isEmpty() || names.contains(masterName)) {
       return new ServerDiagnosis(monitor, State.OTHER, "has not found a master yet");

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.discovery.observer.voter;
 
-import io.github.jedisfailover.internal.base.connection.Connections;
-import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -15,14 +14,14 @@ import redis.clients.jedis.exceptions.JedisException;
 public final class VoterClient {
   private final NodeAddress voter;
   private final String masterName;
-  private final LinkSocket socket;
-  private Connection connection;
+  private final KeptConnection connection;
   private String refusal = "";
 
   public VoterClient(NodeAddress voter, VoterAccess access) {
     this.voter = voter;
     this.masterName = access.masterName();
-    this.socket = access.socket(voter, "observer", VoterAccess.TIMEOUT_MILLIS);
+    this.connection =
+        new KeptConnection(voter, access.config("observer", VoterAccess.TIMEOUT_MILLIS));
   }
 
   public NodeAddress voter() {
@@ -36,23 +35,16 @@ public final class VoterClient {
    */
   public Optional<VoterAnswer> ask() {
     try {
-      if (connection == null) {
-        connection = socket.connect();
-      }
-      return consistentAnswer();
+      return connection.ask(this::consistentAnswer);
     } catch (JedisDataException e) {
       refusal = e.getMessage(); // for example a wrong password
       return Optional.empty();
-    } catch (JedisException e) {
-      disconnect();
-      throw e;
     }
   }
 
-  private Optional<VoterAnswer> consistentAnswer() {
+  private Optional<VoterAnswer> consistentAnswer(Connection open) {
     for (int i = 0; i < VoterQuestions.ATTEMPTS; i++) {
-      VoterQuestions.send(connection, masterName);
-      List<Object> replies = connection.getMany(VoterQuestions.REPLIES);
+      List<Object> replies = VoterQuestions.ask(open, masterName);
       if (!VoterQuestions.torn(replies)) {
         refusal = VoterQuestions.refusal(replies);
         return VoterQuestions.answer(replies);
@@ -68,19 +60,11 @@ public final class VoterClient {
 
   /** Ends the connection; the next question opens another. */
   public void release() {
-    disconnect();
-  }
-
-  private void disconnect() {
-    Connection broken = connection;
-    connection = null;
-    if (broken != null) {
-      Connections.close(broken);
-    }
+    connection.release();
   }
 
   /** From any thread: wakes and ends a question under way. */
   public void close() {
-    socket.cut();
+    connection.cut();
   }
 }

@@ -95,8 +95,7 @@ public final class VoterOrders {
   private static Optional<String> ask(
       Connection connection, NodeAddress voter, List<String> words) {
     try {
-      connection.sendCommand(Command.SENTINEL, words.toArray(String[]::new));
-      Connections.text(connection.getOne());
+      Connections.ask(connection, Command.SENTINEL, words.toArray(String[]::new));
       return Optional.empty();
     } catch (JedisDataException e) {
       return Optional.of(String.valueOf(e.getMessage()));

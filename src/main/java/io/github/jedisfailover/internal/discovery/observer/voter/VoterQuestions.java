@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -22,19 +22,19 @@ final class VoterQuestions {
   /** How often to ask when a switch came between. */
   static final int ATTEMPTS = 3;
 
-  private static final List<String> QUESTIONS =
-      List.of("GET-MASTER-ADDR-BY-NAME", "MASTER", "REPLICAS", "GET-MASTER-ADDR-BY-NAME");
-
   private static final List<String> OUT_OF_SERVICE =
       List.of("s_down", "disconnected", "master_reboot");
 
-  /** Replies that are to be read after {@link #send}. */
-  static final int REPLIES = QUESTIONS.size();
-
   private VoterQuestions() {}
 
-  static void send(Connection connection, String masterName) {
-    QUESTIONS.forEach(q -> connection.sendCommand(Command.SENTINEL, q, masterName));
+  static List<Object> ask(Connection connection, String masterName) {
+    return SentinelQueries.ask(
+        connection,
+        masterName,
+        SentinelQueries.MASTER_ADDRESS,
+        "MASTER",
+        "REPLICAS",
+        SentinelQueries.MASTER_ADDRESS);
   }
 
   /** Whether a switch came between the questions. */
@@ -112,6 +112,9 @@ final class VoterQuestions {
     return runId.isEmpty() ? MasterProcess.HELD : MasterProcess.of(runId);
   }
 
+  /**
+   * Unlike {@link SentinelQueries#address}, throws for an invalid address, which is then reported.
+   */
   private static Optional<NodeAddress> address(Object reply) {
     if (reply instanceof List<?> pair && pair.size() == 2) {
       return Optional.of(

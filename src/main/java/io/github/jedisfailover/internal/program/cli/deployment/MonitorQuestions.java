@@ -1,17 +1,17 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
+import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Pattern;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
-import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** What a monitor or a Redis Sentinel is asked; nothing that changes it. */
@@ -34,11 +34,13 @@ final class MonitorQuestions {
    */
   MonitorFacts ask(NodeAddress monitor) {
     String host = host(monitor);
-    String id = sentinel("MYID").map(Connections::text).orElse("");
+    String id = id();
     String info = info();
     Map<String, String> master;
     try {
-      master = Replies.pairs(reply(Command.SENTINEL, "MASTER", group));
+      master =
+          new InstanceFields(Connections.reply(connection, Command.SENTINEL, "MASTER", group))
+              .asMap();
     } catch (JedisDataException e) {
       if (String.valueOf(e.getMessage()).startsWith(UNKNOWN_COMMAND)) {
         throw new JedisDataException(MonitorFacts.NOT_A_MONITOR);
@@ -57,8 +59,8 @@ final class MonitorQuestions {
         id,
         groups(info),
         master,
-        sentinel("REPLICAS", group).map(Replies::instances).orElse(List.of()),
-        sentinel("SENTINELS", group).map(Replies::instances).orElse(List.of()),
+        instances("REPLICAS"),
+        instances("SENTINELS"),
         quorumCheck(),
         info.contains("sentinel_tilt:1"));
   }
@@ -74,7 +76,7 @@ final class MonitorQuestions {
 
   private String quorumCheck() {
     try {
-      return Connections.text(reply(Command.SENTINEL, "CKQUORUM", group));
+      return Connections.ask(connection, Command.SENTINEL, "CKQUORUM", group);
     } catch (JedisDataException e) {
       return String.valueOf(e.getMessage());
     }
@@ -82,7 +84,7 @@ final class MonitorQuestions {
 
   private String info() {
     try {
-      return Connections.text(reply(Command.INFO, "sentinel"));
+      return Connections.ask(connection, Command.INFO, "sentinel");
     } catch (JedisDataException e) {
       return ""; // it may be asked less than all, and that is no TILT
     }
@@ -92,16 +94,18 @@ final class MonitorQuestions {
     return GROUP.matcher(info).results().map(line -> line.group(1)).toList();
   }
 
-  private Optional<Object> sentinel(String... words) {
+  private String id() {
     try {
-      return Optional.ofNullable(reply(Command.SENTINEL, words));
+      Object id = Connections.reply(connection, Command.SENTINEL, "MYID");
+      return id == null ? "" : Connections.text(id);
     } catch (JedisDataException e) {
-      return Optional.empty();
+      return "";
     }
   }
 
-  private Object reply(ProtocolCommand command, String... arguments) {
-    connection.sendCommand(command, arguments);
-    return connection.getOne();
+  /** Empty if the monitor replies with an error. */
+  private List<Map<String, String>> instances(String subcommand) {
+    Object reply = SentinelQueries.ask(connection, group, subcommand).get(0);
+    return InstanceFields.all(reply).stream().map(InstanceFields::asMap).toList();
   }
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -53,7 +54,7 @@ final class NodeQuestions {
    * @throws redis.clients.jedis.exceptions.JedisException if it does not tell even {@code INFO}
    */
   NodeFacts ask(NodeAddress node, boolean settingsToo) {
-    NodeInfo info = NodeInfo.parse(Connections.text(reply(Command.INFO)));
+    NodeInfo info = NodeInfo.parse(Connections.ask(connection, Command.INFO));
     if (info.field("role").isEmpty()) {
       throw new JedisDataException(NodeFacts.NOT_A_SERVER);
     }
@@ -71,7 +72,8 @@ final class NodeQuestions {
         .filter(List.class::isInstance)
         .ifPresent(
             reply ->
-                Replies.pairs(reply)
+                new InstanceFields(reply)
+                    .asMap()
                     .forEach(
                         (name, value) -> {
                           if (SETTINGS.contains(name)) {
@@ -86,7 +88,7 @@ final class NodeQuestions {
   private Optional<Boolean> open(Map<String, String> config) {
     Optional<Object> user = allowed(Command.ACL, "GETUSER", "default");
     if (user.isPresent() && user.get() instanceof List<?> fields && fields.size() > 1) {
-      List<String> flags = Replies.texts(fields.get(1));
+      List<String> flags = Connections.texts(fields.get(1));
       return Optional.of(flags.contains("on") && flags.contains("nopass"));
     }
     return Optional.ofNullable(config.get("requirepass")).map(String::isEmpty);
@@ -95,7 +97,7 @@ final class NodeQuestions {
   private OptionalLong watchers() {
     return allowed(Command.PUBSUB, "NUMSUB", HELLO)
         .filter(r -> r instanceof List<?> pair && pair.size() == 2)
-        .map(r -> OptionalLong.of(Long.parseLong(Replies.texts(r).get(1))))
+        .map(r -> OptionalLong.of(Long.parseLong(Connections.texts(r).get(1))))
         .orElse(OptionalLong.empty());
   }
 
@@ -105,7 +107,7 @@ final class NodeQuestions {
     Optional<Object> reply = allowed(Command.TIME);
     long tookMillis = (clock.nanos() - start) / 1_000_000L;
     return reply
-        .map(Replies::texts)
+        .map(Connections::texts)
         .filter(parts -> parts.size() == 2)
         .map(parts -> Long.parseLong(parts.get(0)) * 1_000 + Long.parseLong(parts.get(1)) / 1_000)
         .map(
@@ -116,14 +118,9 @@ final class NodeQuestions {
   /** Empty if the user may not, or the server does not know it. */
   private Optional<Object> allowed(ProtocolCommand command, String... arguments) {
     try {
-      return Optional.ofNullable(reply(command, arguments));
+      return Optional.ofNullable(Connections.reply(connection, command, arguments));
     } catch (JedisDataException e) {
       return Optional.empty();
     }
-  }
-
-  private Object reply(ProtocolCommand command, String... arguments) {
-    connection.sendCommand(command, arguments);
-    return connection.getOne();
   }
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.cli.settle;
 
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -118,8 +119,7 @@ final class DataFile implements AutoCloseable {
   }
 
   private void database(Connection connection, int number) {
-    connection.sendCommand(Command.SELECT, Integer.toString(number));
-    connection.getOne();
+    Connections.ask(connection, Command.SELECT, Integer.toString(number));
     write(bytes("SELECT"), bytes(Integer.toString(number)));
     byte[] cursor = bytes("0");
     do {

@@ -78,9 +78,13 @@ final class SettleRequest {
   }
 
   private String order(Connection connection, NodeAddress master) {
-    connection.sendCommand(
-        Command.SENTINEL, "SETTLE", target.group(), master.host(), Integer.toString(master.port()));
-    connection.getOne();
+    Connections.ask(
+        connection,
+        Command.SENTINEL,
+        "SETTLE",
+        target.group(),
+        master.host(),
+        Integer.toString(master.port()));
     return "";
   }
 
