@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Refused;
 import java.util.ArrayList;
@@ -133,7 +134,7 @@ final class AclRules {
 
   private static Optional<String> selector(String inner) {
     Selector selector = new Selector();
-    return ConfWords.split(inner).orElse(List.of()).stream()
+    return QuotedWords.split(inner).orElse(List.of()).stream()
         .map(selector::apply)
         .flatMap(Optional::stream)
         .findFirst();
@@ -199,7 +200,7 @@ final class AclRules {
     }
 
     private static boolean spaced(String rule) {
-      return rule.chars().anyMatch(c -> ConfWords.isBlank((char) c));
+      return rule.chars().anyMatch(c -> QuotedWords.isBlank((char) c));
     }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +34,7 @@ public record CommandLine(Optional<String> file, boolean standardInput, String o
           lines.append("\"\""); // arrays that end up empty in a start script
         }
       } else {
-        lines.append(ConfWords.quoted(argument)).append(' ');
+        lines.append(QuotedWords.quoted(argument)).append(' ');
         optionMayStart = true;
       }
     }
@@ -42,7 +43,7 @@ public record CommandLine(Optional<String> file, boolean standardInput, String o
 
   /** {@code --port}, not {@code "--port 1"}. A value may look like an option: one must follow. */
   private static boolean nameOnly(String argument) {
-    return ConfWords.split(argument).map(words -> words.size() == 1).orElse(false);
+    return QuotedWords.split(argument).map(words -> words.size() == 1).orElse(false);
   }
 
   private static boolean withoutValue(String argument, boolean optionNext) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption;
@@ -160,7 +161,7 @@ public final class ConfReader {
     List<String> arguments = given;
     if (many && given.size() == 1 && !given.get(0).isEmpty()) {
       // --bind "a b" on a command line arrives as one word.
-      arguments = ConfWords.split(given.get(0)).orElse(List.of());
+      arguments = QuotedWords.split(given.get(0)).orElse(List.of());
     }
     List<String> before = value(option.name());
     values.put(option.name(), List.copyOf(option.kind().read(arguments, before, around)));

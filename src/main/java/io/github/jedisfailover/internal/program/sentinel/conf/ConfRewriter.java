@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
@@ -128,7 +129,7 @@ public final class ConfRewriter {
 
   private void after(GlobalConf global) {
     optional("current-epoch", Optional.of(Long.toUnsignedString(global.currentEpoch())));
-    optional("announce-ip", global.announceIp().map(ConfWords::quoted));
+    optional("announce-ip", global.announceIp().map(QuotedWords::quoted));
     optional(
         "announce-port",
         Optional.of(global.announcePort()).filter(p -> p != 0).map(p -> Integer.toString(p)));

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ConfText {
 
     /** Its words, empty if the quotes are not balanced. */
     Optional<List<String>> words() {
-      return ConfWords.split(text);
+      return QuotedWords.split(text);
     }
   }
 }

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel.conf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -20,7 +20,7 @@ class ServerOptionsIT {
       for (int i = 0; i < settings.size(); i += 2) {
         String value = settings.get(i + 1).toString();
         if (!value.isEmpty()) {
-          text.append(settings.get(i)).append(' ').append(ConfWords.quoted(value)).append('\n');
+          text.append(settings.get(i)).append(' ').append(QuotedWords.quoted(value)).append('\n');
         }
       }
       Surroundings around = Surroundings.unchecked(servers.scratch("conf").toString());

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel.conf.option;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption.Line;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,7 +45,7 @@ public enum ListOption {
 
     @Override
     List<Line> write(List<String> value) {
-      return value.stream().map(dir -> new Line(ConfWords.quoted(dir), true)).toList();
+      return value.stream().map(dir -> new Line(QuotedWords.quoted(dir), true)).toList();
     }
   },
   SAVE("save", true, List.of()) {
@@ -136,7 +137,7 @@ public enum ListOption {
 
     @Override
     List<Line> write(List<String> value) {
-      return List.of(new Line(ConfWords.quoted(value.get(0)), !value.equals(initial)));
+      return List.of(new Line(QuotedWords.quoted(value.get(0)), !value.equals(initial)));
     }
   },
   REPLICA_OF("replicaof", true, List.of()) {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.sentinel.conf.option;
 
 import io.github.jedisfailover.internal.base.text.Numbers;
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption.Line;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ public sealed interface OptionKind {
     @Override
     public List<Line> write(List<String> value) {
       return value.stream()
-          .map(text -> new Line(ConfWords.quoted(text), !value.equals(initial)))
+          .map(text -> new Line(QuotedWords.quoted(text), !value.equals(initial)))
           .toList();
     }
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel.conf.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.QuotedWords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -38,32 +39,32 @@ public class ConfWordsTest {
         words.isEmpty()
             ? List.of()
             : List.of(words.split(";")).stream().map(w -> w.replace("<>", "")).toList();
-    assertThat(ConfWords.split(line)).as(why).contains(expected);
+    assertThat(QuotedWords.split(line)).as(why).contains(expected);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"\"a", "'a", "\"a\"b", "'a'b", "a\"b\"c", "\"a\\\"", "'a\\'", "\"\"\"", "x '"})
   void refusesQuotesThatAreNotBalanced(String line) {
-    assertThat(ConfWords.split(line)).isEmpty();
+    assertThat(QuotedWords.split(line)).isEmpty();
   }
 
   @Test
   void controlCharactersHaveNames() {
-    assertThat(ConfWords.split("\"\\n\\r\\t\\b\\a\"")).contains(List.of("\n\r\t\b\u0007"));
-    assertThat(ConfWords.quoted("\n\r\t\b\u0007\u0001\u007f\u00ffa\"\\'"))
+    assertThat(QuotedWords.split("\"\\n\\r\\t\\b\\a\"")).contains(List.of("\n\r\t\b\u0007"));
+    assertThat(QuotedWords.quoted("\n\r\t\b\u0007\u0001\u007f\u00ffa\"\\'"))
         .isEqualTo("\"\\n\\r\\t\\b\\a\\x01\\x7f\\xffa\\\"\\\\'\"");
   }
 
   @Test
   void aVerticalTabSeparatesButDoesNotEndAWord() {
-    assertThat(ConfWords.split("\u000ba\u000bb \fc\"d\"\u000be"))
+    assertThat(QuotedWords.split("\u000ba\u000bb \fc\"d\"\u000be"))
         .contains(List.of("a\u000bb", "cd", "e"));
   }
 
   @Test
   void everythingAfterANulIsLost() {
-    assertThat(ConfWords.split("a b\0c d")).contains(List.of("a", "b"));
+    assertThat(QuotedWords.split("a b\0c d")).contains(List.of("a", "b"));
   }
 
   @Test
@@ -75,10 +76,11 @@ public class ConfWordsTest {
       for (int i = random.nextInt(4); i >= 0; i--) {
         String word = word(random);
         words.add(word);
-        line.append(random.nextBoolean() ? ConfWords.quoted(word) : ConfWords.quotedIfNeeded(word))
+        line.append(
+                random.nextBoolean() ? QuotedWords.quoted(word) : ConfWords.quotedIfNeeded(word))
             .append(" \t\f".charAt(random.nextInt(2)));
       }
-      assertThat(ConfWords.split(line.toString())).as("run %d: %s", run, line).contains(words);
+      assertThat(QuotedWords.split(line.toString())).as("run %d: %s", run, line).contains(words);
     }
   }
 
