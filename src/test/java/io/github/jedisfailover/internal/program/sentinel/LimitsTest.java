@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class LimitsTest {
   private static ProcessSettings settings(String text) throws ConfException {
-    return ConfReader.read(text + "\n", "", Surroundings.unchecked("/")).process();
+    return ConfReader.read(text + "\n", "", new UncheckedSurroundings("/")).process();
   }
 
   @ParameterizedTest(name = "{0}")

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.config.PubSubBuffer;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,7 +26,7 @@ class ProcessListenerTest {
       throws ConfException {
     PubSubBuffer buffer =
         ProcessListener.config(
-                ConfReader.read(line + "\n", "", Surroundings.unchecked("/")).process())
+                ConfReader.read(line + "\n", "", new UncheckedSurroundings("/")).process())
             .pubSubBuffer();
     assertThat(buffer).isEqualTo(new PubSubBuffer(hard, soft, Duration.ofSeconds(seconds)));
   }

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -83,7 +83,7 @@ class ConfFuzzTest {
   }
 
   private static SentinelConf read(String text) throws ConfException {
-    return ConfReader.read(text, "", Surroundings.unchecked("/home"));
+    return ConfReader.read(text, "", new UncheckedSurroundings("/home"));
   }
 
   private static boolean takes(String text) {

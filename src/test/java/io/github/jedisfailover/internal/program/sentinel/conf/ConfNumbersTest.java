@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.program.sentinel.conf.option.CNumbers;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ListOption;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Refused;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import java.util.List;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Numbers and addresses, as C reads them. */
 class ConfNumbersTest {
-  private static final Surroundings SOMEWHERE = Surroundings.unchecked("/");
+  private static final Surroundings SOMEWHERE = new UncheckedSurroundings("/");
 
   @ParameterizedTest
   @CsvSource({

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionKind;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import io.github.jedisfailover.internal.testkit.TempDirs;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testsupport.RealSentinel;
@@ -130,7 +131,7 @@ class ConfOptionsIT {
     }
     String real = Files.readString(file, StandardCharsets.ISO_8859_1);
 
-    Surroundings around = Surroundings.unchecked(directory.toRealPath().toString());
+    Surroundings around = new UncheckedSurroundings(directory.toRealPath().toString());
     SentinelConf conf = ConfReader.read(text, "requirepass \"\" ", around);
     String ours = ConfRewriter.rewrite(text, conf);
 
@@ -216,7 +217,7 @@ class ConfOptionsIT {
 
   private static String ours(String text) {
     try {
-      ConfReader.read(text, "", Surroundings.unchecked("/"));
+      ConfReader.read(text, "", new UncheckedSurroundings("/"));
       return "accepted";
     } catch (ConfException e) {
       return e.render(RealSentinel.version().orElseThrow());

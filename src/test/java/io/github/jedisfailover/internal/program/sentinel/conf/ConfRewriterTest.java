@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfRewriterTest {
-  private static final Surroundings HOME = Surroundings.unchecked("/home");
+  private static final Surroundings HOME = new UncheckedSurroundings("/home");
   private static final String ID = "0123456789abcdef0123456789abcdef01234567";
   private static final String TAIL =
       """
@@ -32,7 +33,7 @@ class ConfRewriterTest {
       """;
 
   private static SentinelConf read(String text) throws ConfException {
-    return ConfReader.read(text, "", Surroundings.unchecked("/home"));
+    return ConfReader.read(text, "", new UncheckedSurroundings("/home"));
   }
 
   private static String rewritten(String text) throws ConfException {

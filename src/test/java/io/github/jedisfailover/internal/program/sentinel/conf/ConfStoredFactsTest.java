@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +29,7 @@ class ConfStoredFactsTest {
           .formatted(ID);
 
   private static SentinelConf read(String text) throws ConfException {
-    return ConfReader.read(text, "", Surroundings.unchecked("/"));
+    return ConfReader.read(text, "", new UncheckedSurroundings("/"));
   }
 
   @Test

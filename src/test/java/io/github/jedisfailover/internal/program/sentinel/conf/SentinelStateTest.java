@@ -6,7 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +42,7 @@ class SentinelStateTest {
           .formatted(ID);
 
   private static SentinelConf read(String text) throws ConfException {
-    return ConfReader.read(text, "", Surroundings.unchecked("/"));
+    return ConfReader.read(text, "", new UncheckedSurroundings("/"));
   }
 
   @Test

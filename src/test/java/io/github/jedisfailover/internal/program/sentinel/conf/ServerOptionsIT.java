@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.QuotedWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.List;
@@ -23,7 +24,7 @@ class ServerOptionsIT {
           text.append(settings.get(i)).append(' ').append(QuotedWords.quoted(value)).append('\n');
         }
       }
-      Surroundings around = Surroundings.unchecked(servers.scratch("conf").toString());
+      Surroundings around = new UncheckedSurroundings(servers.scratch("conf").toString());
       SentinelConf conf = ConfReader.read(text.toString(), "", around);
       String written = ConfRewriter.rewrite(text.toString(), conf);
       System.out.printf(

@@ -8,7 +8,7 @@ import io.github.jedisfailover.internal.base.connection.TlsSide;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ class ProcessTlsTest {
 
   private static ProcessSettings settings(String lines) throws ConfException {
     String all = lines.replace("; ", "\n") + "\n";
-    return ConfReader.read(all, "", Surroundings.unchecked(directory.toString())).process();
+    return ConfReader.read(all, "", new UncheckedSurroundings(directory.toString())).process();
   }
 
   private static ProcessTls read(String lines) throws ConfException, TlsException {
