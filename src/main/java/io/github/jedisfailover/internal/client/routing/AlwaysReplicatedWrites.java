@@ -1,35 +1,16 @@
 package io.github.jedisfailover.internal.client.routing;
 
-import java.util.EnumSet;
-import java.util.Set;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * Writes that a master tells its replicas of whatever it finds, unless it answers with an error.
- * All others may change nothing, and then leave no trace that a copy could be known by.
+ * Recognizes the writes that a master always replicates, unless it replies with an error. Any other
+ * write may change nothing, and then does not advance the replication offset.
  */
 @NullMarked
 public final class AlwaysReplicatedWrites {
-  private static final Set<Command> ALWAYS =
-      EnumSet.of(
-          Command.SETEX,
-          Command.PSETEX,
-          Command.MSET,
-          Command.INCR,
-          Command.INCRBY,
-          Command.INCRBYFLOAT,
-          Command.DECR,
-          Command.DECRBY,
-          Command.APPEND,
-          Command.HSET,
-          Command.HMSET,
-          Command.HINCRBY,
-          Command.HINCRBYFLOAT,
-          Command.LPUSH,
-          Command.RPUSH);
-
   private static final int WITHOUT_OPTIONS = 3;
 
   private AlwaysReplicatedWrites() {}
@@ -37,13 +18,16 @@ public final class AlwaysReplicatedWrites {
   public static boolean contain(CommandArguments command) {
     if (command.getCommand() == Command.SET) {
       return command.size() == WITHOUT_OPTIONS
-          || command.size() == WITHOUT_OPTIONS + 2 && hasLifetime(command);
+          || command.size() == WITHOUT_OPTIONS + 2 && hasRelativeExpiry(command);
     }
-    return command.getCommand() instanceof Command known && ALWAYS.contains(known);
+    return CommandTraits.has(command, Trait.ALWAYS_REPLICATED);
   }
 
-  /** {@code EX} or {@code PX}, and not the moment of its end, which may be over. */
-  private static boolean hasLifetime(CommandArguments set) {
+  /**
+   * Whether the option is {@code EX} or {@code PX}. An absolute expiry time does not count, because
+   * it may have passed.
+   */
+  private static boolean hasRelativeExpiry(CommandArguments set) {
     byte[] option = CommandNames.at(set, WITHOUT_OPTIONS).getRaw();
     int first = option.length == 2 ? option[0] | ' ' : 0;
     return (first == 'e' || first == 'p') && (option[1] | ' ') == 'x';

@@ -1,37 +1,25 @@
 package io.github.jedisfailover.internal.client.routing;
 
-import java.util.Set;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
- * Commands whose reply lets the caller act on what others have done before: a job from a queue, or
- * a lock. It may have another thread do so.
+ * Recognizes the replies that give the caller a job from a queue, or a lock. The caller may then
+ * depend on the earlier writes of other clients, and may hand that work to another thread.
  */
 @NullMarked
 public final class JobsAndLocks {
-  private static final Set<String> NAMES =
-      Set.of("XREAD", "XCLAIM", "XAUTOCLAIM", "GETDEL", "HGETDEL", "SETNX");
-
   private static final int FIRST_OPTION = 3;
-
-  private static final boolean[] KNOWN = new boolean[Protocol.Command.values().length];
-
-  static {
-    for (Protocol.Command command : Protocol.Command.values()) {
-      KNOWN[command.ordinal()] = contains(CommandNames.upper(command));
-    }
-  }
 
   private JobsAndLocks() {}
 
-  /**
-   * @param reply what the caller gets; without a job or a lock it has learned nothing
-   */
-  public static boolean isIn(CommandArguments command, Object reply) {
+  /** Whether the reply to this command contains a job or grants a lock. */
+  public static boolean isIn(CommandArguments command, @Nullable Object reply) {
     ProtocolCommand name = command.getCommand();
     if (name == Protocol.Command.SET) {
       // With GET the reply is the old value, so nil means that the lock was acquired.
@@ -40,13 +28,10 @@ public final class JobsAndLocks {
     if (reply == null || reply instanceof Long number && number == 0) {
       return false;
     }
-    return name instanceof Protocol.Command known
-        ? KNOWN[known.ordinal()]
-        : contains(CommandNames.upper(name));
-  }
-
-  private static boolean contains(String name) {
-    return NAMES.contains(name) || Pops.contain(name);
+    long traits = CommandTraits.of(name);
+    return Trait.JOB_OR_LOCK.isIn(traits)
+        || Trait.POP.isIn(traits)
+        || Trait.BLOCKING_POP.isIn(traits);
   }
 
   private static boolean has(CommandArguments set, String option) {

@@ -1,55 +1,25 @@
 package io.github.jedisfailover.internal.client.routing;
 
-import java.util.EnumSet;
-import java.util.Set;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 
 /**
- * How long a write is in the stream from a master to its replicas: as it was sent, if it changes
- * anything. Others are written there in another form.
+ * Computes how many bytes a write adds to the replication stream if it changes anything. The size
+ * is known only for commands that the master replicates as they were sent.
  */
 @NullMarked
 public final class ReplicationStreamSize {
-  private static final Set<Command> AS_SENT =
-      EnumSet.of(
-          Command.MSET,
-          Command.INCR,
-          Command.INCRBY,
-          Command.DECR,
-          Command.DECRBY,
-          Command.APPEND,
-          Command.SETNX,
-          Command.DEL,
-          Command.HSET,
-          Command.HMSET,
-          Command.HSETNX,
-          Command.HINCRBY,
-          Command.HDEL,
-          Command.LPUSH,
-          Command.RPUSH,
-          Command.LPOP,
-          Command.RPOP,
-          Command.LREM,
-          Command.LTRIM,
-          Command.SADD,
-          Command.SREM,
-          Command.ZADD,
-          Command.ZINCRBY,
-          Command.ZREM);
-
   private ReplicationStreamSize() {}
 
-  /**
-   * @return 0 if that is not known
-   */
+  /** Returns the size in bytes, or 0 if it is unknown. */
   public static long of(CommandArguments command) {
     boolean asSent =
         command.getCommand() == Command.SET
             ? command.size() == 3
-            : command.getCommand() instanceof Command known && AS_SENT.contains(known);
+            : CommandTraits.has(command, Trait.REPLICATED_AS_SENT);
     if (!asSent) {
       return 0;
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import java.io.IOException;
@@ -151,7 +152,9 @@ class SharedCommandsIT {
                 return counts.shared() - before == CALLS.size();
               });
     }
-    assertThat(run).containsAll(SharedCommands.ALWAYS).containsAll(SharedCommands.WITHOUT_COUNT);
+    assertThat(run)
+        .containsAll(Trait.MULTIPLEXED.names())
+        .containsAll(Trait.MULTIPLEXED_WITHOUT_COUNT.names());
   }
 
   private static List<Object> results(UnifiedJedis redis) {
@@ -171,7 +174,7 @@ class SharedCommandsIT {
   void thePageHasTheTable() throws IOException {
     assertThat(Files.readString(Path.of("src/site/markdown/pools.md")))
         .contains(
-            "| " + String.join(" ", SharedCommands.ALWAYS) + " |",
-            "| " + String.join(" ", SharedCommands.WITHOUT_COUNT) + " |");
+            "| " + String.join(" ", Trait.MULTIPLEXED.names()) + " |",
+            "| " + String.join(" ", Trait.MULTIPLEXED_WITHOUT_COUNT.names()) + " |");
   }
 }
