@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.base.runtime;
 
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
@@ -13,8 +12,7 @@ public final class CallbackGuard {
   private static final Log log = Log.of(CallbackGuard.class);
 
   private final String client;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final WarnPace warnings = new WarnPace(); // under the lock
+  private final WarnPace warnings = new WarnPace();
 
   /**
    * @param client or pool, for the log
@@ -42,14 +40,7 @@ public final class CallbackGuard {
   }
 
   private void failed(Throwable e) {
-    boolean due;
-    lock.lock();
-    try {
-      due = warnings.due();
-    } finally {
-      lock.unlock();
-    }
-    if (due) {
+    if (warnings.due()) {
       log.warn("[{}] the application's metrics or call observer failed", client, e);
     }
   }

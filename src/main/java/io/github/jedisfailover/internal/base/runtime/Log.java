@@ -42,10 +42,6 @@ public final class Log {
     void write(String pattern, Object... values);
   }
 
-  public boolean isDebugEnabled() {
-    return logger.isDebugEnabled();
-  }
-
   public void debug(String pattern, Object... values) {
     if (logger.isDebugEnabled()) {
       say(logger::debug, pattern, values);

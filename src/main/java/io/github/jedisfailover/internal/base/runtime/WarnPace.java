@@ -1,13 +1,14 @@
 package io.github.jedisfailover.internal.base.runtime;
 
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** At most one warning a minute about a trouble that lasts. Used by one thread. */
+/** At most one warning a minute about a trouble that lasts. Thread-safe. */
 public final class WarnPace {
   private static final long PERIOD_MILLIS = 60_000;
+  private static final long NEVER = Long.MIN_VALUE;
 
-  private boolean warned;
-  private long lastMillis;
+  private final AtomicLong lastMillis = new AtomicLong(NEVER);
 
   /** As {@link #due(long)}, by the system's clock. */
   public boolean due() {
@@ -16,11 +17,8 @@ public final class WarnPace {
 
   /** Whether to warn now; if so, the next minute is silent. */
   public boolean due(long nowMillis) {
-    boolean due = !warned || nowMillis - lastMillis >= PERIOD_MILLIS;
-    if (due) {
-      warned = true;
-      lastMillis = nowMillis;
-    }
-    return due;
+    long last = lastMillis.get();
+    return (last == NEVER || nowMillis - last >= PERIOD_MILLIS)
+        && lastMillis.compareAndSet(last, nowMillis);
   }
 }
