@@ -1,6 +1,7 @@
 package io.github.jedisfailover.exceptions;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The master applied the command, but too few replicas acknowledged it in time. The write is lost
@@ -23,7 +24,8 @@ public class NotReplicatedException extends OutcomeUnknownException {
    * @param copies the number of replicas that acknowledged the write before the timeout
    * @param reply what the call would have returned, or {@code null}
    */
-  public NotReplicatedException(String message, Throwable cause, int copies, Object reply) {
+  public NotReplicatedException(
+      String message, @Nullable Throwable cause, int copies, @Nullable Object reply) {
     super(message, cause, reply);
     this.copies = copies;
   }

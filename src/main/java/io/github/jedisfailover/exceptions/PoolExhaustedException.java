@@ -1,6 +1,7 @@
 package io.github.jedisfailover.exceptions;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All pooled connections to a healthy node were in use, and none became free within the pool's
@@ -17,7 +18,7 @@ public class PoolExhaustedException extends NotAppliedException {
    * @param message the node and the use of its connections
    * @param cause the pool's exception, or {@code null}
    */
-  public PoolExhaustedException(String message, Throwable cause) {
+  public PoolExhaustedException(String message, @Nullable Throwable cause) {
     super(message, cause);
   }
 }

@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Port numbers that this JVM keeps from all others that use the kit on this machine, also while a
- * server that was killed is away. A claim is the UDP port of that number, held open: servers and
- * monitors use TCP. It ends with the JVM, however that ends, and leaves no file. Thread-safe.
+ * Reserves port numbers against other JVMs that use the test kit on this machine, also while a
+ * killed server is down. A claim is an open UDP socket on that port, since servers and monitors use
+ * TCP. It ends with the JVM, even after a crash, and leaves no file. Thread-safe.
  */
 @NullMarked
 final class PortClaims {
@@ -20,7 +20,7 @@ final class PortClaims {
 
   private PortClaims() {}
 
-  /** How many there are; each is an open socket. */
+  /** Returns the number of claims. Each one is an open socket. */
   static int count() {
     return HELD.size();
   }

@@ -4,7 +4,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One text for each IPv6 address. Java writes {@code 0:0:0:0:0:0:0:1} where Redis says {@code ::1}.
+ * Normalizes the text of IPv6 addresses. For example, Java writes {@code 0:0:0:0:0:0:0:1} where
+ * Redis writes {@code ::1}.
  */
 @NullMarked
 final class Ipv6Text {
@@ -12,16 +13,16 @@ final class Ipv6Text {
   private static final int HEX = 16;
   private static final int IPV4_BYTES = 4;
 
-  /** Before the two groups that hold an IPv4 address. */
+  /** The groups that precede the IPv4 address in an IPv4-mapped address. */
   private static final int[] IPV4_PREFIX = {0, 0, 0, 0, 0, 0xffff};
 
   private Ipv6Text() {}
 
   /**
-   * The short form of RFC 5952; the four numbers for an IPv4 address in IPv6's clothes. What is no
-   * IPv6 address stays as it is.
+   * Returns the short form of RFC 5952, or dotted decimal for an IPv4-mapped address. Any text that
+   * is not an IPv6 address is returned unchanged.
    *
-   * @param host in lower case
+   * @param host the host in lower case
    */
   static String shortest(String host) {
     if (host.indexOf(':') < 0) {
@@ -79,7 +80,7 @@ final class Ipv6Text {
     return from + 2;
   }
 
-  /** -1 if it is none or above {@code max}. */
+  /** Parses a number, and returns -1 if it is invalid or above {@code max}. */
   private static int number(String digits, int radix, int max) {
     boolean readable =
         !digits.isEmpty()
@@ -104,7 +105,7 @@ final class Ipv6Text {
           + (groups[7] & 255);
     }
     int start = 0;
-    int length = 1; // one zero alone is written
+    int length = 1; // A single zero group is not abbreviated.
     for (int i = 0; i < GROUPS; i++) {
       int zeros = zerosFrom(groups, i);
       if (zeros > length) {

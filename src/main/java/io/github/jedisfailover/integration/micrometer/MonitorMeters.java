@@ -7,7 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** The meters of one monitor, and all that need no code of their own. Thread-safe. */
+/**
+ * Records the metrics of one monitor, and all metrics that need no special handling. Thread-safe.
+ */
 @NullMarked
 class MonitorMeters implements FailoverMetrics {
   private final Meters meters;

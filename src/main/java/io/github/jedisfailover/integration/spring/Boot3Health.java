@@ -8,11 +8,16 @@ import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Clients as indicators of Spring Boot 3, whose types for health are gone in Boot 4: by name. */
+/**
+ * Creates health indicators for Spring Boot 3. It uses reflection, because Boot 4 no longer has
+ * those types.
+ */
 @NullMarked
 final class Boot3Health {
   static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
@@ -25,7 +30,9 @@ final class Boot3Health {
   }
 
   /**
-   * @param clients by the names of their beans
+   * Returns the indicator of a single client, or a composite of several.
+   *
+   * @param clients the clients by bean name
    */
   static Object contributor(Map<String, RedisFailoverClient> clients) {
     Map<String, Object> indicators = new LinkedHashMap<>();
@@ -38,7 +45,7 @@ final class Boot3Health {
 
   private static Object indicator(RedisFailoverClient client) {
     Class<?> type = type("HealthIndicator");
-    InvocationHandler answers =
+    InvocationHandler handler =
         (self, method, arguments) ->
             switch (method.getName()) {
               case "health", "getHealth" -> health(client.health());
@@ -46,19 +53,25 @@ final class Boot3Health {
               case "hashCode" -> System.identityHashCode(self);
               default -> "health of " + client;
             };
-    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, answers);
+    return Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler);
   }
 
   private static Object health(HealthReport report) {
     Object builder = call(type("Health"), "status", null, String.class, report.status().name());
     Class<?> type = builder.getClass();
     call(type, "withDetails", builder, Map.class, HealthDetails.of(report));
-    return ReflectionUtils.invokeMethod(ReflectionUtils.findMethod(type, "build"), builder);
+    return invoke(ReflectionUtils.findMethod(type, "build"), builder);
   }
 
   private static Object call(
-      Class<?> type, String name, Object target, Class<?> parameter, Object argument) {
-    Method method = ReflectionUtils.findMethod(type, name, parameter);
-    return ReflectionUtils.invokeMethod(method, target, argument);
+      Class<?> type, String name, @Nullable Object target, Class<?> parameter, Object argument) {
+    return invoke(ReflectionUtils.findMethod(type, name, parameter), target, argument);
+  }
+
+  /** Every method that is called here exists in Boot 3, and returns a value. */
+  private static Object invoke(
+      @Nullable Method method, @Nullable Object target, Object... arguments) {
+    return Objects.requireNonNull(
+        ReflectionUtils.invokeMethod(Objects.requireNonNull(method), target, arguments));
   }
 }

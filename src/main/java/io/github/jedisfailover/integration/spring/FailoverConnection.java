@@ -5,8 +5,10 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Objects;
 import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisServerCommands;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
 import redis.clients.jedis.AbstractPipeline;
@@ -14,15 +16,16 @@ import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Holds nothing unless it was asked to, so most of them have nothing to close. Spring Data finds
- * that out by an exception, with its stack, after nearly each call of a template.
+ * A Spring Data connection over the failover client. It holds a Redis connection only for a
+ * pipeline, a transaction or {@code WATCH}, so most instances have nothing to close. Spring Data
+ * would find that out through an exception with a stack trace, after nearly every template call.
  *
- * <p>The client may speak RESP3. Jedis reads its replies by the protocol; those that it leaves as
- * they come have the form of RESP2 here, since Spring Data and its users expect it.
+ * <p>The client may use RESP3. Jedis decodes typed replies for either protocol. This class converts
+ * raw replies to their RESP2 form, which Spring Data and its users expect.
  */
 @NullMarked
 final class FailoverConnection extends JedisConnection {
-  private boolean holds;
+  private boolean holdsConnection;
   private boolean closed;
   private boolean raw;
 
@@ -32,26 +35,26 @@ final class FailoverConnection extends JedisConnection {
 
   @Override
   public void watch(byte[]... keys) {
-    holds = true;
+    holdsConnection = true;
     super.watch(keys);
   }
 
   @Override
   public void multi() {
-    holds = true;
+    holdsConnection = true;
     super.multi();
   }
 
   @Override
   public void openPipeline() {
-    holds = true;
+    holdsConnection = true;
     super.openPipeline();
   }
 
   @Override
   protected void doClose() {
     closed = true;
-    if (holds) {
+    if (holdsConnection) {
       super.doClose();
     }
   }
@@ -62,10 +65,10 @@ final class FailoverConnection extends JedisConnection {
   }
 
   @Override
-  public Object execute(String command, byte[]... args) {
+  public @Nullable Object execute(String command, byte[]... args) {
     raw = true;
     try {
-      Object reply = super.execute(command, args); // null if it comes later
+      Object reply = super.execute(command, args); // null in a pipeline or transaction
       return Resp2Replies.of(command.getBytes(StandardCharsets.UTF_8), reply);
     } finally {
       raw = false;
@@ -107,7 +110,10 @@ final class FailoverConnection extends JedisConnection {
   private Properties config(String pattern) {
     byte[] get = "GET".getBytes(StandardCharsets.UTF_8);
     Properties found = new Properties();
-    List<?> flat = (List<?>) execute("CONFIG", get, pattern.getBytes(StandardCharsets.UTF_8));
+    List<?> flat =
+        (List<?>)
+            Objects.requireNonNull(
+                execute("CONFIG", get, pattern.getBytes(StandardCharsets.UTF_8)));
     for (int i = 0; i + 1 < flat.size(); i += 2) {
       found.setProperty(text(flat.get(i)), text(flat.get(i + 1)));
     }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.settings.Setting;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -116,10 +117,11 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
     }
     Map<String, Object> only = Map.of(name, "");
     ConfigurationPropertySource alone =
-        ConfigurationPropertySource.from(
-            isVariable()
-                ? new SystemEnvironmentPropertySource(source.getName(), only)
-                : new MapPropertySource(source.getName(), only));
+        Objects.requireNonNull(
+            ConfigurationPropertySource.from(
+                isVariable()
+                    ? new SystemEnvironmentPropertySource(source.getName(), only)
+                    : new MapPropertySource(source.getName(), only)));
     return Stream.concat(
             Stream.of(PropertyNames.property("enabled")),
             NamedSettings.table().stream().map(this::propertyOf))

@@ -5,7 +5,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** A report as the health endpoint shows it. */
+/** Converts a health report to the details that the health endpoint shows. */
 @NullMarked
 final class HealthDetails {
   private HealthDetails() {}

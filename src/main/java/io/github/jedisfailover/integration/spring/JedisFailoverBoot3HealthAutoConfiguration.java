@@ -28,10 +28,10 @@ import org.springframework.core.env.MapPropertySource;
 public final class JedisFailoverBoot3HealthAutoConfiguration {
   private static final String NAME = "jedisFailoverHealthContributor";
 
-  /** Made by Spring Boot. */
+  /** Spring Boot calls this constructor. */
   JedisFailoverBoot3HealthAutoConfiguration() {}
 
-  /** A definition, since Boot looks for a type that no method here can name. */
+  /** Registers a bean definition, because Boot looks for a type that this code cannot name. */
   @Bean
   static BeanDefinitionRegistryPostProcessor jedisFailoverBoot3Health(
       ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {

@@ -33,16 +33,16 @@ import org.springframework.util.ClassUtils;
 public final class JedisFailoverCacheAutoConfiguration {
   private static final String NAME = "jedisFailoverCacheReads";
 
-  /** Boot's type of today, and of Boot 3. */
+  /** The names of the customizer type in Boot 4 and Boot 3. */
   private static final String[] CUSTOMIZERS = {
     "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer",
     "org.springframework.boot.autoconfigure.cache.RedisCacheManagerBuilderCustomizer"
   };
 
-  /** Made by Spring Boot. */
+  /** Spring Boot calls this constructor. */
   JedisFailoverCacheAutoConfiguration() {}
 
-  /** A definition, since no method can name a type that has moved. */
+  /** Registers a bean definition, because the type has different names in Boot 3 and Boot 4. */
   @Bean
   static BeanDefinitionRegistryPostProcessor jedisFailoverCache(
       ConfigurableListableBeanFactory beans) {
@@ -62,9 +62,11 @@ public final class JedisFailoverCacheAutoConfiguration {
     };
   }
 
-  /** The first of all: those of the application can choose another writer. */
+  /**
+   * This customizer runs first, so that the application's customizers can choose another writer.
+   */
   private static RootBeanDefinition customizer(Class<?> type, ListableBeanFactory beans) {
-    InvocationHandler answers =
+    InvocationHandler handler =
         (self, method, arguments) ->
             switch (method.getName()) {
               case "customize" -> {
@@ -80,7 +82,7 @@ public final class JedisFailoverCacheAutoConfiguration {
     RootBeanDefinition definition = new RootBeanDefinition();
     definition.setTargetType(type);
     definition.setInstanceSupplier(
-        () -> Proxy.newProxyInstance(type.getClassLoader(), types, answers));
+        () -> Proxy.newProxyInstance(type.getClassLoader(), types, handler));
     return definition;
   }
 

@@ -9,7 +9,10 @@ import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
-/** Left from before, or out of a guide: Spring Boot takes Lettuce by default. */
+/**
+ * Warns about Lettuce properties. They often remain from an earlier setup or come from a guide,
+ * because Lettuce is the default client of Spring Boot.
+ */
 @NullMarked
 final class LettuceSettings {
   private static final String PREFIX = "spring.data.redis.lettuce";
@@ -17,7 +20,7 @@ final class LettuceSettings {
 
   private LettuceSettings() {}
 
-  /** They would be taken without a word, and do nothing. */
+  /** Boot would accept these properties silently, although they have no effect. */
   static void warnOfThoseIn(Environment environment) {
     List<String> names = namesIn(environment);
     if (!names.isEmpty()) {

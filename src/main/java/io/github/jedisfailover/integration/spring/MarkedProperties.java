@@ -8,13 +8,13 @@ import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.Environment;
 
 /**
- * Properties files that begin with a byte-order mark, or are UTF-16, as some editors save them.
- * Spring Boot takes the mark for a part of the first name: that setting would be missing without a
- * word. Of UTF-16 it finds the names, and values with a zero after each character.
+ * Rejects properties files that begin with a byte-order mark or are in UTF-16, as some editors save
+ * them. Spring Boot reads the mark as part of the first name, so that setting would be silently
+ * ignored. In UTF-16 it finds the names, but values have a zero after each character.
  */
 @NullMarked
 final class MarkedProperties {
-  /** As it is read: a properties file has one {@code char} per byte. */
+  /** The mark as Boot reads it, with one {@code char} per byte. */
   private static final String MARK = "\u00EF\u00BB\u00BF";
 
   private static final String ZERO = "\u0000";
@@ -22,14 +22,16 @@ final class MarkedProperties {
   private MarkedProperties() {}
 
   /**
-   * @throws IllegalStateException if the first property of a file is one of ours, and lost
+   * Checks all property sources.
+   *
+   * @throws IllegalStateException if a file's encoding hides one of this library's properties
    */
   static void refuseIn(Environment environment) {
     if (environment instanceof ConfigurableEnvironment known) {
       known.getPropertySources().stream()
           .filter(EnumerablePropertySource.class::isInstance)
           .map(EnumerablePropertySource.class::cast)
-          .flatMap(source -> lost(source).stream())
+          .flatMap(source -> encodingProblem(source).stream())
           .findFirst()
           .ifPresent(
               text -> {
@@ -38,12 +40,12 @@ final class MarkedProperties {
     }
   }
 
-  private static Optional<String> lost(EnumerablePropertySource<?> source) {
-    boolean wide =
+  private static Optional<String> encodingProblem(EnumerablePropertySource<?> source) {
+    boolean utf16 =
         Stream.of(source.getPropertyNames())
             .filter(name -> name.indexOf(ZERO) >= 0)
             .anyMatch(name -> name.replace(ZERO, "").contains(JedisFailoverProperties.PREFIX));
-    if (wide) {
+    if (utf16) {
       return Optional.of(
           source.getName()
               + " is saved as UTF-16, which Spring Boot cannot read. Save it as UTF-8");

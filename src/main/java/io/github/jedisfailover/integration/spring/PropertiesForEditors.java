@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.boot.json.JsonWriter;
 
 /**
@@ -19,7 +20,7 @@ import org.springframework.boot.json.JsonWriter;
  */
 @NullMarked
 final class PropertiesForEditors {
-  /** What is otherwise with Spring than the table of settings says. */
+  /** Additions to the descriptions of the settings that behave differently with Spring. */
   private static final Map<String, String> WITH_SPRING =
       Map.ofEntries(
           Map.entry("user", "; spring.data.redis.username by default."),
@@ -37,7 +38,9 @@ final class PropertiesForEditors {
   private PropertiesForEditors() {}
 
   /**
-   * @param file where to write it
+   * Writes the metadata.
+   *
+   * @param file the path of the output file
    */
   public static void main(String... file) throws IOException {
     Path path = Path.of(file[0]);
@@ -82,7 +85,7 @@ final class PropertiesForEditors {
   }
 
   private static Map<String, Object> property(
-      String name, String type, String description, Object byDefault) {
+      String name, String type, String description, @Nullable Object byDefault) {
     Map<String, Object> property = new LinkedHashMap<>();
     property.put("name", name);
     property.put("type", type);
@@ -107,7 +110,7 @@ final class PropertiesForEditors {
     return more == null ? about : about.substring(0, about.length() - 1) + more;
   }
 
-  private static Object byDefault(Setting setting) {
+  private static @Nullable Object byDefault(Setting setting) {
     String text = setting.name().equals("protocol") ? "resp2" : setting.byDefault();
     if (text == null) {
       return null;
@@ -121,7 +124,7 @@ final class PropertiesForEditors {
     return setting.type() == Boolean.class ? Boolean.valueOf(text) : text;
   }
 
-  /** Of a policy the words are only the begin. */
+  /** A read policy may continue after the listed keywords, so its hint allows any value. */
   private static Map<String, Object> hint(String name, Map<String, String> choices) {
     List<Map<String, String>> values = new ArrayList<>();
     choices.forEach(

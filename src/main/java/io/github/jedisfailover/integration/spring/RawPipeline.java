@@ -6,13 +6,13 @@ import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
-/** Takes commands whose replies nobody converts into another pipeline. */
+/** Forwards commands to another pipeline, and converts their raw replies to the RESP2 form. */
 @NullMarked
 final class RawPipeline extends AbstractPipeline {
   private final AbstractPipeline pipeline;
 
   RawPipeline(AbstractPipeline pipeline) {
-    super(null); // makes no commands
+    super(null); // This class builds no commands.
     this.pipeline = pipeline;
   }
 

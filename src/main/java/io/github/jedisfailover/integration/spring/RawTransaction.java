@@ -3,17 +3,18 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Response;
 
-/** Takes commands whose replies nobody converts into another transaction. */
+/** Forwards commands to another transaction, and converts their raw replies to the RESP2 form. */
 @NullMarked
 final class RawTransaction extends AbstractTransaction {
   private final AbstractTransaction transaction;
 
   RawTransaction(AbstractTransaction transaction) {
-    super(null); // makes no commands
+    super(null); // This class builds no commands.
     this.transaction = transaction;
   }
 
@@ -43,7 +44,7 @@ final class RawTransaction extends AbstractTransaction {
   }
 
   @Override
-  public List<Object> exec() {
+  public @Nullable List<Object> exec() {
     return transaction.exec();
   }
 

@@ -3,20 +3,25 @@ package io.github.jedisfailover.integration.spring;
 import java.lang.reflect.Method;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * What Boot knows of the connection to Redis: out of properties, an URL or a container. The type of
- * that bean has another name in Boot 3 than in Boot 4.
+ * Boot's connection details for Redis, which come from properties, a URL or a container. They are
+ * read by reflection, because the bean's type has different names in Boot 3 and Boot 4.
  *
- * @param database {@code null} if it is not known
- * @param tls {@code null} for none
+ * @param database {@code null} if it is unknown
+ * @param tls {@code null} if there is no SSL bundle
  */
 @NullMarked
-record SpringDataDetails(String username, String password, Integer database, SslBundle tls) {
+record SpringDataDetails(
+    @Nullable String username,
+    @Nullable String password,
+    @Nullable Integer database,
+    @Nullable SslBundle tls) {
   private static final List<String> TYPES =
       List.of(
           "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
@@ -32,19 +37,19 @@ record SpringDataDetails(String username, String password, Integer database, Ssl
         .orElseGet(() -> read(null));
   }
 
-  private static SpringDataDetails read(Object details) {
-    Object standalone = ask(details, "getStandalone");
-    Object ofNode = ask(standalone, "getSslBundle"); // as Boot 3 has it
+  private static SpringDataDetails read(@Nullable Object details) {
+    Object standalone = get(details, "getStandalone");
+    Object ofNode = get(standalone, "getSslBundle"); // Boot 3 keeps it here.
     return new SpringDataDetails(
-        (String) ask(details, "getUsername"),
-        (String) ask(details, "getPassword"),
-        (Integer) ask(standalone, "getDatabase"),
-        (SslBundle) (ofNode == null ? ask(details, "getSslBundle") : ofNode));
+        (String) get(details, "getUsername"),
+        (String) get(details, "getPassword"),
+        (Integer) get(standalone, "getDatabase"),
+        (SslBundle) (ofNode == null ? get(details, "getSslBundle") : ofNode));
   }
 
-  /** {@code null} if there is nobody to ask, or no such question. */
-  private static Object ask(Object target, String question) {
-    Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), question);
+  /** Calls a getter. Returns {@code null} if the target is {@code null} or has no such method. */
+  private static @Nullable Object get(@Nullable Object target, String getter) {
+    Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), getter);
     if (method == null) {
       return null;
     }

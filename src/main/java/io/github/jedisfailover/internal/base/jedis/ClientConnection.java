@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -16,17 +17,17 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.providers.ConnectionProvider;
 
 /**
- * Gives whole commands to a client, also those that Jedis sends and reads in two steps, as {@code
- * INFO}. The first one that needs a connection, since more follow that belong to it, borrows one of
- * the master, and all that come after it go there too.
+ * A {@link Connection} that passes each command to a failover client, including those that Jedis
+ * sends and reads in two steps, such as {@code INFO}. The first command that needs a connection of
+ * its own borrows one to the master, and all later commands use that connection too.
  */
 @NullMarked
 final class ClientConnection extends Connection {
   /**
-   * Others belong to them, or they change or end the connection; the pool knows whom it can lend it
-   * to.
+   * These commands affect later ones, or change or close the connection. The pool decides whether
+   * the connection can be reused afterwards.
    */
-  private static final Set<ProtocolCommand> ON_ONE =
+  private static final Set<ProtocolCommand> STATEFUL =
       Set.of(
           Command.WATCH,
           Command.MULTI,
@@ -37,13 +38,13 @@ final class ClientConnection extends Connection {
           Command.MONITOR,
           Command.SHUTDOWN);
 
-  private static final Set<String> ON_ONE_BY_NAME =
-      ON_ONE.stream().map(ClientConnection::name).collect(Collectors.toSet());
+  private static final Set<String> STATEFUL_NAMES =
+      STATEFUL.stream().map(ClientConnection::name).collect(Collectors.toSet());
 
   private final UnifiedJedis client;
-  private CommandArguments unsent; // the client runs it once its reply is asked for
-  private Connection held;
-  private int awaited; // replies
+  private @Nullable CommandArguments unsent; // The client runs it when its reply is read.
+  private @Nullable Connection borrowed;
+  private int pendingReplies;
 
   ClientConnection(UnifiedJedis client) {
     super(
@@ -54,21 +55,24 @@ final class ClientConnection extends Connection {
     this.client = client;
   }
 
-  /** What is built from here on is built for the protocol that is spoken there. */
-  Connection held() {
-    if (held == null) {
-      held = providerOf(client).getConnection();
-      protocol = held.getRedisProtocol();
+  /**
+   * Returns the borrowed connection, and borrows it first if necessary. From then on, Jedis builds
+   * commands for the protocol of that connection.
+   */
+  Connection borrowed() {
+    if (borrowed == null) {
+      borrowed = providerOf(client).getConnection();
+      protocol = borrowed.getRedisProtocol();
     }
-    if (unsent != null) { // more follow
+    if (unsent != null) { // Another command follows before its reply is read.
       CommandArguments first = unsent;
       unsent = null;
-      held.sendCommand(first);
+      borrowed.sendCommand(first);
     }
-    return held;
+    return borrowed;
   }
 
-  /** A client has no other way to its connections that all releases share. */
+  /** Uses reflection, because no accessor exists in all supported Jedis releases. */
   private static ConnectionProvider providerOf(UnifiedJedis client) {
     try {
       Field provider = UnifiedJedis.class.getDeclaredField("provider");
@@ -81,17 +85,17 @@ final class ClientConnection extends Connection {
   }
 
   @Override
-  public <T> T executeCommand(CommandObject<T> command) {
-    return isAlone(command.getArguments())
+  public <T> @Nullable T executeCommand(CommandObject<T> command) {
+    return goesToClient(command.getArguments())
         ? client.executeCommand(command)
-        : held().executeCommand(command);
+        : borrowed().executeCommand(command);
   }
 
-  private boolean isAlone(CommandArguments command) {
+  private boolean goesToClient(CommandArguments command) {
     ProtocolCommand name = command.getCommand();
-    boolean onOne =
-        name instanceof Command ? ON_ONE.contains(name) : ON_ONE_BY_NAME.contains(name(name));
-    return held == null && unsent == null && !onOne;
+    boolean stateful =
+        name instanceof Command ? STATEFUL.contains(name) : STATEFUL_NAMES.contains(name(name));
+    return borrowed == null && unsent == null && !stateful;
   }
 
   private static String name(ProtocolCommand command) {
@@ -100,33 +104,33 @@ final class ClientConnection extends Connection {
 
   @Override
   public void sendCommand(CommandArguments command) {
-    if (isAlone(command)) {
+    if (goesToClient(command)) {
       unsent = command;
     } else {
-      held().sendCommand(command);
+      borrowed().sendCommand(command);
     }
-    awaited++;
+    pendingReplies++;
   }
 
-  /** What is held sends before it reads. */
+  /** Does nothing, because the borrowed connection flushes before it reads. */
   @Override
   protected void flush() {}
 
   @Override
-  protected Object readProtocolWithCheckingBroken() {
-    awaited--;
+  protected @Nullable Object readProtocolWithCheckingBroken() {
+    pendingReplies--;
     if (unsent == null) {
-      return held().getOne();
+      return borrowed().getOne();
     }
-    CommandArguments whole = unsent;
+    CommandArguments command = unsent;
     unsent = null;
-    return client.executeCommand(new CommandObject<>(whole, BuilderFactory.RAW_OBJECT));
+    return client.executeCommand(new CommandObject<>(command, BuilderFactory.RAW_OBJECT));
   }
 
   @Override
   public void setTimeoutInfinite() {
     if (unsent == null) {
-      held().setTimeoutInfinite();
+      borrowed().setTimeoutInfinite();
     } else {
       unsent.blocking();
     }
@@ -134,19 +138,19 @@ final class ClientConnection extends Connection {
 
   @Override
   public void rollbackTimeout() {
-    if (held != null) {
-      held.rollbackTimeout();
+    if (borrowed != null) {
+      borrowed.rollbackTimeout();
     }
   }
 
   @Override
   public boolean isConnected() {
-    return held == null || held.isConnected();
+    return borrowed == null || borrowed.isConnected();
   }
 
   @Override
   public boolean isBroken() {
-    return held != null && held.isBroken();
+    return borrowed != null && borrowed.isBroken();
   }
 
   @Override
@@ -156,16 +160,16 @@ final class ClientConnection extends Connection {
 
   @Override
   public void close() {
-    Connection last = held;
-    boolean replies = awaited != 0;
-    held = null;
+    Connection last = borrowed;
+    boolean unread = pendingReplies != 0;
+    borrowed = null;
     unsent = null;
-    awaited = 0;
+    pendingReplies = 0;
     if (last == null) {
       return;
     }
-    if (replies) {
-      last.setBroken(); // the next borrower would get them
+    if (unread) {
+      last.setBroken(); // The next borrower would read the pending replies.
     }
     last.close();
   }

@@ -6,22 +6,23 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandObject;
 
 /**
- * From Jedis 8 on a command may bring code along that prepares its connection. Jedis tells nobody
- * outside of its package.
+ * Detects the pre-process hooks of a command. Since Jedis 8, a command may carry code that prepares
+ * its connection. The getter is package-private, so this class uses reflection.
  */
 @NullMarked
 public final class CommandHooks {
   private static final boolean EXIST =
       Stream.of(CommandObject.class.getMethods())
           .anyMatch(m -> m.getName().equals("withPreProcessHook"));
-  private static final MethodHandle GETTER = EXIST ? getter() : null;
+  private static final @Nullable MethodHandle GETTER = EXIST ? getter() : null;
 
   private CommandHooks() {}
 
-  private static MethodHandle getter() {
+  private static @Nullable MethodHandle getter() {
     try {
       Method getter = CommandObject.class.getDeclaredMethod("getPreProcessHooks");
       getter.setAccessible(true);
@@ -31,7 +32,7 @@ public final class CommandHooks {
     }
   }
 
-  /** Whether each command has to be taken for one that has some. */
+  /** Whether hooks cannot be inspected, so that every command must be assumed to have some. */
   public static boolean areHidden() {
     return EXIST && GETTER == null;
   }
@@ -39,7 +40,7 @@ public final class CommandHooks {
   public static boolean mayBeIn(CommandObject<?> command) {
     try {
       return GETTER == null ? EXIST : !((List<?>) GETTER.invokeExact(command)).isEmpty();
-    } catch (Throwable e) { // a handle may throw anything
+    } catch (Throwable e) { // A method handle may throw anything.
       return true;
     }
   }

@@ -6,14 +6,14 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 
-/** What came with Jedis 8, and what stands for it before. */
+/** Uses the features that Jedis 8 introduced, with fallbacks for earlier releases. */
 @NullMarked
 public final class JedisFeatures {
-  private static final boolean EIGHT = isThere("redis.clients.jedis.commands.ArrayCommands");
+  private static final boolean JEDIS_8 = isPresent("redis.clients.jedis.commands.ArrayCommands");
 
   private JedisFeatures() {}
 
-  private static boolean isThere(String name) {
+  private static boolean isPresent(String name) {
     try {
       Class.forName(name, false, JedisFeatures.class.getClassLoader());
       return true;
@@ -22,32 +22,32 @@ public final class JedisFeatures {
     }
   }
 
-  /** Whether a connection asks its node for the protocol; before, all that is not set is RESP2. */
+  /** Whether connections negotiate the protocol. Before Jedis 8, an unset protocol means RESP2. */
   public static boolean asksForProtocol(JedisClientConfig config) {
-    return EIGHT && config.isAutoNegotiateProtocol();
+    return JEDIS_8 && config.isAutoNegotiateProtocol();
   }
 
-  /** A connection asks its node for the protocol, if it can. */
+  /** Makes connections negotiate the protocol, if this Jedis release supports that. */
   public static void askForProtocol(DefaultJedisClientConfig.Builder config) {
     config.protocol(null);
-    if (EIGHT) {
+    if (JEDIS_8) {
       config.autoNegotiateProtocol(true);
     }
   }
 
-  /** A connection speaks RESP2 and does not say so, which servers before 6.0 would not know. */
+  /** Makes connections use RESP2 without {@code HELLO}, which servers before 6.0 do not know. */
   public static void withoutHandshake(DefaultJedisClientConfig.Builder config) {
     config.protocol(null);
-    if (EIGHT) {
+    if (JEDIS_8) {
       config.autoNegotiateProtocol(false);
     }
   }
 
   /**
-   * One of Jedis' clients that is no {@code RedisClient}; those of Jedis 8 have no such
-   * constructor.
+   * Creates a Jedis client of a type other than {@code RedisClient} over a provider. The clients of
+   * Jedis 8 lack the constructor for this.
    *
-   * @throws IllegalArgumentException if it cannot be made this way
+   * @throws IllegalArgumentException if the type cannot be created from a provider
    */
   public static <T extends UnifiedJedis> T overProvider(
       Class<T> type, PooledConnectionProvider provider, JedisClientConfig config) {
@@ -61,9 +61,9 @@ public final class JedisFeatures {
     }
   }
 
-  /** How keys and values are treated, as far as the configuration says it. */
+  /** Applies the configured key pre-processor, JSON mapper and search dialect to the client. */
   public static void treatAsConfigured(UnifiedJedis client, JedisClientConfig config) {
-    if (!EIGHT) {
+    if (!JEDIS_8) {
       return;
     }
     if (config.getCommandKeyArgumentPreProcessor() != null) {

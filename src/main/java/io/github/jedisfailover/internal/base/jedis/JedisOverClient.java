@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.jedis;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BinaryJedisPubSub;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
@@ -10,9 +11,10 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
- * A {@code Jedis} object over a client, for libraries that know no other type, as Spring Data up to
- * 4.0. Single commands and subscriptions are the client's; a pipeline, a transaction and what is
- * watched have one connection of the master until this object is closed. Not thread-safe.
+ * Adapts a failover client to the type {@code Jedis}, for libraries that accept no other, such as
+ * Spring Data up to 4.0. The client runs single commands and subscriptions. A pipeline, a
+ * transaction or {@code WATCH} holds one connection to the master until this object is closed. Not
+ * thread-safe.
  */
 @NullMarked
 public final class JedisOverClient extends Jedis {
@@ -23,21 +25,21 @@ public final class JedisOverClient extends Jedis {
     this.client = client;
   }
 
-  /** As it comes; in the form of RESP2, which is all that those libraries know. */
+  /** Returns the raw reply in its RESP2 form, which is the only one that those libraries know. */
   @Override
-  public Object sendCommand(ProtocolCommand command, byte[]... arguments) {
+  public @Nullable Object sendCommand(ProtocolCommand command, byte[]... arguments) {
     return Resp2Replies.of(command.getRaw(), super.sendCommand(command, arguments));
   }
 
   @Override
   public Pipeline pipelined() {
-    ((ClientConnection) connection).held();
+    ((ClientConnection) connection).borrowed();
     return super.pipelined();
   }
 
   @Override
   public Transaction multi() {
-    ((ClientConnection) connection).held();
+    ((ClientConnection) connection).borrowed();
     return super.multi();
   }
 

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
@@ -15,12 +16,12 @@ import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.util.KeyValue;
 
 /**
- * Replies that Jedis leaves as they came, in the form that RESP2 gives them: Spring Data, and what
- * applications do with {@code execute(..)}, know no other. A reply of RESP2 stays as it is.
+ * Converts raw RESP3 replies to their RESP2 form. Spring Data, and applications that call its
+ * {@code execute(..)}, expect that form. A RESP2 reply is unchanged.
  */
 @NullMarked
 public final class Resp2Replies {
-  /** Their pairs stand one after the other in RESP2. */
+  /** In RESP2, these commands return their pairs as one flat list. */
   private static final Set<String> FLAT_PAIRS =
       Set.of(
           "HRANDFIELD",
@@ -35,15 +36,18 @@ public final class Resp2Replies {
           "ZREVRANGEBYSCORE",
           "ZUNION");
 
-  /** Their maps are lists of pairs in RESP2; those of all others are flat. */
+  /** In RESP2, these commands return a map as a list of pairs. All other maps are flat lists. */
   private static final Set<String> MAPS_OF_PAIRS = Set.of("XREAD", "XREADGROUP");
 
   private static final double MOST_EXACT = 1L << 53;
 
   private Resp2Replies() {}
 
-  /** The same command, if its reply is left as it comes; all others read it by its protocol. */
-  @SuppressWarnings("unchecked") // the builder tells the type
+  /**
+   * Adds the conversion to a command that returns its raw reply. Any other command is returned as
+   * it is, because its builder handles both protocols.
+   */
+  @SuppressWarnings("unchecked") // The builder determines the type.
   public static <T> CommandObject<T> of(CommandObject<T> command) {
     if (command.getBuilder() != BuilderFactory.RAW_OBJECT) {
       return command;
@@ -52,62 +56,63 @@ public final class Resp2Replies {
     Builder<Object> builder =
         new Builder<>() {
           @Override
-          public Object build(Object reply) {
+          public @Nullable Object build(@Nullable Object reply) {
             return of(arguments.getCommand().getRaw(), reply);
           }
         };
     return (CommandObject<T>) new CommandObject<>(arguments, builder);
   }
 
-  /**
-   * @param command its name
-   */
-  public static Object of(byte[] command, Object reply) {
+  /** Converts the reply to the command with this name. */
+  public static @Nullable Object of(byte[] command, @Nullable Object reply) {
     if (!(reply instanceof List<?> list)) {
-      return single(reply);
+      return scalar(reply);
     }
     String name = new String(command, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
     if (MAPS_OF_PAIRS.contains(name)) {
-      return each(list, false);
+      return elements(list, false);
     }
-    return FLAT_PAIRS.contains(name) ? flat(list) : each(list, true);
+    return FLAT_PAIRS.contains(name) ? flat(list) : elements(list, true);
   }
 
-  private static List<Object> flat(List<?> pairs) {
-    List<Object> all = new ArrayList<>(2 * pairs.size());
+  private static List<@Nullable Object> flat(List<?> pairs) {
+    List<@Nullable Object> all = new ArrayList<>(2 * pairs.size());
     for (Object pair : pairs) {
       if (pair instanceof List<?> both) {
-        both.forEach(part -> all.add(any(part)));
+        both.forEach(part -> all.add(convert(part)));
       } else {
-        all.add(any(pair));
+        all.add(convert(pair));
       }
     }
     return all;
   }
 
   /**
-   * @param flat whether keys and values of a map come in turn; those of maps within it always do
+   * Converts the elements of a list or map.
+   *
+   * @param flat whether the keys and values of a map alternate in one list, as those of nested maps
+   *     always do
    */
-  private static List<Object> each(List<?> list, boolean flat) {
-    List<Object> all = new ArrayList<>(list.size());
+  private static List<@Nullable Object> elements(List<?> list, boolean flat) {
+    List<@Nullable Object> all = new ArrayList<>(list.size());
     for (Object part : list) {
       if (!(part instanceof KeyValue<?, ?> entry)) {
-        all.add(any(part));
+        all.add(convert(part));
       } else if (flat) {
-        all.add(any(entry.getKey()));
-        all.add(any(entry.getValue()));
+        all.add(convert(entry.getKey()));
+        all.add(convert(entry.getValue()));
       } else {
-        all.add(Arrays.asList(any(entry.getKey()), any(entry.getValue())));
+        all.add(Arrays.asList(convert(entry.getKey()), convert(entry.getValue())));
       }
     }
     return all;
   }
 
-  private static Object any(Object reply) {
-    return reply instanceof List<?> list ? each(list, true) : single(reply);
+  private static @Nullable Object convert(@Nullable Object reply) {
+    return reply instanceof List<?> list ? elements(list, true) : scalar(reply);
   }
 
-  private static Object single(Object reply) {
+  private static @Nullable Object scalar(@Nullable Object reply) {
     if (reply instanceof Double number) {
       return text(number).getBytes(StandardCharsets.ISO_8859_1);
     }
@@ -117,7 +122,7 @@ public final class Resp2Replies {
     return reply instanceof Boolean truth ? (Object) (truth ? 1L : 0L) : reply;
   }
 
-  /** As Redis writes it: without a fraction that is zero. */
+  /** Formats a number as Redis does, without a fraction of zero. */
   private static String text(double number) {
     if (Double.isInfinite(number)) {
       return number > 0 ? "inf" : "-inf";

@@ -4,8 +4,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Calls the application's ports for figures. What they throw is said once a minute: it must not
- * cost a call its result, or a pool a connection. Thread-safe.
+ * Calls the application's metrics and call observers, and logs their exceptions at most once a
+ * minute. Such an exception must not fail a call or make a pool lose a connection. Thread-safe.
  */
 @NullMarked
 public final class CallbackGuard {
@@ -15,27 +15,28 @@ public final class CallbackGuard {
   private final WarnPace warnings = new WarnPace();
 
   /**
-   * @param client or pool, for the log
+   * Creates a guard.
+   *
+   * @param client the name of the client or pool, for the log
    */
   public CallbackGuard(String client) {
     this.client = client;
   }
 
   public void run(Runnable call) {
-    ask(
-        () -> {
-          call.run();
-          return null;
-        },
-        null);
-  }
-
-  public <T> T ask(Supplier<T> question, T otherwise) {
     try {
-      return question.get();
+      call.run();
     } catch (RuntimeException | Error e) {
       failed(e);
-      return otherwise;
+    }
+  }
+
+  public <T> T ask(Supplier<T> call, T fallback) {
+    try {
+      return call.get();
+    } catch (RuntimeException | Error e) {
+      failed(e);
+      return fallback;
     }
   }
 

@@ -3,17 +3,15 @@ package io.github.jedisfailover.internal.base.runtime;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Puts the interrupt flag aside while a socket is used. A virtual thread whose flag is set, and any
- * thread that uses a channel, would find its socket closed; others just go on. Whoever waits for
- * something else still finds the flag.
+ * Clears the interrupt flag while a socket is used, and restores it afterwards. With the flag set,
+ * the JDK would close the socket of a virtual thread, or of any thread that uses a channel. Other
+ * threads are unaffected. A later wait for something else still sees the flag.
  */
 @NullMarked
 public final class InterruptFlag {
   private InterruptFlag() {}
 
-  /**
-   * @return for {@link #restore}
-   */
+  /** Clears the flag, and returns its earlier value for {@link #restore}. */
   public static boolean putAside() {
     return Thread.interrupted();
   }

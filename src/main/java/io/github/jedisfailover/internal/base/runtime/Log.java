@@ -7,14 +7,14 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.MDC;
 
 /**
- * Where those log whom a failover or a call waits for. An appender is the application's and may
- * block for as long as it likes: one thread writes the lines of all clients and monitors of the
- * JVM, in the order in which they were said. Patterns and a last argument that is an exception are
- * SLF4J's. Thread-safe.
+ * An asynchronous logger for threads that a failover or a call waits for. The application's
+ * appender may block indefinitely, so one thread writes the lines of all clients and monitors in
+ * the JVM, in the order in which they were logged. Patterns and a trailing exception work as in
+ * SLF4J. Thread-safe.
  */
 @NullMarked
 public final class Log {
-  /** A line that is written so much later than it was said tells it. */
+  /** A line that is written this late includes its delay. */
   private static final long LATE_MILLIS = 1_000;
 
   private static final Logger log = LoggerFactory.getLogger(Log.class);
@@ -29,8 +29,8 @@ public final class Log {
     this.logger = logger;
   }
 
-  public static Log of(Class<?> speaker) {
-    return new Log(LoggerFactory.getLogger(speaker));
+  public static Log of(Class<?> source) {
+    return new Log(LoggerFactory.getLogger(source));
   }
 
   public static Log of(String name) {
@@ -44,60 +44,60 @@ public final class Log {
 
   public void debug(String pattern, Object... values) {
     if (logger.isDebugEnabled()) {
-      say(logger::debug, pattern, values);
+      enqueue(logger::debug, pattern, values);
     }
   }
 
   public void info(String pattern, Object... values) {
     if (logger.isInfoEnabled()) {
-      say(logger::info, pattern, values);
+      enqueue(logger::info, pattern, values);
     }
   }
 
   public void warn(String pattern, Object... values) {
     if (logger.isWarnEnabled()) {
-      say(logger::warn, pattern, values);
+      enqueue(logger::warn, pattern, values);
     }
   }
 
   public void error(String pattern, Object... values) {
     if (logger.isErrorEnabled()) {
-      say(logger::error, pattern, values);
+      enqueue(logger::error, pattern, values);
     }
   }
 
-  private static void say(Level level, String pattern, Object... values) {
-    Object[] texts = new Object[values.length]; // as they are now: what they show may change
+  private static void enqueue(Level level, String pattern, Object... values) {
+    Object[] texts = new Object[values.length]; // The values may change before they are written.
     for (int i = 0; i < values.length; i++) {
       texts[i] = values[i] instanceof Throwable ? values[i] : String.valueOf(values[i]);
     }
-    long said = MonotonicClock.SYSTEM.millis();
-    Map<String, String> context = MDC.getCopyOfContextMap(); // of the call that speaks here
+    long loggedAt = MonotonicClock.SYSTEM.millis();
+    Map<String, String> context = MDC.getCopyOfContextMap(); // This is the caller's context.
     inTurn(
         () -> {
-          long late = MonotonicClock.SYSTEM.millis() - said;
-          String told = late < LATE_MILLIS ? "" : " (written " + late + " ms late)";
-          boolean elsewhere = context != null && WRITER.isCurrent();
-          if (elsewhere) {
+          long late = MonotonicClock.SYSTEM.millis() - loggedAt;
+          String delayNote = late < LATE_MILLIS ? "" : " (written " + late + " ms late)";
+          boolean onWriter = context != null && WRITER.isCurrent();
+          if (onWriter) {
             MDC.setContextMap(context);
           }
-          level.write(pattern + told, texts);
-          if (elsewhere) {
+          level.write(pattern + delayNote, texts);
+          if (onWriter) {
             MDC.clear();
           }
         });
   }
 
-  /** Writes a line of another log in turn with these; never waits. */
+  /** Writes a line of another logger in order with the lines of this class. It never blocks. */
   public static void inTurn(Runnable line) {
     if (WRITER.isCurrent()) {
-      line.run(); // an appender that speaks here itself
+      line.run(); // An appender is logging through this class.
     } else {
       WRITER.later(line);
     }
   }
 
-  /** Waits until all is written that was said until now, but not for longer than this. */
+  /** Waits at most this long until all lines logged so far are written. */
   public static void flush(long millis) {
     WRITER.flush(millis);
   }

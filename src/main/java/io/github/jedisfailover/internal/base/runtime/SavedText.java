@@ -6,11 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Text files as people and their editors save them: with a byte-order mark or without, in UTF-8 or
- * UTF-16. What a file says is the same in each.
- */
+/** Reads text files in UTF-8 or UTF-16, with or without a byte-order mark, as editors save them. */
 @NullMarked
 public final class SavedText {
   private static final char MARK = '\uFEFF';
@@ -18,46 +16,44 @@ public final class SavedText {
 
   private SavedText() {}
 
-  /** Of a file whose text is UTF-8 if nothing in it says otherwise. */
+  /** Reads a file as UTF-8, unless its first bytes show that it is UTF-16. */
   public static String read(Path file) throws IOException {
     return text(Files.readAllBytes(file), StandardCharsets.UTF_8);
   }
 
-  /** Of a file whose words may be any bytes, as in Redis: one {@code char} per byte. */
+  /** Reads a file whose values may be any bytes, as in Redis, with one {@code char} per byte. */
   public static String readBytes(Path file) throws IOException {
     return bytes(Files.readAllBytes(file));
   }
 
-  /**
-   * As {@link #readBytes}.
-   *
-   * @param saved all that a file or a pipe had
-   */
+  /** Decodes the whole content of a file or pipe as {@link #readBytes} does. */
   public static String bytes(byte[] saved) {
-    Charset wide = wide(saved);
-    if (wide == null) {
+    Charset utf16 = utf16(saved);
+    if (utf16 == null) {
       String text = new String(saved, StandardCharsets.ISO_8859_1);
-      return isMarked(saved) ? text.substring(3) : text;
+      return hasUtf8Mark(saved) ? text.substring(3) : text;
     }
-    byte[] plain = text(saved, wide).getBytes(StandardCharsets.UTF_8);
+    byte[] plain = text(saved, utf16).getBytes(StandardCharsets.UTF_8);
     return new String(plain, StandardCharsets.ISO_8859_1);
   }
 
-  private static String text(byte[] saved, Charset usual) {
-    Charset wide = wide(saved);
-    String text = new String(saved, wide == null ? usual : wide);
+  private static String text(byte[] saved, Charset fallback) {
+    Charset utf16 = utf16(saved);
+    String text = new String(saved, utf16 == null ? fallback : utf16);
     return text.indexOf(MARK) == 0 ? text.substring(1) : text;
   }
 
-  private static boolean isMarked(byte[] saved) {
+  private static boolean hasUtf8Mark(byte[] saved) {
     return saved.length >= 3
         && at(saved, 0) == 0xEF
         && at(saved, 1) == 0xBB
         && at(saved, 2) == 0xBF;
   }
 
-  /** The UTF-16 that a file is in, by its mark or its first characters; else {@code null}. */
-  private static Charset wide(byte[] saved) {
+  /**
+   * Detects UTF-16 by the mark or the first characters; returns {@code null} for other encodings.
+   */
+  private static @Nullable Charset utf16(byte[] saved) {
     if (saved.length < 2 || saved.length % 2 != 0) {
       return null;
     }
@@ -68,7 +64,7 @@ public final class SavedText {
     return big ? StandardCharsets.UTF_16BE : null;
   }
 
-  /** In each of the first characters, and nowhere else. */
+  /** Whether exactly this byte, 0 or 1, is zero in each of the first two UTF-16 code units. */
   private static boolean isZeroAt(byte[] saved, int half) {
     return saved.length >= 4
         && saved[half] == 0

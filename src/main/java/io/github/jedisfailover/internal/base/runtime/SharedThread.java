@@ -9,28 +9,29 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One thread of the whole JVM that does, in order, what others must not wait for. It lives as long
- * as there is a client or monitor: it would hold the classes of an application that was taken down.
- * Thread-safe.
+ * A JVM-wide thread that runs, in order, the tasks that other threads must not wait for. It lives
+ * only while a client or monitor exists, because it would otherwise retain the classes of an
+ * undeployed application. Thread-safe.
  */
 @NullMarked
 final class SharedThread {
   private static final int CAPACITY = 10_000;
 
-  /** How long the last one that closes waits for what is left. */
-  private static final long LAST_MILLIS = 1_000;
+  /** How long the last user waits for the remaining tasks when it leaves. */
+  private static final long DRAIN_MILLIS = 1_000;
 
   private final String name;
   private final LongConsumer onDropped;
   private final AtomicLong dropped = new AtomicLong();
   private final ReentrantLock lock = new ReentrantLock();
   private int users; // under the lock
-  private volatile Thread thread;
-  private volatile ThreadPoolExecutor worker; // null while nobody needs it
+  private volatile @Nullable Thread thread;
+  private volatile @Nullable ThreadPoolExecutor worker; // null while there are no users
 
-  /** Tells what was dropped behind what was waiting then, or if that never ends, now and then. */
+  /** Reports dropped tasks when the queue is empty, or at intervals if it never becomes empty. */
   private final class Worker extends ThreadPoolExecutor {
     Worker() {
       super(
@@ -39,7 +40,7 @@ final class SharedThread {
           0,
           TimeUnit.MILLISECONDS,
           new ArrayBlockingQueue<>(CAPACITY),
-          SharedThread.this::made);
+          SharedThread.this::newThread);
     }
 
     @Override
@@ -51,30 +52,32 @@ final class SharedThread {
   }
 
   /**
-   * @param onDropped told on this thread how much did not fit into the queue
+   * Creates the instance without starting the thread.
+   *
+   * @param onDropped receives, on this thread, the number of tasks that did not fit into the queue
    */
   SharedThread(String name, LongConsumer onDropped) {
     this.name = name;
     this.onDropped = onDropped;
   }
 
-  /** Without the thread locals and the class loader of whoever comes first: it outlives them. */
-  private Thread made(Runnable work) {
-    Thread made = new Thread(null, work, "ha-" + name, 0, false);
-    made.setContextClassLoader(SharedThread.class.getClassLoader());
-    made.setDaemon(true);
-    thread = made;
-    return made;
+  /** The thread outlives its first user, so it inherits neither thread locals nor class loader. */
+  private Thread newThread(Runnable work) {
+    Thread created = new Thread(null, work, "ha-" + name, 0, false);
+    created.setContextClassLoader(SharedThread.class.getClassLoader());
+    created.setDaemon(true);
+    thread = created;
+    return created;
   }
 
-  /** Somebody begins who needs it. */
+  /** Registers a user. The first one starts the thread. */
   void enter() {
     lock.lock();
     try {
       users++;
       if (worker == null) {
         Worker next = new Worker();
-        next.prestartCoreThread(); // else the first caller of later() would start it
+        next.prestartCoreThread(); // Otherwise the first caller of later() would start it.
         worker = next;
       }
     } finally {
@@ -82,7 +85,7 @@ final class SharedThread {
     }
   }
 
-  /** Who entered ends; the last one waits for what is left, but not for long. */
+  /** Unregisters a user. The last one stops the thread, and waits briefly for remaining tasks. */
   void leave() {
     ThreadPoolExecutor last = null;
     lock.lock();
@@ -98,7 +101,7 @@ final class SharedThread {
     if (last != null) {
       last.shutdown();
       try {
-        last.awaitTermination(LAST_MILLIS, TimeUnit.MILLISECONDS);
+        last.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -109,7 +112,7 @@ final class SharedThread {
     return Thread.currentThread() == thread;
   }
 
-  /** Never waits, but while nobody has entered: then the caller does it. */
+  /** Queues a task without blocking. If the thread has no users, the caller runs the task. */
   void later(Runnable work) {
     ThreadPoolExecutor now = worker;
     if (now == null) {
@@ -127,7 +130,7 @@ final class SharedThread {
     }
   }
 
-  /** Waits until all is done that was asked for until now, but not for longer than this. */
+  /** Waits at most this long until all tasks queued so far have run. */
   void flush(long millis) {
     CountDownLatch done = new CountDownLatch(1);
     later(done::countDown);

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.base.runtime;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Tells virtual threads from others, in code that is compiled for Java 17. */
+/** Recognizes virtual threads in code that is compiled for Java 17. */
 @NullMarked
 public final class VirtualThreads {
   private static final ClassValue<Boolean> VIRTUAL =

@@ -13,9 +13,8 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a Redis server says of itself in a reply to {@code INFO}, or in a section of it. Each field
- * that is read has its method here and nowhere else. What is missing or unreadable is empty: what
- * to make of that, the readers decide.
+ * A parsed reply to {@code INFO}, or to one of its sections. Each field that the library reads has
+ * its accessor here. A missing or malformed field is empty, and the caller decides what that means.
  */
 @NullMarked
 public final class NodeInfo {
@@ -72,17 +71,17 @@ public final class NodeInfo {
     return new NodeInfo(text, index, 0, size);
   }
 
-  /** What stands behind this field; for those who read line by line, as Sentinel does. */
+  /** Returns the fields after this one, for callers that depend on their order as Sentinel does. */
   public NodeInfo after(String name) {
     return new NodeInfo(text, index, Math.min(find(name) + 3, end), end);
   }
 
-  /** The reply as it came. */
+  /** Returns the unparsed reply. */
   public String text() {
     return text;
   }
 
-  /** By name, in the order of the reply. */
+  /** Returns the values by field name, in the order of the reply. */
   public Map<String, String> fields() {
     Map<String, String> fields = new LinkedHashMap<>();
     for (int i = first; i < end; i += 3) {
@@ -91,7 +90,7 @@ public final class NodeInfo {
     return Collections.unmodifiableMap(fields);
   }
 
-  /** Empty if there is none of this name. */
+  /** Returns the value of a field, or an empty string if it is missing. */
   public String field(String name) {
     int i = find(name);
     return i < end ? value(i) : "";
@@ -137,25 +136,27 @@ public final class NodeInfo {
     return Parsed.number(field(name));
   }
 
-  /** Of Valkey its own, and not that of the Redis which it answers like. */
+  /**
+   * Returns the server's own version, not the Redis version that Valkey reports for compatibility.
+   */
   public String version() {
     String own = field(serverName() + "_version");
     return own.isEmpty() ? field("redis_version") : own;
   }
 
-  /** {@code valkey}, or {@code redis}, which does not say its name. */
+  /** Returns {@code valkey}, or {@code redis} if the server reports no name. */
   public String serverName() {
     String name = field("server_name");
     return name.isEmpty() ? "redis" : name;
   }
 
-  /** For people: {@code 7.0.15}, {@code valkey 8.1.1}. */
+  /** Returns the version for display, such as {@code 7.0.15} or {@code valkey 8.1.1}. */
   public String release() {
     String name = serverName();
     return name.equals("redis") ? version() : name + " " + version();
   }
 
-  /** Another one after each start of the process. */
+  /** Returns the run ID, which changes with each restart. */
   public String runId() {
     return field("run_id");
   }
@@ -168,22 +169,25 @@ public final class NodeInfo {
     return field("role").equals("master");
   }
 
-  /** Not simply the opposite: a reply may have no role. */
+  /** This is not the negation of {@link #master()}, because a reply may lack the role. */
   public boolean replica() {
     return field("role").equals("slave");
   }
 
-  /** What a master has written; what a replica has run, which is less than what it has read. */
+  /**
+   * Returns the offset that a master has written, or that a replica has applied. A replica may have
+   * received more.
+   */
   public OptionalLong offset() {
     return number(master() ? "master_repl_offset" : "slave_repl_offset");
   }
 
-  /** How far it is in its {@link #history()}, whatever its role. */
+  /** Returns the offset under the replication ID {@link #history()}, for either role. */
   public OptionalLong written() {
     return number("master_repl_offset");
   }
 
-  /** Whether each write goes to a file that is read at the next start. */
+  /** Whether the append-only file is enabled. */
   public boolean appendOnly() {
     return field("aof_enabled").equals("1");
   }
@@ -204,28 +208,31 @@ public final class NodeInfo {
     return !state.isEmpty() && !state.equals("no-failover");
   }
 
-  /** Since the start of the process. */
+  /** Returns the time since the process started. */
   public OptionalLong uptimeSeconds() {
     return number("uptime_in_seconds");
   }
 
-  /** Nodes with the same one hold the same data up to their offsets. */
+  /** Returns the replication ID. Nodes with the same ID hold the same data up to their offsets. */
   public String history() {
     return field("master_replid");
   }
 
-  /** The one before, which this one continues: whose copy a promoted replica was. */
+  /**
+   * Returns the previous replication ID, or an empty string. For a promoted replica, it is the ID
+   * of its former master.
+   */
   public String formerHistory() {
     String id = field("master_replid2");
     return id.replace("0", "").isEmpty() ? "" : id;
   }
 
-  /** The first offset that is not in the former history. */
+  /** Returns the first offset that does not belong to the previous replication ID. */
   public OptionalLong formerUntil() {
     return number("second_repl_offset");
   }
 
-  /** Whom a replica copies. */
+  /** Returns the master that a replica replicates from. */
   public Optional<NodeAddress> masterAddress() {
     return Parsed.address(field("master_host"), field("master_port"));
   }
@@ -234,12 +241,12 @@ public final class NodeInfo {
     return field("master_link_status").equalsIgnoreCase("up");
   }
 
-  /** -1 if the link was never up. */
+  /** Returns how long the replication link has been down, or -1 if it was never up. */
   public OptionalLong linkDownSeconds() {
     return number("master_link_down_since_seconds");
   }
 
-  /** Whether a replica is getting a new copy of all data. */
+  /** Whether a replica is in a full resynchronization. */
   public Optional<Boolean> syncing() {
     return switch (field("master_sync_in_progress")) {
       case "0" -> Optional.of(false);
@@ -248,7 +255,7 @@ public final class NodeInfo {
     };
   }
 
-  /** Among the replicas: the lowest is promoted first, 0 never. */
+  /** Returns the replica priority. The lowest value is promoted first, and 0 is never promoted. */
   public OptionalLong priority() {
     return number("slave_priority");
   }
@@ -258,14 +265,14 @@ public final class NodeInfo {
     return number("replica_announced").orElse(1) != 0;
   }
 
-  /** Those that can be named. */
+  /** Returns the listed replicas that have a valid address. */
   public List<Replica> replicas() {
     List<Replica> replicas = new ArrayList<>();
     numbered("slave").values().forEach(line -> replica(line).ifPresent(replicas::add));
     return List.copyOf(replicas);
   }
 
-  /** The second connection over which a replica of Redis 8 or Valkey 8 gets its copy is none. */
+  /** Skips the second connection that a replica of Redis 8 or Valkey 8 opens for a full sync. */
   private static Optional<Replica> replica(String line) {
     String[] old = line.split(","); // before Redis 2.8: address, port, state
     Map<String, String> parts =
@@ -284,14 +291,14 @@ public final class NodeInfo {
                     Parsed.number(parts.getOrDefault("lag", "")).orElse(-1)));
   }
 
-  /** In all databases; empty if the reply is without that section. */
+  /** Returns the number of keys in all databases, or empty if the reply lacks that section. */
   public OptionalLong keys() {
     return text.lastIndexOf("# Keyspace") >= 0
         ? OptionalLong.of(sum("keys"))
         : OptionalLong.empty();
   }
 
-  /** The numbers of those that have keys. */
+  /** Returns the numbers of the databases that contain keys. */
   public List<Integer> databases() {
     return numbered("db").keySet().stream()
         .map(name -> (int) Parsed.number(name.substring(2)).orElse(0))
@@ -306,7 +313,7 @@ public final class NodeInfo {
     return sum;
   }
 
-  /** {@code ip=10.0.0.1,port=6379} and the like. */
+  /** Parses a value such as {@code ip=10.0.0.1,port=6379}. */
   private static Map<String, String> parts(String value) {
     Map<String, String> parts = new HashMap<>();
     for (String part : value.split(",")) {

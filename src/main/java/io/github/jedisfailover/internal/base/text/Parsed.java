@@ -11,13 +11,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
-/** One value out of what a stranger wrote; empty if it cannot be one. */
+/**
+ * Parses addresses, numbers and durations from untrusted text. Invalid text gives an empty result.
+ */
 @NullMarked
 public final class Parsed {
   private static final Pattern DURATION =
       Pattern.compile("(\\d{1,15}(?:\\.\\d{1,9})?) *(ns|us|ms|s|m|h|d)", Pattern.CASE_INSENSITIVE);
 
-  /** What has no number of milliseconds fits nowhere. */
+  /** A longer duration would overflow when it is converted to milliseconds. */
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
 
   private Parsed() {}

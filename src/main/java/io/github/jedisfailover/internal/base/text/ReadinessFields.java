@@ -5,22 +5,22 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What would go wrong in the next failover, as a monitor tells it in fields of {@code SENTINEL
- * MASTER}, which are there only if there is something to tell. Each remark is two sentences: what
- * is the case, and what mends it.
+ * The fields of {@code SENTINEL MASTER} in which a monitor reports problems for the next failover.
+ * A field is present only if there is a problem. Each remark has two sentences: the problem and its
+ * fix.
  */
 @NullMarked
 public final class ReadinessFields {
-  /** What prevents a failover. */
+  /** The problems that prevent a failover. */
   public static final String OBSTACLES = "failover-obstacles";
 
-  /** What it can do without. */
+  /** The problems that a failover can proceed with. */
   public static final String LIMITS = "failover-limits";
 
-  /** What other orders of the monitors would be refused. */
+  /** The other commands of the monitors that a node would reject. */
   public static final String BESIDES = "refused-besides";
 
-  /** Why the monitor itself cannot store its votes, and so gives none; one text, no remarks. */
+  /** Why the monitor cannot store its votes, and so does not vote. It is one text, not remarks. */
   public static final String VOTES_WITHHELD = "votes-withheld";
 
   /** Present while a monitor that started without state may not know of an earlier failover. */
@@ -44,20 +44,18 @@ public final class ReadinessFields {
     return String.join(BETWEEN, remarks);
   }
 
-  /**
-   * @param field empty if it is not there
-   */
+  /** Splits a field into its remarks. A missing field is passed as an empty string. */
   public static List<String> split(String field) {
     return field.isEmpty() ? List.of() : Arrays.asList(field.split(BETWEEN));
   }
 
-  /** What is the case. */
+  /** Returns the sentence that states the problem. */
   public static String what(String remark) {
     int end = remark.indexOf(SENTENCE);
     return end < 0 ? remark : remark.substring(0, end);
   }
 
-  /** What mends it; empty if that is not said. */
+  /** Returns the sentence that states the fix, or an empty string if there is none. */
   public static String mend(String remark) {
     int end = remark.indexOf(SENTENCE);
     return end < 0 ? "" : remark.substring(end + SENTENCE.length());

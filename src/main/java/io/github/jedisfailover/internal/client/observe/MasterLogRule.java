@@ -6,183 +6,201 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What people are told of a group's master, and when; pure. What was over before anybody could have
- * looked is left out, and what belongs together is told once, when all of it is known. Times are in
- * milliseconds. Not thread-safe.
+ * Decides which changes of a group's master are logged, and when. A very short outage is not
+ * logged, and related events become one line once all of them are known. The class is pure, and
+ * times are in milliseconds. Not thread-safe.
  */
 @NullMarked
 final class MasterLogRule {
-  /** A master that is gone for less is no news, nor are writes that waited for less. */
+  /** A shorter outage of the master, or a shorter wait of writes, is not logged. */
   static final long AWAY = 500;
 
-  /** The same at the start, when the monitors have to look at it first. */
+  /** Replaces {@link #AWAY} at startup, when the monitors must check the master first. */
   static final long LOOKED_AT = 3_000;
 
-  /** For so long a change of the master waits for the first write at the new one. */
+  /** How long the line about a new master waits for the first write to that master. */
   static final long FIRST_WRITE = 1_000;
 
-  /** Where a time is asked for: there is none. */
+  /** Stands for an unknown duration. */
   static final long NONE = -1;
 
-  private final Function<NodeAddress, String> trouble;
-  private final Teller teller;
+  private final Function<NodeAddress, String> downReason;
+  private final Output output;
   private boolean begun;
-  private boolean used; // whether there was one that could be
-  private NodeAddress master; // the last one that was known
-  private Loss loss; // null while it can be used
-  private Change change; // null unless there is one to be told of
+  private boolean everReachable; // whether any master has been reachable
+  private @Nullable NodeAddress master; // the last known master
+  private @Nullable Outage outage; // null while the master is reachable
+  private @Nullable Change change; // null unless a change is waiting to be logged
 
   /** Writes the lines. */
-  interface Teller {
-    /** The first one, after a start without. */
+  interface Output {
+    /** Reports the first master of a client that started without one. */
     void found(NodeAddress master);
 
     /**
-     * @param why follows the address; empty if nobody knows
+     * Reports an unavailable master.
+     *
+     * @param why the text that follows the address; empty if the reason is unknown
      */
     void lost(NodeAddress master, String why);
 
     /**
-     * @param waited how long writes did, or {@link #NONE}
+     * Reports that the same master is available again.
+     *
+     * @param waited how long writes waited, or {@link #NONE}
      */
     void back(NodeAddress master, long waited);
 
     /**
-     * @param why the old one was replaced, to follow its address; empty if it was well
-     * @param waited how long writes did, or {@link #NONE}
+     * Reports a failover or a switchover.
+     *
+     * @param why the text that follows the address of the old master; empty if it was healthy
+     * @param waited how long writes waited, or {@link #NONE}
      */
     void replaced(NodeAddress old, NodeAddress master, long epoch, String why, long waited);
 
-    /** What the lines before could not tell yet. */
-    void writesGoOn(NodeAddress master, long waited);
+    /** Reports a wait that was not known yet when the earlier lines were written. */
+    void writesResumed(NodeAddress master, long waited);
   }
 
-  /** Of the master, for its monitors. */
-  private static final class Loss {
+  /** A period in which the monitors consider the master unreachable. */
+  private static final class Outage {
     private final long since;
-    private boolean told;
-    private long waited = NONE; // known if calls noticed its return first
+    private boolean reported;
+    private long waited = NONE; // known if calls noticed the master's return first
 
-    private Loss(long since) {
+    private Outage(long since) {
       this.since = since;
     }
   }
 
   /**
-   * To another master, or back to the same.
+   * A switch to another master, or the return of the same one.
    *
-   * @param ended what it ended; {@code null} if the master was another one
+   * @param ended the outage that the return ended; {@code null} for a switch
    */
   private record Change(
-      NodeAddress from, NodeAddress to, long epoch, String why, long at, Loss ended) {}
+      NodeAddress from, NodeAddress to, long epoch, String why, long at, @Nullable Outage ended) {}
 
   /**
-   * @param trouble why a master cannot be used, or was replaced; empty if nobody knows
+   * Creates the rule.
+   *
+   * @param downReason gives the reason why a master is unavailable or was replaced; empty if
+   *     unknown
    */
-  MasterLogRule(Function<NodeAddress, String> trouble, Teller teller) {
-    this.trouble = trouble;
-    this.teller = teller;
+  MasterLogRule(Function<NodeAddress, String> downReason, Output output) {
+    this.downReason = downReason;
+    this.output = output;
   }
 
-  /** What was known until now is told already. */
+  /** Starts reporting. The state until now counts as already logged. */
   void begin() {
     begun = true;
     change = null;
   }
 
   /**
-   * @return the master that was replaced just now by another one, as far as it was in trouble
+   * Processes a new snapshot.
+   *
+   * @return the old master, if this snapshot replaced it because it had failed
    */
   Optional<NodeAddress> changed(TopologySnapshot now, long millis) {
     Optional<NodeView> known = now.master();
     boolean usable = known.filter(NodeView::reachable).isPresent();
-    used |= usable;
+    everReachable |= usable;
     NodeAddress next = known.map(NodeView::address).orElse(master);
     Optional<NodeAddress> failed = Optional.empty();
     if (next != null && !next.equals(master)) {
       failed = replace(next, now.version().configEpoch(), millis);
     }
-    if (!usable && loss == null && master != null) {
-      boolean again = isReturn(change);
-      loss = again ? change.ended() : new Loss(millis);
-      change = again ? null : change;
-    } else if (usable && loss != null) {
-      Loss ended = loss;
-      loss = null;
+    if (!usable && outage == null && master != null) {
+      Outage interrupted = endedOutage();
+      outage = interrupted != null ? interrupted : new Outage(millis);
+      change = interrupted != null ? null : change;
+    } else if (usable && outage != null && master != null) {
+      Outage ended = outage;
+      outage = null;
       change = change == null ? new Change(master, master, 0, "", millis, ended) : change;
       if (ended.waited != NONE) {
-        tellChange(ended.waited);
+        reportChange(ended.waited);
       }
     }
     return failed;
   }
 
-  private static boolean isReturn(Change change) {
-    return change != null && change.ended() != null;
+  /** Returns the outage that the unreported change ended, if that change is a return. */
+  private @Nullable Outage endedOutage() {
+    return change == null ? null : change.ended();
   }
 
   private Optional<NodeAddress> replace(NodeAddress next, long epoch, long millis) {
-    if (!isReturn(change)) {
-      tellChange(NONE); // an earlier one
+    if (endedOutage() == null) {
+      reportChange(NONE); // An earlier switch may still be unreported.
     }
     NodeAddress old = master;
     master = next;
-    loss = null;
+    outage = null;
     if (old == null) {
       if (begun) {
-        teller.found(next);
+        output.found(next);
       }
       return Optional.empty();
     }
-    String why = trouble.apply(old);
+    String why = downReason.apply(old);
     change = new Change(old, next, epoch, why, millis, null);
     return why.isEmpty() ? Optional.empty() : Optional.of(old);
   }
 
   /**
-   * A master has answered the first call for it after others had to wait.
+   * Records that a master answered a call after calls had to wait.
    *
-   * @param waited for how long
+   * @param waited how long they waited
    */
   void resumed(NodeAddress at, long waited) {
     if (change != null && change.to().equals(at)) {
-      tellChange(waited);
-    } else if (loss != null && at.equals(master)) {
-      loss.waited = waited;
+      reportChange(waited);
+    } else if (outage != null && at.equals(master)) {
+      outage.waited = waited;
     } else if (begun && waited >= AWAY) {
-      teller.writesGoOn(at, waited);
+      output.writesResumed(at, waited);
     }
   }
 
-  private void tellChange(long waited) {
-    Change told = change;
+  private void reportChange(long waited) {
+    Change pending = change;
     change = null;
-    if (told == null || !begun) {
+    if (pending == null || !begun) {
       return;
     }
-    if (!isReturn(told)) {
-      teller.replaced(told.from(), told.to(), told.epoch(), told.why(), waited);
-    } else if (told.ended().told || waited >= AWAY) {
-      teller.back(told.to(), waited);
+    Outage ended = pending.ended();
+    if (ended == null) {
+      output.replaced(pending.from(), pending.to(), pending.epoch(), pending.why(), waited);
+    } else if (ended.reported || waited >= AWAY) {
+      output.back(pending.to(), waited);
     }
   }
 
-  /** Tells what is due. */
-  void look(long millis) {
+  /** Writes the lines that are due. */
+  void reportDue(long millis) {
     if (change != null && millis - change.at() >= FIRST_WRITE) {
-      tellChange(NONE);
+      reportChange(NONE);
     }
-    long patience = used ? AWAY : LOOKED_AT;
-    if (begun && loss != null && !loss.told && millis - loss.since >= patience) {
-      loss.told = true;
-      teller.lost(master, trouble.apply(master));
+    long delay = everReachable ? AWAY : LOOKED_AT;
+    if (begun
+        && master != null
+        && outage != null
+        && !outage.reported
+        && millis - outage.since >= delay) {
+      outage.reported = true;
+      output.lost(master, downReason.apply(master));
     }
   }
 
-  /** Whether there will be something to tell without further news. */
-  boolean isOpen() {
-    return begun && (change != null || loss != null && !loss.told);
+  /** Whether a line will become due without any further event. */
+  boolean hasPendingReport() {
+    return begun && (change != null || outage != null && !outage.reported);
   }
 }

@@ -7,106 +7,109 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What people are told of a group's replicas, and when; pure. A restart is one line, or none if it
- * was quick. While the master is away, or has just changed, they are without a link because of
- * that. Times are in milliseconds. Not thread-safe.
+ * Decides which changes of a group's replicas are logged, and when. A restart gives one line, or
+ * none if it was quick. While the master is down or has just changed, a broken replication link is
+ * expected and is not logged. The class is pure, and times are in milliseconds. Not thread-safe.
  */
 @NullMarked
 final class ReplicaLogRule {
-  /** One that is gone for less is no news. */
-  static final long BLINK = 1_000;
+  /** A shorter outage of a replica is not logged. */
+  static final long SHORT_OUTAGE = 1_000;
 
-  /** One that is gone for longer is told of before it is back. */
+  /** A longer outage is logged before the replica is back. */
   static final long AWAY = 3_000;
 
-  /** The monitors mend a wrong role within this time, and most copies have arrived by then. */
+  /** Within this time the monitors correct a wrong role, and most full resyncs finish. */
   static final long WITHOUT_LINK = 15_000;
 
-  private final Teller teller;
-  private final Map<NodeAddress, Absence> absent = new HashMap<>();
+  private final Output output;
+  private final Map<NodeAddress, Outage> outages = new HashMap<>();
   private TopologySnapshot seen = TopologySnapshot.UNKNOWN;
-  private NodeAddress failed; // the last master that was replaced; its return is awaited
+  private @Nullable NodeAddress failed; // the last replaced master, which should return
   private boolean begun;
   private long quietUntil;
   private long masterSeenAt;
 
   /** Writes the lines. */
-  interface Teller {
+  interface Output {
     void lost(NodeView replica);
 
-    /** Nobody has known it before. */
+    /** Reports a replica that was not known before. */
     void added(NodeAddress replica);
 
     /**
-     * @param away for how long
-     * @param replaced whether it was the master, and this counts from the failover; else from when
-     *     it was missed
+     * Reports that a node serves reads again.
+     *
+     * @param away how long it was unavailable
+     * @param replaced whether it was the master, in which case {@code away} counts from the
+     *     failover
      */
     void back(NodeAddress replica, long away, boolean replaced);
   }
 
-  /** Of one that serves no reads. */
-  private static final class Absence {
+  /** A period in which a replica serves no reads. */
+  private static final class Outage {
     private final long since;
     private long countsFrom;
-    private boolean told;
-    private boolean excused; // it has another reason than the replica itself
-    private boolean replaced; // as the master
+    private boolean reported;
+    private boolean expected; // The cause is not the replica itself.
+    private boolean replaced; // It was the master before a failover.
 
-    private Absence(long since, boolean excused) {
+    private Outage(long since, boolean expected) {
       this.since = since;
-      this.excused = excused;
+      this.expected = expected;
       this.countsFrom = since;
     }
   }
 
-  ReplicaLogRule(Teller teller) {
-    this.teller = teller;
+  ReplicaLogRule(Output output) {
+    this.output = output;
   }
 
-  /** What was known until now is told already. */
+  /** Starts reporting. The state until now counts as already logged. */
   void begin(long millis) {
     begun = true;
-    excuse(millis); // the first looks at the nodes find one after the other
+    startGracePeriod(millis); // The first checks discover the replicas one by one.
   }
 
-  /** People were told that this one is gone, as a master. */
+  /** Records that the failure of this former master has been logged. */
   void replaced(NodeAddress master, long millis) {
     failed = master;
-    Absence absence = new Absence(millis, false);
-    absence.told = true;
-    absence.replaced = true;
-    absent.put(master, absence);
+    Outage outage = new Outage(millis, false);
+    outage.reported = true;
+    outage.replaced = true;
+    outages.put(master, outage);
   }
 
-  /** They have to find the master, and are found themselves. */
-  private void excuse(long millis) {
+  /** Gives the replicas time to connect to the master, and the monitors time to discover them. */
+  private void startGracePeriod(long millis) {
     quietUntil = millis + AWAY;
-    for (Absence absence : absent.values()) {
-      absence.countsFrom = millis;
-      absence.excused = true;
+    for (Outage outage : outages.values()) {
+      outage.countsFrom = millis;
+      outage.expected = true;
     }
   }
 
   void changed(TopologySnapshot now, long millis) {
     TopologySnapshot before = seen;
     seen = now;
-    boolean another = !addressOf(now).equals(addressOf(before));
-    masterSeenAt = isThere(before) ? millis : masterSeenAt;
-    if (another || isThere(now) && millis - masterSeenAt >= BLINK) {
-      excuse(millis);
+    boolean masterChanged = !addressOf(now).equals(addressOf(before));
+    masterSeenAt = hasReachableMaster(before) ? millis : masterSeenAt;
+    if (masterChanged || hasReachableMaster(now) && millis - masterSeenAt >= SHORT_OUTAGE) {
+      startGracePeriod(millis);
     }
-    absent.keySet().removeIf(n -> !n.equals(failed) && !isReplica(now, n));
+    outages.keySet().removeIf(n -> !n.equals(failed) && !isReplica(now, n));
     for (NodeView replica : now.replicas()) {
       NodeAddress address = replica.address();
       if (!replica.fitForReads()) {
-        absent.computeIfAbsent(address, a -> new Absence(millis, millis < quietUntil));
-      } else if (absent.containsKey(address)) {
-        isBack(address, absent.remove(address), millis);
+        outages.computeIfAbsent(address, a -> new Outage(millis, millis < quietUntil));
+      } else if (outages.containsKey(address)) {
+        recovered(address, outages.remove(address), millis);
       } else if (begun && millis >= quietUntil && !isReplica(before, address)) {
-        teller.added(address);
+        output.added(address);
       }
     }
   }
@@ -115,7 +118,7 @@ final class ReplicaLogRule {
     return snapshot.master().map(NodeView::address);
   }
 
-  private static boolean isThere(TopologySnapshot snapshot) {
+  private static boolean hasReachableMaster(TopologySnapshot snapshot) {
     return snapshot.master().filter(NodeView::reachable).isPresent();
   }
 
@@ -123,31 +126,31 @@ final class ReplicaLogRule {
     return snapshot.replicas().stream().anyMatch(r -> r.address().equals(node));
   }
 
-  private void isBack(NodeAddress replica, Absence absence, long millis) {
-    boolean noticed = !absence.excused && millis - absence.since >= BLINK;
-    if (begun && (absence.told || noticed)) {
-      teller.back(replica, millis - absence.since, absence.replaced);
+  private void recovered(NodeAddress replica, Outage outage, long millis) {
+    boolean noticed = !outage.expected && millis - outage.since >= SHORT_OUTAGE;
+    if (begun && (outage.reported || noticed)) {
+      output.back(replica, millis - outage.since, outage.replaced);
     }
   }
 
-  /** Tells what is due. */
-  void look(long millis) {
+  /** Writes the lines that are due. */
+  void reportDue(long millis) {
     for (NodeView replica : seen.replicas()) {
-      Absence absence = absent.get(replica.address());
-      long patience = replica.reachable() ? WITHOUT_LINK : AWAY;
-      if (begun && isDue(absence) && millis - absence.countsFrom >= patience) {
-        absence.told = true;
-        teller.lost(replica);
+      Outage outage = outages.get(replica.address());
+      long delay = replica.reachable() ? WITHOUT_LINK : AWAY;
+      if (begun && outage != null && isUnreported(outage) && millis - outage.countsFrom >= delay) {
+        outage.reported = true;
+        output.lost(replica);
       }
     }
   }
 
-  private boolean isDue(Absence absence) {
-    return absence != null && !absence.told && isThere(seen);
+  private boolean isUnreported(@Nullable Outage outage) {
+    return outage != null && !outage.reported && hasReachableMaster(seen);
   }
 
-  /** Whether there will be something to tell without further news. */
-  boolean isOpen() {
-    return begun && seen.replicas().stream().anyMatch(r -> isDue(absent.get(r.address())));
+  /** Whether a line will become due without any further event. */
+  boolean hasPendingReport() {
+    return begun && seen.replicas().stream().anyMatch(r -> isUnreported(outages.get(r.address())));
   }
 }

@@ -12,91 +12,93 @@ import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Writes into the log what happens to one group, for people who have never seen the library. Never
- * waits; what is told later has a thread, which lives only as long as there is something to tell.
+ * Logs the topology changes of one group, in words that need no knowledge of the library. It never
+ * blocks. Delayed lines are written by a thread that lives only while such a line is pending.
  * Thread-safe.
  */
 @NullMarked
 public final class TopologyLog {
   private static final Log log = Log.of("io.github.jedisfailover.RedisFailover");
-  private static final long LOOK_MILLIS = 250;
+  private static final long POLL_MILLIS = 250;
 
   private final String owner;
   private final DaemonThreads threads;
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private final MasterLogRule masters; // under the lock, as all below
+  private final MasterLogRule masters; // The lock guards this field and those below.
   private final ReplicaLogRule replicas = new ReplicaLogRule(new Replicas());
-  private boolean looking;
+  private boolean polling;
 
   /**
-   * @param owner who speaks: the name of a client, or of a monitor and its group
-   * @param trouble why a master cannot be used, or was replaced, in words that follow its address;
-   *     empty if nobody knows. Quick, without I/O
+   * Creates the log.
+   *
+   * @param owner the prefix of each line: the name of a client, or of a monitor and its group
+   * @param downReason gives the reason why a master is unavailable or was replaced, as text that
+   *     follows its address; empty if unknown. It must be fast and must not do I/O
    */
   public TopologyLog(
       String owner,
       DaemonThreads threads,
       MonotonicClock clock,
-      Function<NodeAddress, String> trouble) {
+      Function<NodeAddress, String> downReason) {
     this.owner = owner;
     this.threads = threads;
     this.clock = clock;
-    this.masters = new MasterLogRule(trouble, new Masters());
+    this.masters = new MasterLogRule(downReason, new Masters());
   }
 
-  /** From here on; the start itself is told by others. */
+  /** Starts logging changes. The caller logs the startup itself. */
   public void begin() {
-    tell(
+    update(
         millis -> {
           masters.begin();
           replicas.begin(millis);
         });
   }
 
-  /** No I/O, no waiting. */
+  /** Processes a new snapshot without I/O or blocking. */
   public void changed(TopologySnapshot after) {
-    tell(
+    update(
         millis -> {
           masters.changed(after, millis).ifPresent(old -> replicas.replaced(old, millis));
           replicas.changed(after, millis);
         });
   }
 
-  /** A master has answered the first write after others had to wait for so long. */
+  /** Records that a master answered a write after writes had waited for this long. */
   void resumed(NodeAddress master, Duration waited) {
-    tell(millis -> masters.resumed(master, waited.toMillis()));
+    update(millis -> masters.resumed(master, waited.toMillis()));
   }
 
   private interface Step {
     void at(long millis);
   }
 
-  private void tell(Step step) {
+  private void update(Step step) {
     lock.lock();
     try {
       step.at(clock.millis());
-      if (!looking && isOpen()) {
-        looking = true;
-        threads.startSoon("story", this::lookNowAndThen);
+      if (!polling && hasPendingReport()) {
+        polling = true;
+        threads.startSoon("story", this::pollUntilReported);
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean isOpen() {
-    return masters.isOpen() || replicas.isOpen();
+  private boolean hasPendingReport() {
+    return masters.hasPendingReport() || replicas.hasPendingReport();
   }
 
-  private void lookNowAndThen() {
-    while (DaemonThreads.pause(LOOK_MILLIS)) {
+  private void pollUntilReported() {
+    while (DaemonThreads.pause(POLL_MILLIS)) {
       lock.lock();
       try {
-        masters.look(clock.millis());
-        replicas.look(clock.millis());
-        looking = isOpen();
-        if (!looking) {
+        masters.reportDue(clock.millis());
+        replicas.reportDue(clock.millis());
+        polling = hasPendingReport();
+        if (!polling) {
           return;
         }
       } finally {
@@ -105,9 +107,9 @@ public final class TopologyLog {
     }
   }
 
-  private final class Masters implements MasterLogRule.Teller {
+  private final class Masters implements MasterLogRule.Output {
     private String numbered(long epoch) {
-      return epoch == 0 ? "" : " (epoch " + epoch + ")"; // 0: nobody has voted
+      return epoch == 0 ? "" : " (epoch " + epoch + ")"; // 0 means that no election was held.
     }
 
     private String waited(long millis) {
@@ -121,9 +123,9 @@ public final class TopologyLog {
 
     @Override
     public void lost(NodeAddress master, String why) {
-      String trouble = why.isEmpty() ? "does not answer" : why;
+      String reason = why.isEmpty() ? "does not answer" : why;
       log.warn(
-          "[{}] master {} {}. Writes block until a master is available", owner, master, trouble);
+          "[{}] master {} {}. Writes block until a master is available", owner, master, reason);
     }
 
     @Override
@@ -156,12 +158,12 @@ public final class TopologyLog {
     }
 
     @Override
-    public void writesGoOn(NodeAddress master, long waited) {
+    public void writesResumed(NodeAddress master, long waited) {
       log.info("[{}] writes resumed on {} after waiting {} ms", owner, master, waited);
     }
   }
 
-  private final class Replicas implements ReplicaLogRule.Teller {
+  private final class Replicas implements ReplicaLogRule.Output {
     @Override
     public void lost(NodeView replica) {
       String state = HealthRule.stateOf(replica);

@@ -4,16 +4,14 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.args.Rawable;
 
-/** Numbers that stand for keys: the same for a key as text and as bytes. */
+/** Hashes Redis keys. A key has the same hash as a string and as UTF-8 bytes. */
 @NullMarked
 public final class KeyHashes {
   private static final int FACTOR = 31; // as String.hashCode
 
   private KeyHashes() {}
 
-  /**
-   * @param key as Jedis keeps it: text or bytes
-   */
+  /** Hashes a key in the form that Jedis keeps it in: a string or a byte array. */
   public static int of(Object key) {
     return key instanceof byte[] bytes ? of(bytes) : key.hashCode();
   }

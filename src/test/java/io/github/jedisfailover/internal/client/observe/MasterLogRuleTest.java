@@ -19,7 +19,7 @@ class MasterLogRuleTest {
   private String trouble = "";
   private final MasterLogRule story = new MasterLogRule(master -> trouble, new Recorder());
 
-  private final class Recorder implements MasterLogRule.Teller {
+  private final class Recorder implements MasterLogRule.Output {
     @Override
     public void found(NodeAddress master) {
       told.add("found " + master);
@@ -41,7 +41,7 @@ class MasterLogRuleTest {
     }
 
     @Override
-    public void writesGoOn(NodeAddress master, long waited) {
+    public void writesResumed(NodeAddress master, long waited) {
       told.add("on " + master + " " + waited);
     }
   }
@@ -63,25 +63,25 @@ class MasterLogRuleTest {
   void aFailoverIsTwoLines() {
     trouble = "does not answer";
     story.changed(of(0, A, false), 1_000);
-    story.look(1_400);
+    story.reportDue(1_400);
     assertThat(told).isEmpty();
-    story.look(1_500);
-    assertThat(story.isOpen()).isFalse();
+    story.reportDue(1_500);
+    assertThat(story.hasPendingReport()).isFalse();
     assertThat(story.changed(of(1, B, true), 3_000)).contains(A);
-    story.look(3_500);
+    story.reportDue(3_500);
     assertThat(told).as("the first write is awaited").hasSize(1);
     story.resumed(B, 2_600);
-    story.look(9_000);
+    story.reportDue(9_000);
     assertThat(told)
         .containsExactly("lost a:1: does not answer", "a:1 -> b:1 epoch 1: does not answer 2600");
-    assertThat(story.isOpen()).isFalse();
+    assertThat(story.hasPendingReport()).isFalse();
   }
 
   @Test
   void nobodyWrites() {
     story.changed(of(1, B, true), 1_000);
-    assertThat(story.isOpen()).isTrue();
-    story.look(2_000);
+    assertThat(story.hasPendingReport()).isTrue();
+    story.reportDue(2_000);
     story.resumed(B, 3);
     assertThat(told).containsExactly("a:1 -> b:1 epoch 1:  -1");
   }
@@ -89,7 +89,7 @@ class MasterLogRuleTest {
   @Test
   void theNewMasterIsSlow() {
     story.changed(of(1, B, true), 1_000);
-    story.look(2_000);
+    story.reportDue(2_000);
     story.resumed(B, 4_000);
     assertThat(told).containsExactly("a:1 -> b:1 epoch 1:  -1", "on b:1 4000");
   }
@@ -98,17 +98,17 @@ class MasterLogRuleTest {
   void aMasterThatWasAwayForAMomentIsNoNews() {
     story.changed(of(0, A, false), 1_000);
     story.changed(of(0, A, true), 1_100);
-    story.look(5_000);
+    story.reportDue(5_000);
     assertThat(told).isEmpty();
   }
 
   @Test
   void aMasterComesBackAndCallsNoticeItFirst() {
     story.changed(of(0, A, false), 1_000);
-    story.look(1_600);
+    story.reportDue(1_600);
     story.resumed(A, 2_900);
     story.changed(of(0, A, true), 4_000);
-    story.look(9_000);
+    story.reportDue(9_000);
     assertThat(told).containsExactly("lost a:1: ", "back a:1 2900");
   }
 
@@ -116,10 +116,10 @@ class MasterLogRuleTest {
   @Test
   void aReturnThatDoesNotLastIsNone() {
     story.changed(of(0, A, false), 1_000);
-    story.look(1_600);
+    story.reportDue(1_600);
     story.changed(of(0, A, true), 4_000);
     story.changed(of(0, A, false), 4_010);
-    story.look(5_500);
+    story.reportDue(5_500);
     story.changed(of(0, A, true), 6_000);
     story.changed(of(1, B, true), 6_010);
     story.resumed(B, 5_200);
@@ -129,9 +129,9 @@ class MasterLogRuleTest {
   @Test
   void aMasterComesBackAndNobodyWrites() {
     story.changed(of(0, A, false), 1_000);
-    story.look(1_600);
+    story.reportDue(1_600);
     story.changed(of(0, A, true), 4_000);
-    story.look(5_000);
+    story.reportDue(5_000);
     assertThat(told).containsExactly("lost a:1: ", "back a:1 -1");
   }
 
@@ -149,19 +149,19 @@ class MasterLogRuleTest {
     MasterLogRule early = new MasterLogRule(master -> "is compared", new Recorder());
     early.begin();
     early.changed(of(0, A, false), 0);
-    early.look(2_900);
+    early.reportDue(2_900);
     early.changed(of(0, A, true), 2_950);
-    early.look(9_000);
+    early.reportDue(9_000);
     assertThat(told).containsExactly("found a:1");
     early.changed(of(0, A, false), 10_000);
-    early.look(10_500);
+    early.reportDue(10_500);
     assertThat(told).containsExactly("found a:1", "lost a:1: is compared");
 
     told.clear();
     MasterLogRule dead = new MasterLogRule(master -> "does not answer", new Recorder());
     dead.changed(of(0, A, false), 0);
     dead.begin();
-    dead.look(3_000);
+    dead.reportDue(3_000);
     assertThat(told).containsExactly("lost a:1: does not answer");
   }
 
@@ -170,9 +170,9 @@ class MasterLogRuleTest {
     MasterLogRule late = new MasterLogRule(master -> "", new Recorder());
     late.begin();
     late.changed(TopologySnapshot.UNKNOWN, 10);
-    late.look(60_000);
+    late.reportDue(60_000);
     late.changed(of(0, A, true), 61_000);
-    late.look(70_000);
+    late.reportDue(70_000);
     assertThat(told).containsExactly("found a:1");
   }
 }

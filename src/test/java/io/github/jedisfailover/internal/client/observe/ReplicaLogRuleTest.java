@@ -19,7 +19,7 @@ class ReplicaLogRuleTest {
   private final List<String> told = new ArrayList<>();
   private final ReplicaLogRule story =
       new ReplicaLogRule(
-          new ReplicaLogRule.Teller() {
+          new ReplicaLogRule.Output() {
             @Override
             public void lost(NodeView replica) {
               told.add("lost " + replica.address());
@@ -63,11 +63,11 @@ class ReplicaLogRuleTest {
   @Test
   void oneThatIsGoneIsToldAndOneThatIsBack() {
     group(10_000, true, false);
-    story.look(12_900);
+    story.reportDue(12_900);
     assertThat(told).isEmpty();
-    assertThat(story.isOpen()).isTrue();
-    story.look(13_000);
-    assertThat(story.isOpen()).isFalse();
+    assertThat(story.hasPendingReport()).isTrue();
+    story.reportDue(13_000);
+    assertThat(story.hasPendingReport()).isFalse();
     group(70_000, true, true);
     assertThat(told).containsExactly("lost b:1", "back b:1 60000");
   }
@@ -95,17 +95,17 @@ class ReplicaLogRuleTest {
   void oneThatAnswersMayHaveItsLinkSoon() {
     NodeView linkless = new NodeView(B, NodeRole.REPLICA, true, false, false);
     story.changed(of(master(A, true), linkless), 10_000);
-    story.look(24_000);
+    story.reportDue(24_000);
     assertThat(told).isEmpty();
-    story.look(25_000);
+    story.reportDue(25_000);
     assertThat(told).containsExactly("lost b:1");
   }
 
   @Test
   void withoutAMasterThereIsNoLinkToIt() {
     group(10_000, false, false);
-    story.look(60_000);
-    assertThat(story.isOpen()).isFalse();
+    story.reportDue(60_000);
+    assertThat(story.hasPendingReport()).isFalse();
     group(60_000, true, false);
     group(60_500, true, true);
     assertThat(told).isEmpty();
@@ -116,7 +116,7 @@ class ReplicaLogRuleTest {
     story.replaced(A, 10_000);
     story.changed(of(master(B, true)), 10_000);
     story.changed(of(master(B, true), replica(A, false)), 11_000);
-    story.look(60_000);
+    story.reportDue(60_000);
     story.changed(of(master(B, true), replica(A, true)), 70_000);
     assertThat(told).containsExactly("old master a:1 60000");
   }
