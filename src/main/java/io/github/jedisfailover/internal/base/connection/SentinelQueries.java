@@ -19,17 +19,15 @@ public final class SentinelQueries {
 
   private SentinelQueries() {}
 
-  /**
-   * Sends the subcommands in one packet, so that they cost one round trip.
-   *
-   * @return one reply for each; an error reply is returned as a {@code JedisDataException}
-   */
-  public static List<@Nullable Object> ask(
-      Connection connection, String masterName, String... subcommands) {
-    for (String subcommand : subcommands) {
-      connection.sendCommand(Command.SENTINEL, subcommand, masterName);
-    }
-    return connection.getMany(subcommands.length);
+  /** Buffers the subcommand. All that are buffered go out in one packet when a reply is read. */
+  public static void send(Connection connection, String masterName, String subcommand) {
+    connection.sendCommand(Command.SENTINEL, subcommand, masterName);
+  }
+
+  /** Returns the subcommand's reply. An error reply is returned as an exception, not thrown. */
+  public static @Nullable Object ask(Connection connection, String masterName, String subcommand) {
+    send(connection, masterName, subcommand);
+    return connection.getMany(1).get(0);
   }
 
   /**

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.Protocol.Command;
 
 /**
  * What a voter is asked for its word, in one turn of the network, and what its replies say. All of
@@ -25,7 +24,7 @@ final class LeaseQueries {
    * @return empty if it does not know the group, or refuses a question
    */
   static Optional<VoterStatus> ask(Connection connection, String masterName, NodeAddress master) {
-    connection.sendCommand(Command.SENTINEL, "MASTER", masterName);
+    SentinelQueries.send(connection, masterName, "MASTER");
     LastVote.ask(connection, master);
     Optional<VoterStatus> word = word(connection.getMany(2));
     return word.filter(VoterStatus::hasPromoted).isPresent()
@@ -36,7 +35,7 @@ final class LeaseQueries {
   /** Until its failover has ended a leader describes the old master. */
   private static Optional<NodeAddress> current(Connection connection, String masterName) {
     return SentinelQueries.address(
-        SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS).get(0));
+        SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS));
   }
 
   static Optional<VoterStatus> word(List<Object> replies) {

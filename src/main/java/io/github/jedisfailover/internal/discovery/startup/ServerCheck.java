@@ -126,8 +126,7 @@ final class ServerCheck implements AutoCloseable {
       Connection connection,
       String masterName,
       Function<NodeAddress, String> trouble) {
-    Object reply =
-        SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS).get(0);
+    Object reply = SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS);
     if (reply instanceof JedisDataException error) {
       if (!String.valueOf(error.getMessage()).startsWith("ERR unknown command")) {
         throw error;

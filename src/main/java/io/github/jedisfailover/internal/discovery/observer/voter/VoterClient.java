@@ -44,7 +44,8 @@ public final class VoterClient {
 
   private Optional<VoterAnswer> consistentAnswer(Connection open) {
     for (int i = 0; i < VoterQuestions.ATTEMPTS; i++) {
-      List<Object> replies = VoterQuestions.ask(open, masterName);
+      VoterQuestions.send(open, masterName);
+      List<Object> replies = open.getMany(VoterQuestions.REPLIES);
       if (!VoterQuestions.torn(replies)) {
         refusal = VoterQuestions.refusal(replies);
         return VoterQuestions.answer(replies);

@@ -22,19 +22,18 @@ final class VoterQuestions {
   /** How often to ask when a switch came between. */
   static final int ATTEMPTS = 3;
 
+  private static final List<String> QUESTIONS =
+      List.of(SentinelQueries.MASTER_ADDRESS, "MASTER", "REPLICAS", SentinelQueries.MASTER_ADDRESS);
   private static final List<String> OUT_OF_SERVICE =
       List.of("s_down", "disconnected", "master_reboot");
 
+  /** Replies that are to be read after {@link #send}. */
+  static final int REPLIES = QUESTIONS.size();
+
   private VoterQuestions() {}
 
-  static List<Object> ask(Connection connection, String masterName) {
-    return SentinelQueries.ask(
-        connection,
-        masterName,
-        SentinelQueries.MASTER_ADDRESS,
-        "MASTER",
-        "REPLICAS",
-        SentinelQueries.MASTER_ADDRESS);
+  static void send(Connection connection, String masterName) {
+    QUESTIONS.forEach(q -> SentinelQueries.send(connection, masterName, q));
   }
 
   /** Whether a switch came between the questions. */

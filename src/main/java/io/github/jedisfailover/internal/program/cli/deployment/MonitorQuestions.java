@@ -105,7 +105,7 @@ final class MonitorQuestions {
 
   /** Empty if the monitor replies with an error. */
   private List<Map<String, String>> instances(String subcommand) {
-    Object reply = SentinelQueries.ask(connection, group, subcommand).get(0);
+    Object reply = SentinelQueries.ask(connection, group, subcommand);
     return InstanceFields.all(reply).stream().map(InstanceFields::asMap).toList();
   }
 }
