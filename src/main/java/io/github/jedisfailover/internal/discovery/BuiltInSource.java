@@ -5,26 +5,27 @@ import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** What a source can do besides unless it is the application's own. */
+/** The operations that the library's topology sources offer in addition to the public interface. */
 @NullMarked
 public interface BuiltInSource extends TopologySource {
-  /** What was said last. Quick, without I/O; thread-safe. */
+  /** The latest reports of the monitors or nodes. Thread-safe, and does no I/O. */
   Opinions opinions();
 
   /**
-   * Why a master cannot be used, or was replaced, for people: in words that follow its address.
-   * Quick, without I/O; thread-safe.
+   * Explains to an operator why a master cannot be used or was replaced. Thread-safe, and does no
+   * I/O.
    *
-   * @param master the last one that was offered, or the one before
-   * @return empty if it is well, or nobody knows
+   * @param master the current master or the previous one
+   * @return a text that follows the address in a message; empty if the master is healthy or the
+   *     reason is unknown
    */
   default String trouble(NodeAddress master) {
     return "";
   }
 
   /**
-   * Callers wait for news of the process that is the master. Never blocks. Nothing to a voter,
-   * which hears of it by itself.
+   * Signals that calls are waiting to learn which run ID of the master they may use. Never blocks.
+   * A source with an embedded monitor ignores this, because its monitor notifies it.
    */
   default void awaitProcess() {}
 
@@ -33,6 +34,6 @@ public interface BuiltInSource extends TopologySource {
     return RemoteMonitors.NONE;
   }
 
-  /** The nodes to begin from were given anew. Never blocks. Nothing to those who ask voters. */
+  /** Replaces the seed nodes. Never blocks. A source that queries remote monitors ignores this. */
   default void nodes(List<NodeAddress> nodes) {}
 }

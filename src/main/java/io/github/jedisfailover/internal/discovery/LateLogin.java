@@ -10,8 +10,9 @@ import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Users of a {@code JedisPool} may log in on each object that they borrow. A pool without a login
- * of its own cannot ask the nodes who is the master: it has to believe those who tell.
+ * Supports applications that authenticate each {@code Jedis} after they borrow it from a {@code
+ * JedisPool}. Such a pool has no credentials to verify a node's role, so it has to trust the
+ * reported master.
  */
 @NullMarked
 public final class LateLogin {
@@ -20,18 +21,19 @@ public final class LateLogin {
 
   private LateLogin() {}
 
-  /** The same connections; marked, if they have no login. */
-  public static JedisClientConfig allowed(JedisClientConfig connections) {
-    Supplier<RedisCredentials> own = connections.getCredentialsProvider();
-    boolean fixed = own == null || own.getClass() == DefaultRedisCredentialsProvider.class;
-    return fixed && connections.getPassword() == null && connections.getAuthXManager() == null
-        ? DefaultJedisClientConfig.builder().from(connections).credentialsProvider(NONE).build()
-        : connections;
+  /** Returns equivalent settings, marked for {@link #isAwaited} if they have no credentials. */
+  public static JedisClientConfig allowed(JedisClientConfig config) {
+    Supplier<RedisCredentials> provider = config.getCredentialsProvider();
+    boolean fixed =
+        provider == null || provider.getClass() == DefaultRedisCredentialsProvider.class;
+    return fixed && config.getPassword() == null && config.getAuthXManager() == null
+        ? DefaultJedisClientConfig.builder().from(config).credentialsProvider(NONE).build()
+        : config;
   }
 
-  /** Whether a node says nothing because its users have yet to log in. */
-  public static boolean isAwaited(JedisClientConfig connections, JedisException refusal) {
-    return connections.getCredentialsProvider() == NONE
-        && String.valueOf(refusal.getMessage()).startsWith("NOAUTH");
+  /** Whether a node has rejected a query only because the application authenticates later. */
+  public static boolean isAwaited(JedisClientConfig config, JedisException failure) {
+    return config.getCredentialsProvider() == NONE
+        && String.valueOf(failure.getMessage()).startsWith("NOAUTH");
   }
 }

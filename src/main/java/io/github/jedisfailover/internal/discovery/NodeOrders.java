@@ -71,7 +71,7 @@ public final class NodeOrders {
     try {
       return Connections.ask(connection, Command.INFO, section);
     } catch (JedisDataException e) {
-      return "role:" + RoleQuery.byGreeting(connection) + "\r\n";
+      return "role:" + RoleQuery.byHello(connection) + "\r\n";
     }
   }
 

@@ -10,6 +10,6 @@ public final class OwnWords {
 
   /** What a client makes of it. */
   public static VoterStatus of(LocalVoterStatus stand) {
-    return EmbeddedLeaseVoter.word(stand);
+    return EmbeddedLeaseVoter.status(stand);
   }
 }

@@ -6,12 +6,12 @@ import java.net.SocketOption;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** TCP keep-alive with the timing of Redis' {@code tcp-keepalive}. */
+/** Configures TCP keep-alive with the timing of Redis' {@code tcp-keepalive}. */
 @NullMarked
 public final class KeepAlive {
   private static final int PROBES = 3;
 
-  /** Linux refuses a longer time. */
+  /** Linux rejects a longer idle time. */
   private static final int MAX_SECONDS = 32_767;
 
   private KeepAlive() {}
@@ -42,7 +42,7 @@ public final class KeepAlive {
     }
   }
 
-  @SuppressWarnings("unchecked") // found by name, since a run-time image may lack their class
+  @SuppressWarnings("unchecked") // Options are found by name: a runtime may lack their class.
   private static void set(Socket socket, SocketOption<?> option, int value) throws IOException {
     socket.setOption((SocketOption<Integer>) option, value);
   }

@@ -4,43 +4,45 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * Whom a voter voted for last, as any Sentinel tells it. The question changes nothing: nobody gets
- * a vote in the epoch 0.
+ * A monitor's last vote in a leader election, as any Sentinel reports it. The query changes
+ * nothing, because no vote is granted in epoch 0.
  *
- * @param leader identity of the one that got the vote, or {@code *}: nobody, or it has forgotten
- * @param epoch of that vote
+ * @param leader the ID of the monitor that got the vote; {@code *} if the monitor has not voted or
+ *     has forgotten for whom
+ * @param epoch the epoch of the vote
  */
 @NullMarked
 public record LastVote(String leader, long epoch) {
-  private static final String NOBODY = "0".repeat(40);
+  private static final String UNUSED_ID = "0".repeat(40);
 
   /**
-   * Its reply is to be read after this.
+   * Sends the query. The caller reads the reply and passes it to {@link #of}.
    *
-   * @param master as the voter knows it
+   * @param master the master's address as the monitor knows it
    */
-  public static void ask(Connection connection, NodeAddress master) {
+  public static void send(Connection connection, NodeAddress master) {
     connection.sendCommand(
         Command.SENTINEL,
         "IS-MASTER-DOWN-BY-ADDR",
         master.host(),
         Integer.toString(master.port()),
         "0",
-        NOBODY);
+        UNUSED_ID);
   }
 
-  /** Empty if it refuses the question. */
-  public static Optional<LastVote> of(Object reply) {
-    return reply instanceof List<?> words && words.size() == 3 && words.get(2) instanceof Long epoch
-        ? Optional.of(new LastVote(Connections.text(words.get(1)), epoch))
+  /** Parses the reply. The result is empty if the monitor has rejected the query. */
+  public static Optional<LastVote> of(@Nullable Object reply) {
+    return reply instanceof List<?> items && items.size() == 3 && items.get(2) instanceof Long epoch
+        ? Optional.of(new LastVote(Connections.text(items.get(1)), epoch))
         : Optional.empty();
   }
 
-  public boolean isForSomebody() {
+  public boolean hasLeader() {
     return !leader.equals("*");
   }
 }

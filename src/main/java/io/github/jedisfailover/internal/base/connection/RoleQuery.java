@@ -7,14 +7,14 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * A node's own word of its role. An application's user often may not run ROLE and INFO, which Redis
- * counts among the dangerous commands; a greeting tells the role too.
+ * Queries a node for its role. An application's user often may not run ROLE and INFO, which are in
+ * the ACL category {@code @dangerous}. The reply to HELLO contains the role too.
  */
 @NullMarked
 public final class RoleQuery {
   private RoleQuery() {}
 
-  /** {@code master}, or another word. */
+  /** Returns {@code master} for a master, and another text for any other role. */
   public static String of(Connection connection) {
     try {
       return Connections.reply(connection, Command.ROLE) instanceof List<?> reply
@@ -22,12 +22,12 @@ public final class RoleQuery {
           ? Connections.text(reply.get(0))
           : "";
     } catch (JedisDataException e) {
-      return byGreeting(connection);
+      return byHello(connection);
     }
   }
 
-  /** From Redis 6 on; in RESP2 names and values come in turn. */
-  public static String byGreeting(Connection connection) {
+  /** Reads the role from the reply to HELLO, which requires Redis 6. Empty if it has none. */
+  public static String byHello(Connection connection) {
     return new InstanceFields(Connections.reply(connection, Command.HELLO)).get("role", "");
   }
 }

@@ -26,7 +26,7 @@ public final class TlsProbe {
   private TlsProbe() {}
 
   /** Whether the client is configured for TLS. */
-  public static boolean isEnabled(JedisClientConfig config) {
+  static boolean isEnabled(JedisClientConfig config) {
     return config.isSsl() || config.getSslOptions() != null;
   }
 

@@ -1,7 +1,8 @@
 /**
- * A connection to one server that another thread can cut: log-in, name, time-outs, TLS.
+ * Administrative connections to a node or monitor, which another thread can abort, and the queries
+ * that several parts send over them.
  *
- * <p><b>Why</b> apart from the monitor: observers and the command line ask servers too, and need no
- * monitor for it.
+ * <p><b>Why</b> this is separate from the monitor: observers and the command line query servers
+ * too, and need no monitor for that.
  */
 package io.github.jedisfailover.internal.base.connection;

@@ -12,14 +12,14 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One of the voters that the voter of this JVM votes with, itself included. Which of them it is
- * itself is known once it runs; it is not connected to, since a host behind NAT cannot reach its
- * own address.
+ * Queries one monitor for the lease of a client that has an embedded monitor. Which address belongs
+ * to the embedded monitor is known only once it runs. That monitor is queried in memory, because a
+ * host behind NAT cannot reach its own address.
  */
 @NullMarked
 public final class EmbeddedLeaseVoter implements LeaseVoter {
-  /** A core that stands still grants nothing. */
-  private static final Duration LIMIT = Duration.ofSeconds(1);
+  /** A monitor whose thread is paused for this long grants no lease. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(1);
 
   private final NodeAddress address;
   private final MonitorRuntime runtime;
@@ -27,7 +27,7 @@ public final class EmbeddedLeaseVoter implements LeaseVoter {
   private final LeaseVoter remote;
 
   /**
-   * @param remote asks it if it is another one
+   * @param remote queries the address if it is not the embedded monitor's
    */
   EmbeddedLeaseVoter(
       NodeAddress address, MonitorRuntime runtime, String masterName, LeaseVoter remote) {
@@ -40,12 +40,13 @@ public final class EmbeddedLeaseVoter implements LeaseVoter {
   @Override
   public Optional<VoterStatus> ask(NodeAddress master) {
     return address.equals(runtime.me())
-        ? runtime.stand(masterName, LIMIT).map(EmbeddedLeaseVoter::word)
+        ? runtime.stand(masterName, TIMEOUT).map(EmbeddedLeaseVoter::status)
         : remote.ask(master);
   }
 
-  public static VoterStatus word(LocalVoterStatus stand) {
-    CoreView.Master group = stand.group();
+  /** Converts the embedded monitor's status to the form in which remote monitors report it. */
+  public static VoterStatus status(LocalVoterStatus local) {
+    CoreView.Master group = local.group();
     CoreView.Instance watched = group.instance();
     return new VoterStatus(
         group.current(),
@@ -54,7 +55,7 @@ public final class EmbeddedLeaseVoter implements LeaseVoter {
         watched.lastPingSentMillis(),
         watched.downAfterMillis(),
         group.configEpoch(),
-        group.stateMissing() ? VoterStatus.VOTE_UNKNOWN : stand.votedEpoch(),
+        group.stateMissing() ? VoterStatus.VOTE_UNKNOWN : local.votedEpoch(),
         group.quorum(),
         group.peers().size() + 1,
         group.promise(),

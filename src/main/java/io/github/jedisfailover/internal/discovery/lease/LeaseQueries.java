@@ -12,44 +12,44 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /**
- * What a voter is asked for its word, in one turn of the network, and what its replies say. All of
- * it any Sentinel answers.
+ * Queries a monitor for its {@link VoterStatus}, normally in one round trip. Every Redis Sentinel
+ * supports these queries.
  */
 @NullMarked
 final class LeaseQueries {
   private LeaseQueries() {}
 
   /**
-   * @param master whom the last vote was about
-   * @return empty if it does not know the group, or refuses a question
+   * @param master the master for whose failover the last vote is queried
+   * @return empty if the monitor does not know the group or rejects a query
    */
   static Optional<VoterStatus> ask(Connection connection, String masterName, NodeAddress master) {
     SentinelQueries.send(connection, masterName, "MASTER");
-    LastVote.ask(connection, master);
-    Optional<VoterStatus> word = word(connection.getMany(2));
-    return word.filter(VoterStatus::hasPromoted).isPresent()
-        ? word.flatMap(w -> current(connection, masterName).map(w::of))
-        : word;
+    LastVote.send(connection, master);
+    Optional<VoterStatus> status = status(connection.getMany(2));
+    return status.filter(VoterStatus::hasPromoted).isPresent()
+        ? status.flatMap(old -> currentMaster(connection, masterName).map(old::withMaster))
+        : status;
   }
 
-  /** Until its failover has ended a leader describes the old master. */
-  private static Optional<NodeAddress> current(Connection connection, String masterName) {
+  /** The promoted master. Until its failover has ended, a leader describes the old master. */
+  private static Optional<NodeAddress> currentMaster(Connection connection, String masterName) {
     return SentinelQueries.address(
         SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS));
   }
 
-  static Optional<VoterStatus> word(List<Object> replies) {
+  static Optional<VoterStatus> status(List<Object> replies) {
     InstanceFields fields = new InstanceFields(replies.get(0));
     return LastVote.of(replies.get(1))
-        .flatMap(vote -> fields.address().map(watched -> word(watched, fields, vote)));
+        .flatMap(vote -> fields.address().map(watched -> status(watched, fields, vote)));
   }
 
-  private static VoterStatus word(NodeAddress watched, InstanceFields fields, LastVote vote) {
+  private static VoterStatus status(NodeAddress watched, InstanceFields fields, LastVote vote) {
     return new VoterStatus(
         watched,
         fields.flags(),
         fields.get("failover-state", ""),
-        silence(fields),
+        unansweredMillis(fields),
         number(fields, "down-after-milliseconds"),
         number(fields, "config-epoch"),
         votedEpoch(fields, vote),
@@ -63,7 +63,7 @@ final class LeaseQueries {
     if (number(fields, ReadinessFields.STATE_MISSING) != 0) {
       return VoterStatus.VOTE_UNKNOWN;
     }
-    return vote.isForSomebody() ? vote.epoch() : 0;
+    return vote.hasLeader() ? vote.epoch() : 0;
   }
 
   private static WritePromise promise(InstanceFields fields) {
@@ -73,8 +73,8 @@ final class LeaseQueries {
         : new WritePromise(copies, fields.get("copies-obstacle", ""));
   }
 
-  /** A Sentinel without a connection counts from the last answer, not from the first PING after. */
-  private static long silence(InstanceFields fields) {
+  /** Without a link to the master, a Sentinel measures from the last reply and not from a PING. */
+  private static long unansweredMillis(InstanceFields fields) {
     long unanswered = number(fields, "last-ping-sent");
     return fields.hasFlag("disconnected")
         ? Math.max(unanswered, number(fields, "last-ok-ping-reply"))

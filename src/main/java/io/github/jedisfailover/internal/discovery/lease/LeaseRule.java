@@ -8,66 +8,72 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Until when no failover can replace a master; pure.
+ * Computes the time until which no failover can replace a master. Pure.
  *
- * <p>A failover begins with {@code quorum} voters that call the master down. Of all others one more
- * than can be missing is needed to be sure that there are not as many: {@code voters - quorum + 1}.
- * Each of them says how long it has waited for the master's answer, and so when it calls the master
- * down at the earliest. That counts from the question: when the voter spoke is not known, but not
- * before.
+ * <p>A failover begins when {@code quorum} monitors mark the master as down. That is impossible
+ * while {@code voters - quorum + 1} monitors do not. Each monitor reports how long it has waited
+ * for the master's reply, which gives the earliest time at which it can mark the master as down.
+ * The time counts from when the query was sent, because the monitor cannot have replied earlier.
  *
- * <p>A failover that has begun already shows in a vote: whoever leads it got one from each
- * majority.
+ * <p>A failover that has already begun shows as a vote, because its leader has a vote from at least
+ * one member of every majority.
  */
 @NullMarked
 final class LeaseRule {
   /**
-   * Whoever was voted for and is not heard of leads no more: so long an election takes at most, as
-   * {@code election-timeout} in Redis' sentinel.c.
+   * The longest duration of an election, as {@code election-timeout} in Redis' sentinel.c. After
+   * it, a candidate that has shown no result is no longer the leader.
    */
   static final long VOTE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-  /** Long before everything; differences with it do not overflow. */
+  /** A time in the distant past. Differences with it do not overflow. */
   static final long NEVER = Long.MIN_VALUE / 4;
 
   private LeaseRule() {}
 
   /**
-   * @param all the last answer of each voter that gave one
-   * @param listed how many voters the client knows
-   * @return a time that may have passed already; {@link #NEVER} if too few voters speak for this
-   *     master
+   * Returns the end of the lease, which may have passed already.
+   *
+   * @param all the last reply of each monitor that has replied
+   * @param listed how many monitors the client knows
+   * @return {@link #NEVER} if too few monitors grant time to this master
    */
   static long until(NodeAddress master, Collection<TimedVoterStatus> all, int listed, long now) {
     List<Long> ends =
         all.stream()
-            .filter(h -> h.word().master().equals(master) && h.word().patienceMillis() > 0)
-            .filter(h -> !h.word().hasVotedSince() || isOver(h, all, listed, now))
-            .map(TimedVoterStatus::patienceEnds)
+            .filter(
+                reply ->
+                    reply.status().master().equals(master) && reply.status().grantedMillis() > 0)
+            .filter(
+                reply -> !reply.status().hasVotedSince() || isElectionOver(reply, all, listed, now))
+            .map(TimedVoterStatus::grantedUntil)
             .sorted(Comparator.reverseOrder())
             .toList();
     int needed = needed(all, listed);
     return ends.size() < needed ? NEVER : ends.get(needed - 1);
   }
 
-  /** By the largest number of voters and the smallest quorum that anybody names. */
+  /** Assumes the largest number of monitors and the smallest quorum that are reported. */
   private static int needed(Collection<TimedVoterStatus> all, int listed) {
-    int voters = all.stream().mapToInt(h -> h.word().voters()).reduce(listed, Math::max);
-    int quorum = all.stream().mapToInt(h -> h.word().quorum()).min().orElse(1);
+    int voters = all.stream().mapToInt(reply -> reply.status().voters()).reduce(listed, Math::max);
+    int quorum = all.stream().mapToInt(reply -> reply.status().quorum()).min().orElse(1);
     return Math.max(1, voters - quorum + 1);
   }
 
   /**
-   * Whether the failover that this vote was for has ended without a new master: everybody was asked
-   * since, and nobody leads one or names another.
+   * Whether the failover for which this monitor voted has ended without a new master. It has if the
+   * election has timed out, or if all monitors were queried since the vote and none leads a
+   * failover or reports another master.
    */
-  private static boolean isOver(
+  private static boolean isElectionOver(
       TimedVoterStatus voter, Collection<TimedVoterStatus> all, int listed, long now) {
-    long votedBy = voter.votedBy();
-    boolean nobodyLeads =
+    long voteSeenAt = voter.voteSeenAt();
+    boolean noLeader =
         all.size() >= listed
-            && all.stream().allMatch(h -> h.word().master().equals(voter.word().master()))
-            && all.stream().allMatch(h -> h.askedAt() >= votedBy && !h.word().leads());
-    return nobodyLeads || now - votedBy >= VOTE_NANOS;
+            && all.stream()
+                .allMatch(reply -> reply.status().master().equals(voter.status().master()))
+            && all.stream()
+                .allMatch(reply -> reply.askedAt() >= voteSeenAt && !reply.status().leads());
+    return noLeader || now - voteSeenAt >= VOTE_NANOS;
   }
 }

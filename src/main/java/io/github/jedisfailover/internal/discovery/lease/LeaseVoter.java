@@ -4,20 +4,22 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** One voter that can be asked for its word. Used by one thread, but for {@link #close()}. */
+/** Queries one monitor for the lease. Only {@link #close()} may be called by a second thread. */
 @NullMarked
 public interface LeaseVoter extends AutoCloseable {
   /**
-   * @param master whose voters' last votes are of interest
-   * @return empty if it knows nothing of the group, or does not tell
-   * @throws redis.clients.jedis.exceptions.JedisException if it does not answer
+   * Returns the monitor's current status.
+   *
+   * @param master the master for whose failover the last vote is queried
+   * @return empty if the monitor does not know the group or rejects a query
+   * @throws redis.clients.jedis.exceptions.JedisException if the monitor does not respond
    */
   Optional<VoterStatus> ask(NodeAddress master);
 
-  /** Nobody will ask it for a while. */
+  /** Closes the connection. The next query opens a new one. */
   void release();
 
-  /** From any thread: ends a question under way, and lets no later one succeed. */
+  /** Aborts a query that is in flight, and makes all later ones fail. Thread-safe. */
   @Override
   void close();
 }

@@ -9,47 +9,47 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Combines what the voters promise for replicated writes. Pure. Any voter may lead the next
- * failover, so the highest number of copies counts, and an obstacle of one applies to all.
+ * Combines the monitors' guarantees for replicated writes. Pure. Any monitor may lead the next
+ * failover, so the highest {@code copies} applies, and an obstacle that one reports applies to all.
  *
- * <p>The promise depends on the voters' settings and not on their health. It therefore stays as it
- * was while no voter answers, or while a restarted voter has not heard the others yet.
+ * <p>The guarantee depends on the monitors' settings and not on their health. It therefore stays as
+ * it was while no monitor responds, or while a restarted monitor has not heard from the others.
  */
 @NullMarked
 public final class PromiseRule {
-  /** Before any voter has answered. */
-  static final WritePromise UNHEARD =
+  /** The result before any monitor has replied. */
+  static final WritePromise UNREPORTED =
       new WritePromise(0, "no monitor has reported its 'copies' setting yet");
 
-  /** Some voters have no {@code copies}, but the setting may be on its way to all of them. */
+  /** Some monitors have no {@code copies}, but an operator may be setting it on each in turn. */
   static final WritePromise INCOMPLETE =
       new WritePromise(0, "'copies' is not set on at least one monitor");
 
-  /** The obstacle that a voter of any release reports until it has heard a majority. */
+  /** The obstacle that a monitor of any release reports until it has heard from a majority. */
   private static final String STARTING = "most voters have not told yet what they count";
 
   private PromiseRule() {}
 
   /**
-   * The promise of the voter in this JVM, in words for its client.
+   * The embedded monitor's guarantee, with the obstacle worded for the client's messages.
    *
-   * @param own empty until the voter's view contains the group
+   * @param own empty until the monitor's view contains the group
    */
   public static WritePromise ofOwnVoter(Optional<WritePromise> own) {
-    WritePromise promise = own.orElse(UNHEARD);
+    WritePromise promise = own.orElse(UNREPORTED);
     return promise.obstacle().equals(STARTING)
         ? new WritePromise(
             promise.copies(), "most monitors have not reported their 'copies' setting yet")
         : promise;
   }
 
-  /** Whether an answer replaces the voter's previous one. */
-  static boolean isNews(VoterStatus word) {
-    return !word.promise().obstacle().equals(STARTING);
+  /** Whether a reply replaces the monitor's previous one. */
+  static boolean replacesPrevious(VoterStatus status) {
+    return !status.promise().obstacle().equals(STARTING);
   }
 
   /**
-   * @param all the last answer of each voter that was {@link #isNews news}
+   * @param all the last reply of each monitor that {@link #replacesPrevious} accepted
    */
   static WritePromise of(Collection<TimedVoterStatus> all) {
     List<WritePromise> promises = current(all).stream().map(VoterStatus::promise).toList();
@@ -57,21 +57,25 @@ public final class PromiseRule {
         .filter(p -> !p.holds())
         .findFirst()
         .or(() -> promises.stream().max(Comparator.comparingInt(WritePromise::copies)))
-        .orElse(UNHEARD);
+        .orElse(UNREPORTED);
   }
 
-  /** Whether some voter may promote a replica while others still acknowledge writes. */
+  /** Whether some monitor may promote a replica while others still acknowledge writes. */
   static boolean needsLease(Collection<TimedVoterStatus> all) {
     return all.isEmpty() || !current(all).stream().allMatch(VoterStatus::waitsForReplicas);
   }
 
-  /** A voter that has stopped answering while others still do may have been removed. */
+  /**
+   * Omits monitors that have stopped replying while others still do: they may have been removed.
+   */
   private static List<VoterStatus> current(Collection<TimedVoterStatus> all) {
     long newest = all.stream().mapToLong(TimedVoterStatus::askedAt).max().orElse(0);
     return all.stream()
         .filter(
-            h -> newest - h.askedAt() < TimeUnit.MILLISECONDS.toNanos(h.word().downAfterMillis()))
-        .map(TimedVoterStatus::word)
+            reply ->
+                newest - reply.askedAt()
+                    < TimeUnit.MILLISECONDS.toNanos(reply.status().downAfterMillis()))
+        .map(TimedVoterStatus::status)
         .toList();
   }
 }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.JedisClientConfig;
 
-/** A voter of another JVM, or a Redis Sentinel, over a connection that is kept while it is used. */
+/** Queries a monitor of another JVM, or a Redis Sentinel, over a connection for the lease alone. */
 @NullMarked
 public final class RemoteVoter implements LeaseVoter {
   private static final int TIMEOUT_MILLIS = 1_000;

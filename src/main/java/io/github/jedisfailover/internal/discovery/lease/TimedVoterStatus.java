@@ -2,27 +2,31 @@ package io.github.jedisfailover.internal.discovery.lease;
 
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One answer of a voter; times in nanoseconds of one clock. Pure.
+ * A monitor's reply with its times, which are nanoseconds of one clock. Pure.
  *
- * @param askedAt when the question was sent: what the voter says was true then or later
- * @param answeredAt when the answer was there
- * @param votedBy since when the voter is known to have given its last vote
+ * @param askedAt when the query was sent; the status was true at this time or later
+ * @param answeredAt when the reply arrived
+ * @param voteSeenAt when a reply first showed the monitor's last vote
  */
 @NullMarked
-record TimedVoterStatus(VoterStatus word, long askedAt, long answeredAt, long votedBy) {
+record TimedVoterStatus(VoterStatus status, long askedAt, long answeredAt, long voteSeenAt) {
   /**
-   * @param before the same voter's last answer; {@code null} if this is its first
+   * @param previous the same monitor's previous reply; {@code null} if this is its first
    */
   static TimedVoterStatus after(
-      TimedVoterStatus before, VoterStatus word, long askedAt, long answeredAt) {
-    boolean sameVote = before != null && before.word.votedEpoch() == word.votedEpoch();
-    return new TimedVoterStatus(word, askedAt, answeredAt, sameVote ? before.votedBy : answeredAt);
+      @Nullable TimedVoterStatus previous, VoterStatus status, long askedAt, long answeredAt) {
+    long voteSeenAt =
+        previous != null && previous.status.votedEpoch() == status.votedEpoch()
+            ? previous.voteSeenAt
+            : answeredAt;
+    return new TimedVoterStatus(status, askedAt, answeredAt, voteSeenAt);
   }
 
-  /** Before this time the voter cannot call its master down. */
-  long patienceEnds() {
-    return askedAt + TimeUnit.MILLISECONDS.toNanos(word.patienceMillis());
+  /** The earliest time at which the monitor can mark its master as down. */
+  long grantedUntil() {
+    return askedAt + TimeUnit.MILLISECONDS.toNanos(status.grantedMillis());
   }
 }

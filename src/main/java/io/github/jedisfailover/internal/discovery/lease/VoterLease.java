@@ -20,53 +20,54 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * The lease that voters grant, each without knowing of it. From the first question for it on all of
- * them are asked about four times within the silence after which they call a master down, each by a
- * thread of its own; once nobody has wanted to know for a minute, they are left in peace.
- * Thread-safe.
+ * Maintains the master's lease by polling the monitors, which keep no record of it. Polling starts
+ * when the lease is first checked, and pauses after a minute without a check. Each monitor is
+ * queried by a separate thread, about four times per {@code down-after-milliseconds}. Thread-safe.
  */
 @NullMarked
 public final class VoterLease implements MasterLease, AutoCloseable {
   private static final Log log = Log.of(VoterLease.class);
   private static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-  /** Calls come by the thousand: one of them is noted now and then. */
-  private static final long NOTED_NANOS = TimeUnit.SECONDS.toNanos(1);
+  /** The time of the last use is updated at most this often, because many calls check the lease. */
+  private static final long USE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private static final long FIRST_RETRY_MILLIS = 25;
   private static final int MAX_DOUBLINGS = 10;
   private static final long MAX_RETRY_MILLIS = 1_000;
-  private static final int ASKED_PER_PATIENCE = 4;
+  private static final int POLLS_PER_DOWN_AFTER = 4;
 
   private final List<LeaseVoter> voters;
   private final MonotonicClock clock;
   private final long origin;
   private final DaemonThreads threads;
-  private final AtomicBoolean begun = new AtomicBoolean();
+  private final AtomicBoolean started = new AtomicBoolean();
   private final ClosableGate gate = new ClosableGate();
-  private final Map<LeaseVoter, TimedVoterStatus> heard =
-      new HashMap<>(); // these five under the gate
-  private final Map<LeaseVoter, TimedVoterStatus> promised = new HashMap<>();
+
+  // The gate guards the next five fields.
+  private final Map<LeaseVoter, TimedVoterStatus> replies = new HashMap<>();
+  private final Map<LeaseVoter, TimedVoterStatus> promiseReplies = new HashMap<>();
   private TopologySnapshot newest = TopologySnapshot.UNKNOWN;
-  private NodeAddress master; // null between two of them
+  private @Nullable NodeAddress master; // null while there is none or the sink is switching
   private long switches;
 
-  /** The voters whose current answer has no {@code copies}. */
+  /** The monitors whose current reply has no {@code copies}. */
   private final Set<LeaseVoter> withoutCopies = ConcurrentHashMap.newKeySet();
 
   private volatile long usedAt = LeaseRule.NEVER;
   private volatile long until = LeaseRule.NEVER;
-  private volatile WritePromise promise = PromiseRule.UNHEARD;
+  private volatile WritePromise promise = PromiseRule.UNREPORTED;
   private volatile boolean neededForReplicated = true;
 
   /**
-   * Asks nobody yet.
+   * Starts no thread and opens no connection.
    *
-   * @param owner in thread names and logs
-   * @param voters all of the group
+   * @param owner the name in thread names and log lines
+   * @param voters all monitors of the group
    */
   public VoterLease(String owner, List<LeaseVoter> voters, MonotonicClock clock) {
     this.voters = List.copyOf(voters);
@@ -82,7 +83,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   @Override
   public long leftNanos() {
     long now = now();
-    if (now - usedAt >= NOTED_NANOS) {
+    if (now - usedAt >= USE_INTERVAL_NANOS) {
       use(now);
     }
     return until - now;
@@ -94,26 +95,29 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   }
 
   /**
-   * What the voters said last. They are asked for as long as {@link #leftNanos} is. {@link
-   * WritePromise#NONE} only if all of them say so: {@code copies} is set on one after the other.
+   * The guarantee that the monitors reported last. It is refreshed only while {@link #leftNanos} is
+   * being called. It is {@link WritePromise#NONE} only if all monitors report that, because {@code
+   * copies} is set on one monitor after the other.
    */
   public WritePromise promise() {
-    WritePromise now = promise;
+    WritePromise current = promise;
     boolean incomplete =
-        now.copies() == 0 && now.equals(WritePromise.NONE) && withoutCopies.size() < voters.size();
-    return incomplete ? PromiseRule.INCOMPLETE : now;
+        current.copies() == 0
+            && current.equals(WritePromise.NONE)
+            && withoutCopies.size() < voters.size();
+    return incomplete ? PromiseRule.INCOMPLETE : current;
   }
 
   private void use(long now) {
     boolean idle = !isUsed(now);
     usedAt = now;
-    if (begun.compareAndSet(false, true)) {
+    if (started.compareAndSet(false, true)) {
       for (int i = 0; i < voters.size(); i++) {
         LeaseVoter voter = voters.get(i);
-        threads.startSoon("lease-" + (i + 1), () -> follow(voter));
+        threads.startSoon("lease-" + (i + 1), () -> poll(voter));
       }
     } else if (idle) {
-      gate.change(() -> {}); // wakes those that wait for it
+      gate.change(() -> {}); // Wakes the polling threads.
     }
   }
 
@@ -122,18 +126,19 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   }
 
   /**
-   * Follows the master of the snapshots that pass. While a receiver changes over there is no lease:
-   * one that stands is always about the master that the receiver knows.
+   * Wraps the sink, so that the lease follows the master of its snapshots. There is no lease while
+   * the sink switches to another master. A valid lease therefore always applies to the master that
+   * the sink knows.
    */
   public Consumer<TopologySnapshot> before(Consumer<TopologySnapshot> sink) {
     return snapshot -> {
-      gate.change(() -> leave(snapshot));
+      gate.change(() -> dropOldMaster(snapshot));
       sink.accept(snapshot);
-      gate.change(() -> take(snapshot));
+      gate.change(() -> adoptMaster(snapshot));
     };
   }
 
-  private void leave(TopologySnapshot snapshot) {
+  private void dropOldMaster(TopologySnapshot snapshot) {
     if (snapshot.supersedes(newest)) {
       newest = snapshot;
       if (!Objects.equals(master, masterOf(snapshot))) {
@@ -143,39 +148,41 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     }
   }
 
-  private void take(TopologySnapshot snapshot) {
+  private void adoptMaster(TopologySnapshot snapshot) {
     if (snapshot == newest && master == null) {
       master = masterOf(snapshot);
       switches++;
-      weigh();
+      updateLease();
     }
   }
 
-  private static NodeAddress masterOf(TopologySnapshot snapshot) {
+  private static @Nullable NodeAddress masterOf(TopologySnapshot snapshot) {
     return snapshot.master().map(NodeView::address).orElse(null);
   }
 
-  private void weigh() {
+  private void updateLease() {
     if (master != null) {
-      until = LeaseRule.until(master, heard.values(), voters.size(), now());
+      until = LeaseRule.until(master, replies.values(), voters.size(), now());
     }
   }
 
   /**
-   * @param number of the switch that made it the master
+   * The master for which the monitors are polled.
+   *
+   * @param switchCount the value of {@code switches} when it became the master
    */
-  private record Subject(NodeAddress master, long number) {}
+  private record Target(NodeAddress master, long switchCount) {}
 
-  private void follow(LeaseVoter voter) {
+  private void poll(LeaseVoter voter) {
     int misses = 0;
     try {
-      Optional<Subject> subject = next(voter);
-      while (subject.isPresent()) {
-        long patience = ask(voter, subject.get().master());
+      Optional<Target> target = awaitTarget(voter);
+      while (target.isPresent()) {
+        long downAfter = ask(voter, target.get().master());
         misses = until > now() ? 0 : misses + 1;
-        long number = subject.get().number();
-        gate.await(() -> switches != number, pauseMillis(patience, misses));
-        subject = next(voter);
+        long switchCount = target.get().switchCount();
+        gate.await(() -> switches != switchCount, pauseMillis(downAfter, misses));
+        target = awaitTarget(voter);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -184,26 +191,31 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     }
   }
 
-  /** Waits until somebody wants to know of a master; empty once closed. */
-  private Optional<Subject> next(LeaseVoter voter) throws InterruptedException {
+  /** Blocks until there is a master and the lease is in use. Returns empty once closed. */
+  private Optional<Target> awaitTarget(LeaseVoter voter) throws InterruptedException {
     if (!isUsed(now())) {
       withoutCopies.remove(voter); // It may be reconfigured before it is asked again.
       voter.release();
     }
-    return gate.take(() -> master != null && isUsed(now()), () -> new Subject(master, switches));
+    return gate.take(
+        () -> master != null && isUsed(now()),
+        () -> new Target(Objects.requireNonNull(master), switches));
   }
 
-  /** Returns after how much silence this voter calls a master down, as far as it has told. */
-  private long ask(LeaseVoter voter, NodeAddress about) {
+  /** Queries the monitor. Returns its last known {@code down-after-milliseconds}, or 0. */
+  private long ask(LeaseVoter voter, NodeAddress currentMaster) {
     long askedAt = now();
     boolean noCopies = false;
     try {
-      Optional<VoterStatus> word = voter.ask(about);
+      Optional<VoterStatus> status = voter.ask(currentMaster);
       long answeredAt = now();
-      word.ifPresent(w -> gate.change(() -> note(voter, w, askedAt, answeredAt)));
-      noCopies = word.filter(w -> w.promise().equals(WritePromise.NONE)).isPresent();
+      status.ifPresent(s -> gate.change(() -> recordReply(voter, s, askedAt, answeredAt)));
+      noCopies = status.filter(s -> s.promise().equals(WritePromise.NONE)).isPresent();
     } catch (JedisException | IllegalArgumentException e) {
-      log.debug("[{}] cannot renew the lease with a monitor: {}", threads.owner(), e.getMessage());
+      log.debug(
+          "[{}] cannot renew the lease with a monitor: {}",
+          threads.owner(),
+          String.valueOf(e.getMessage()));
     }
     if (noCopies) {
       withoutCopies.add(voter);
@@ -211,22 +223,24 @@ public final class VoterLease implements MasterLease, AutoCloseable {
       withoutCopies.remove(voter);
     }
     return gate.call(
-        () -> heard.containsKey(voter) ? heard.get(voter).word().downAfterMillis() : 0);
+        () -> replies.containsKey(voter) ? replies.get(voter).status().downAfterMillis() : 0);
   }
 
-  private void note(LeaseVoter voter, VoterStatus word, long askedAt, long answeredAt) {
-    heard.put(voter, TimedVoterStatus.after(heard.get(voter), word, askedAt, answeredAt));
-    if (PromiseRule.isNews(word)) {
-      promised.put(voter, heard.get(voter));
-      neededForReplicated = PromiseRule.needsLease(promised.values());
-      promise = PromiseRule.of(promised.values());
+  private void recordReply(LeaseVoter voter, VoterStatus status, long askedAt, long answeredAt) {
+    replies.put(voter, TimedVoterStatus.after(replies.get(voter), status, askedAt, answeredAt));
+    if (PromiseRule.replacesPrevious(status)) {
+      promiseReplies.put(voter, replies.get(voter));
+      neededForReplicated = PromiseRule.needsLease(promiseReplies.values());
+      promise = PromiseRule.of(promiseReplies.values());
     }
-    weigh();
+    updateLease();
   }
 
-  /** Soon if there is no lease, as after a switch: not all voters hear of it at once. */
-  private static long pauseMillis(long patienceMillis, int misses) {
-    long period = patienceMillis / ASKED_PER_PATIENCE;
+  /**
+   * Retries soon while there is no lease, because monitors learn of a failover at different times.
+   */
+  private static long pauseMillis(long downAfterMillis, int misses) {
+    long period = downAfterMillis / POLLS_PER_DOWN_AFTER;
     long retry = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(misses, MAX_DOUBLINGS));
     return misses == 0 ? period : period == 0 ? retry : Math.min(period, retry);
   }

@@ -6,28 +6,28 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a voter says of a group at one moment, as far as it tells when another master can be
- * appointed; pure.
+ * The part of a monitor's state that determines when another master can be promoted. Pure.
  *
- * @param master whom it tells clients to use
- * @param flags of the master that it watches, in Sentinel's words
- * @param failover the state of the failover that it leads, in Sentinel's words; empty if none
- * @param silenceMillis for how long it has waited for that master's answer
- * @param downAfterMillis after how long it calls the master down
- * @param configEpoch of the election that made the master
- * @param votedEpoch of its last vote; 0 if it knows of none, {@link #VOTE_UNKNOWN} if it may have
- *     lost one
- * @param quorum how many voters must call the master down
- * @param voters how many it knows, itself included
- * @param promise of writes that replicas have confirmed; a Sentinel makes none
+ * @param master the address that the monitor gives to clients
+ * @param flags Sentinel's flags of the watched master
+ * @param failoverState Sentinel's state of the failover that the monitor leads; empty if it leads
+ *     none
+ * @param unansweredMillis how long the monitor has waited for the master's reply
+ * @param downAfterMillis the wait after which it marks the master as down
+ * @param configEpoch the epoch of the election that promoted the master
+ * @param votedEpoch the epoch of its last vote; 0 if it knows of none, {@link #VOTE_UNKNOWN} if it
+ *     may have lost one
+ * @param quorum how many monitors must mark the master as down
+ * @param voters how many monitors it knows, including itself
+ * @param promise its guarantee for writes that replicas have acknowledged; a Sentinel gives none
  * @param waitsForReplicas whether it promotes only after it has detached enough replicas
  */
 @NullMarked
 public record VoterStatus(
     NodeAddress master,
     List<String> flags,
-    String failover,
-    long silenceMillis,
+    String failoverState,
+    long unansweredMillis,
     long downAfterMillis,
     long configEpoch,
     long votedEpoch,
@@ -35,10 +35,10 @@ public record VoterStatus(
     int voters,
     WritePromise promise,
     boolean waitsForReplicas) {
-  /** The voter started without state. It may have elected a master that it no longer knows. */
+  /** The monitor started without state. It may have elected a master that it no longer knows. */
   public static final long VOTE_UNKNOWN = -1;
 
-  /** From here on it tells clients the new master, and the flags are still the old one's. */
+  /** In these states the leader reports the new master's address but the old master's flags. */
   private static final List<String> PROMOTED = List.of("reconf_slaves", "update_config");
 
   private static final List<String> DOWN = List.of("s_down", "o_down");
@@ -47,13 +47,13 @@ public record VoterStatus(
     flags = List.copyOf(flags);
   }
 
-  /** The same about another master. */
-  VoterStatus of(NodeAddress current) {
+  /** Returns this status with another master. */
+  VoterStatus withMaster(NodeAddress current) {
     return new VoterStatus(
         current,
         flags,
-        failover,
-        silenceMillis,
+        failoverState,
+        unansweredMillis,
         downAfterMillis,
         configEpoch,
         votedEpoch,
@@ -64,29 +64,29 @@ public record VoterStatus(
   }
 
   /**
-   * How long it cannot call its master down, from the moment of its word. It begins to wait for a
-   * new master when its failover has ended.
+   * For how long after this status the monitor cannot mark its master as down. A leader starts the
+   * timeout for a new master only when its failover has ended.
    */
-  long patienceMillis() {
+  long grantedMillis() {
     if (hasPromoted()) {
       return downAfterMillis;
     }
-    boolean against =
+    boolean grantsNothing =
         leads() || votedEpoch == VOTE_UNKNOWN || flags.stream().anyMatch(DOWN::contains);
-    return against ? 0 : Math.max(0, downAfterMillis - silenceMillis);
+    return grantsNothing ? 0 : Math.max(0, downAfterMillis - unansweredMillis);
   }
 
-  /** Whether it leads a failover that has not promoted anybody yet. */
+  /** Whether the monitor leads a failover that has not promoted a replica yet. */
   boolean leads() {
-    return !failover.isEmpty() && !hasPromoted();
+    return !failoverState.isEmpty() && !hasPromoted();
   }
 
-  /** Whether it leads a failover that can only go forward. */
+  /** Whether the monitor leads a failover that has promoted a replica and cannot be aborted. */
   boolean hasPromoted() {
-    return PROMOTED.contains(failover);
+    return PROMOTED.contains(failoverState);
   }
 
-  /** Whether it has voted since its master was elected: whoever got that vote may still lead. */
+  /** Whether the monitor has voted since its master was promoted, so a failover may be running. */
   boolean hasVotedSince() {
     return votedEpoch > configEpoch;
   }

@@ -12,31 +12,34 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** What follows from the votes of an election, before anybody tells its outcome; pure. */
+/** Predicts the result of an election from the monitors' votes, before they announce it. Pure. */
 @NullMarked
 final class ElectionRule {
   private ElectionRule() {}
 
   /**
-   * The epoch in which most of all voters have elected one leader; empty if there is none later
-   * than the one believed in.
+   * The epoch in which a majority of all monitors has elected one leader; empty if there is no such
+   * epoch after the known one.
    *
-   * @param votes the last one of each voter that told it
+   * @param votes the last vote of each monitor that has reported it
    */
-  static Optional<Long> elected(List<LastVote> votes, long believed, int voters) {
+  static Optional<Long> elected(List<LastVote> votes, long knownEpoch, int voters) {
     return votes.stream()
-        .filter(vote -> vote.isForSomebody() && vote.epoch() > believed)
+        .filter(vote -> vote.hasLeader() && vote.epoch() > knownEpoch)
         .filter(vote -> Collections.frequency(votes, vote) >= ObserverRule.majority(voters))
         .map(LastVote::epoch)
         .max(Comparator.naturalOrder());
   }
 
-  /** The replicas that copied the master when they were last asked about. */
-  static List<NodeAddress> copies(Belief before) {
+  /** The replicas that were replicating from the master according to the last report. */
+  static List<NodeAddress> linkedReplicas(Belief before) {
     return before.replicas().stream().filter(NodeView::fitForReads).map(NodeView::address).toList();
   }
 
-  /** What the voters will tell: the others copy the new master once the leader has told them to. */
+  /**
+   * The topology that the monitors will announce. The other replicas serve no reads until the
+   * leader has reconfigured them.
+   */
   static Belief outcome(Belief before, long epoch, NodeAddress promoted) {
     List<NodeView> others =
         before.replicas().stream()

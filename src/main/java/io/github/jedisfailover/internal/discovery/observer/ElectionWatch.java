@@ -22,47 +22,49 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
- * Follows an election to the node that it promotes. Redis Sentinels tell of a new master up to two
- * seconds after it leads, since they look at its role once a second. So when one of them calls the
- * master down and it does not answer here either, they are asked for their votes, and once most of
- * them have elected a leader, the replicas are asked until one of them leads. Monitors of ours tell
- * at once, and of the new master's process too: they are waited for. Thread-safe.
+ * Detects the replica that Redis Sentinels promote before they announce it. Sentinels announce a
+ * new master up to two seconds late, because they check its role once a second. Thread-safe.
+ *
+ * <p>If a Sentinel marks the master as down and this client cannot reach it either, the Sentinels
+ * are polled for their votes. Once a majority has elected a leader, the replicas are polled until
+ * one of them is a master. This library's monitors are not polled, because they announce the new
+ * master and its run ID at once.
  */
 @NullMarked
 final class ElectionWatch implements VoterEvents.Watcher {
-  /** From the first voter that calls the master down to the election. */
+  /** The longest wait for an election after a monitor has marked the master as down. */
   private static final long ELECTION_MILLIS = 3_000;
 
-  private static final long ELECTION_PACE_MILLIS = 100;
+  private static final long ELECTION_POLL_MILLIS = 100;
 
-  /** From the election to the promotion, which takes a few turns of the leader's timer. */
+  /** The longest wait for the promotion, which takes a few ticks of the leader's timer. */
   private static final long PROMOTION_MILLIS = 2_000;
 
-  private static final long PROMOTION_PACE_MILLIS = 20;
+  private static final long PROMOTION_POLL_MILLIS = 20;
 
-  private final MasterVerification pursuit;
-  private final SuccessorCheck succession;
+  private final MasterVerification verification;
+  private final SuccessorCheck successorCheck;
   private final List<NodeAddress> voters;
   private final VoterAccess access;
   private final JedisClientConfig nodeLogin;
   private final DaemonThreads threads;
   private final MonotonicClock clock;
-  private final AtomicBoolean runs = new AtomicBoolean();
-  private volatile long troubleAt;
+  private final AtomicBoolean running = new AtomicBoolean();
+  private volatile long downEventAt;
 
   /**
-   * @param pursuit hears all events too
+   * @param verification also receives all events
    */
   ElectionWatch(
-      MasterVerification pursuit,
-      SuccessorCheck succession,
+      MasterVerification verification,
+      SuccessorCheck successorCheck,
       List<NodeAddress> voters,
       VoterAccess access,
       JedisClientConfig nodeLogin,
       DaemonThreads threads,
       MonotonicClock clock) {
-    this.pursuit = pursuit;
-    this.succession = succession;
+    this.verification = verification;
+    this.successorCheck = successorCheck;
     this.voters = voters;
     this.access = access;
     this.nodeLogin = nodeLogin;
@@ -72,122 +74,124 @@ final class ElectionWatch implements VoterEvents.Watcher {
 
   @Override
   public void listening() {
-    pursuit.listening();
+    verification.listening();
   }
 
   @Override
   public void heard(VoterEvent event, VoterSubscription voter) {
-    if (event.trouble() && pursuit.holding().current().filter(this::isOpen).isPresent()) {
-      troubleAt = clock.millis();
-      if (runs.compareAndSet(false, true)) {
+    if (event.trouble()
+        && verification.holding().current().filter(this::isPredictable).isPresent()) {
+      downEventAt = clock.millis();
+      if (running.compareAndSet(false, true)) {
         threads.startSoon("election", this::followAll);
       }
     }
-    pursuit.heard(event, voter);
+    verification.heard(event, voter);
   }
 
   private void followAll() {
     long seen;
     do {
-      seen = troubleAt;
+      seen = downEventAt;
       try {
-        pursuit.holding().current().filter(this::isOpen).ifPresent(this::follow);
+        verification.holding().current().filter(this::isPredictable).ifPresent(this::follow);
       } finally {
-        runs.set(false);
+        running.set(false);
       }
-    } while (troubleAt != seen && runs.compareAndSet(false, true));
+    } while (downEventAt != seen && running.compareAndSet(false, true));
   }
 
-  /** Whether the master that is known could be replaced by a node that nobody has to judge. */
-  private boolean isOpen(Finding known) {
-    return pursuit.holding().isVerified(known.master()) && !known.belief().process().judged();
+  /** Whether the known master is still in use, and its monitors do not check a master's run ID. */
+  private boolean isPredictable(Finding known) {
+    return verification.holding().isVerified(known.master()) && !known.belief().process().judged();
   }
 
   private void follow(Finding known) {
-    if (succession.isGone(known.master())) {
+    if (successorCheck.isGone(known.master())) {
       Optional<Long> epoch = awaitElection(known);
       epoch
           .flatMap(elected -> awaitPromotion(known).map(next -> known.outcome(elected, next)))
-          .ifPresent(pursuit::foresee);
+          .ifPresent(verification::foresee);
     }
   }
 
-  /** Empty if there is none, or nobody wins it. */
+  /** Returns the epoch of the election; empty if there is none or it has no winner. */
   private Optional<Long> awaitElection(Finding known) {
-    List<PolledServer<Optional<LastVote>>> talks =
+    List<PolledServer<Optional<LastVote>>> servers =
         voters.stream()
             .map(v -> new PolledServer<>(v, access.login(), c -> vote(c, known.master())))
             .toList();
     try {
       return await(
-          () -> elected(talks, known),
+          () -> elected(servers, known),
           known,
-          () -> troubleAt + ELECTION_MILLIS,
-          ELECTION_PACE_MILLIS);
+          () -> downEventAt + ELECTION_MILLIS,
+          ELECTION_POLL_MILLIS);
     } finally {
-      talks.forEach(PolledServer::close);
+      servers.forEach(PolledServer::close);
     }
   }
 
   private static Optional<LastVote> vote(Connection voter, NodeAddress master) {
-    LastVote.ask(voter, master);
+    LastVote.send(voter, master);
     return LastVote.of(voter.getOne());
   }
 
-  /** Stops at a majority: one that does not answer takes its time. */
-  private Optional<Long> elected(List<PolledServer<Optional<LastVote>>> talks, Finding known) {
+  /** Stops at a majority, because each unreachable monitor costs a timeout. */
+  private Optional<Long> elected(List<PolledServer<Optional<LastVote>>> servers, Finding known) {
     List<LastVote> votes = new ArrayList<>();
     Optional<Long> epoch = Optional.empty();
-    for (int i = 0; i < talks.size() && epoch.isEmpty(); i++) {
-      talks.get(i).ask().flatMap(vote -> vote).ifPresent(votes::add);
+    for (int i = 0; i < servers.size() && epoch.isEmpty(); i++) {
+      servers.get(i).ask().flatMap(vote -> vote).ifPresent(votes::add);
       epoch = ElectionRule.elected(votes, known.belief().configEpoch(), voters.size());
     }
     return epoch;
   }
 
   private Optional<NodeAddress> awaitPromotion(Finding known) {
-    List<PolledServer<String>> talks =
+    List<PolledServer<String>> servers =
         known.belief().replicas().stream()
             .map(replica -> new PolledServer<>(replica.address(), nodeLogin, RoleQuery::of))
             .toList();
-    Set<NodeAddress> copies = new HashSet<>(ElectionRule.copies(known.belief()));
+    Set<NodeAddress> replicas = new HashSet<>(ElectionRule.linkedReplicas(known.belief()));
     long end = clock.millis() + PROMOTION_MILLIS;
     try {
-      return await(() -> leader(talks, copies), known, () -> end, PROMOTION_PACE_MILLIS);
+      return await(() -> promoted(servers, replicas), known, () -> end, PROMOTION_POLL_MILLIS);
     } finally {
-      talks.forEach(PolledServer::close);
+      servers.forEach(PolledServer::close);
     }
   }
 
   /**
-   * Empty if none of them says that it leads, or several do.
+   * Returns the replica that has become a master; empty if none has or several have.
    *
-   * @param copies known to have copied the master; any other one that leads may do so for long
+   * @param replicas the nodes that were seen as replicas; any other node may have been a master for
+   *     a long time
    */
-  private static Optional<NodeAddress> leader(
-      List<PolledServer<String>> talks, Set<NodeAddress> copies) {
-    List<NodeAddress> leaders = new ArrayList<>();
-    for (PolledServer<String> node : talks) {
+  private static Optional<NodeAddress> promoted(
+      List<PolledServer<String>> servers, Set<NodeAddress> replicas) {
+    List<NodeAddress> masters = new ArrayList<>();
+    for (PolledServer<String> node : servers) {
       String role = node.ask().orElse("");
-      if (role.equals("master") && copies.contains(node.address())) {
-        leaders.add(node.address());
+      if (role.equals("master") && replicas.contains(node.address())) {
+        masters.add(node.address());
       } else if (role.equals("slave")) {
-        copies.add(node.address());
+        replicas.add(node.address());
       }
     }
-    return leaders.size() == 1 ? Optional.of(leaders.get(0)) : Optional.empty();
+    return masters.size() == 1 ? Optional.of(masters.get(0)) : Optional.empty();
   }
 
-  /** Asks until there is an answer, the time is over, or the voters have told another master. */
+  /** Polls until there is a result, the time is over, or the monitors announce another master. */
   private <T> Optional<T> await(
-      Supplier<Optional<T>> question, Finding known, Supplier<Long> end, long paceMillis) {
-    Optional<T> answer = question.get();
-    while (answer.isEmpty()
+      Supplier<Optional<T>> query, Finding known, Supplier<Long> end, long pollMillis) {
+    Optional<T> result = query.get();
+    while (result.isEmpty()
         && clock.millis() < end.get()
-        && isOpen(known)
-        && DaemonThreads.pause(paceMillis)) {
-      answer = question.get();
+        && isPredictable(known)
+        && DaemonThreads.pause(pollMillis)) {
+      result = query.get();
     }
-    return answer;
+    return result;
   }
 }

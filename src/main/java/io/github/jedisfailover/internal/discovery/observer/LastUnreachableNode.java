@@ -3,17 +3,20 @@ package io.github.jedisfailover.internal.discovery.observer;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Which node did not answer last, and why; for people. Thread-safe. */
+/** Remembers the last node that did not respond, and why, for messages. Thread-safe. */
 @NullMarked
 final class LastUnreachableNode {
-  /** While callers wait it is asked more often. */
+  /**
+   * An older failure is ignored. While calls wait for a node, it is queried more often than this.
+   */
   private static final long FRESH_MILLIS = 5_000;
 
   private final MonotonicClock clock;
-  private volatile Silence last;
+  private volatile @Nullable Failure last;
 
-  private record Silence(NodeAddress node, String reason, long atMillis) {}
+  private record Failure(NodeAddress node, String reason, long atMillis) {}
 
   LastUnreachableNode(MonotonicClock clock) {
     this.clock = clock;
@@ -22,16 +25,18 @@ final class LastUnreachableNode {
   /**
    * @param reason empty if it is not known
    */
-  void of(NodeAddress node, String reason) {
-    last = new Silence(node, reason, clock.millis());
+  void remember(NodeAddress node, String reason) {
+    last = new Failure(node, reason, clock.millis());
   }
 
-  /** In words that follow the node's address; empty if it was not silent just now. */
-  String told(NodeAddress node) {
-    Silence now = last;
-    if (now == null || !now.node().equals(node) || clock.millis() - now.atMillis() > FRESH_MILLIS) {
+  /** A text that follows the node's address in a message; empty unless it has failed recently. */
+  String describe(NodeAddress node) {
+    Failure failure = last;
+    if (failure == null
+        || !failure.node().equals(node)
+        || clock.millis() - failure.atMillis() > FRESH_MILLIS) {
       return "";
     }
-    return "does not answer" + (now.reason().isEmpty() ? "" : " (" + now.reason() + ")");
+    return "does not answer" + (failure.reason().isEmpty() ? "" : " (" + failure.reason() + ")");
   }
 }

@@ -113,7 +113,7 @@ public final class ObserverSource implements SwitchoverSource {
 
   @Override
   public String trouble(NodeAddress master) {
-    return silence.told(master);
+    return silence.describe(master);
   }
 
   @Override

@@ -38,7 +38,7 @@ final class RoleCheck {
       if (LateLogin.isAwaited(user, e)) {
         return Role.MASTER; // the voters know
       }
-      silence.of(node, Connections.reason(e, user));
+      silence.remember(node, Connections.reason(e, user));
       return Role.UNREACHABLE;
     }
   }

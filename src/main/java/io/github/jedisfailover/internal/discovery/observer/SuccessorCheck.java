@@ -56,7 +56,7 @@ final class SuccessorCheck {
   /** Shortly after a switch the list of replicas is outdated, but the master's history is known. */
   private boolean wasReplicaOf(Belief before, NodeAddress heir, String formerHistory) {
     return !formerHistory.isEmpty()
-        && (ElectionRule.copies(before).contains(heir)
+        && (ElectionRule.linkedReplicas(before).contains(heir)
             || new Heir(before.master(), formerHistory).equals(last));
   }
 
@@ -74,8 +74,8 @@ final class SuccessorCheck {
   }
 
   private void noteSilence(NodeAddress old) {
-    if (silence.told(old).isEmpty()) {
-      silence.of(old, "");
+    if (silence.describe(old).isEmpty()) {
+      silence.remember(old, "");
     }
   }
 

@@ -27,8 +27,8 @@ public final class DatabaseCheck {
     }
     LinkConfig link =
         new LinkConfig(config.clientConfig(), config.clientName(), TIMEOUT_MILLIS, TIMEOUT_MILLIS);
-    try (BriefTalks talks = new BriefTalks(link)) {
-      talks.ask(master, c -> Connections.ask(c, Command.SELECT, Integer.toString(database)));
+    try (BriefTalks connections = new BriefTalks(link)) {
+      connections.ask(master, c -> Connections.ask(c, Command.SELECT, Integer.toString(database)));
       return Optional.empty();
     } catch (JedisException e) {
       return Optional.of(e);

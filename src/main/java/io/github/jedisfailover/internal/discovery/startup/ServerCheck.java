@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol.Command;
@@ -30,7 +31,7 @@ final class ServerCheck implements AutoCloseable {
 
   private final JedisClientConfig login;
   private final Predicate<Throwable> permanent;
-  private final BriefTalks talks;
+  private final BriefTalks connections;
   private volatile boolean closed;
 
   /**
@@ -39,7 +40,8 @@ final class ServerCheck implements AutoCloseable {
   ServerCheck(JedisClientConfig login, String client, Predicate<Throwable> permanent) {
     this.login = login;
     this.permanent = permanent;
-    this.talks = new BriefTalks(new LinkConfig(login, client, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
+    this.connections =
+        new BriefTalks(new LinkConfig(login, client, TIMEOUT_MILLIS, TIMEOUT_MILLIS));
   }
 
   /** Empty unless the client uses TLS and the server does not. Faster than a failing handshake. */
@@ -60,16 +62,16 @@ final class ServerCheck implements AutoCloseable {
   }
 
   /**
-   * @param trouble why a master cannot be used; empty if that is not known
+   * @param masterProblem why a master cannot be used; empty if that is not known
    */
   ServerDiagnosis monitor(
-      NodeAddress monitor, String masterName, Function<NodeAddress, String> trouble) {
-    return check(monitor, connection -> monitor(monitor, connection, masterName, trouble));
+      NodeAddress monitor, String masterName, Function<NodeAddress, String> masterProblem) {
+    return check(monitor, connection -> monitor(monitor, connection, masterName, masterProblem));
   }
 
   private ServerDiagnosis check(NodeAddress server, Function<Connection, ServerDiagnosis> query) {
     try {
-      return talks.ask(server, query);
+      return connections.ask(server, query);
     } catch (JedisException e) {
       return failed(server, e);
     }
@@ -101,7 +103,7 @@ final class ServerCheck implements AutoCloseable {
   }
 
   private static ServerDiagnosis rejected(
-      NodeAddress server, String text, String advice, JedisException failure) {
+      NodeAddress server, String text, String advice, @Nullable JedisException failure) {
     return new ServerDiagnosis(server, State.REJECTED, text, advice, failure, Set.of());
   }
 
@@ -125,7 +127,7 @@ final class ServerCheck implements AutoCloseable {
       NodeAddress monitor,
       Connection connection,
       String masterName,
-      Function<NodeAddress, String> trouble) {
+      Function<NodeAddress, String> masterProblem) {
     Object reply = SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS);
     if (reply instanceof JedisDataException error) {
       if (!String.valueOf(error.getMessage()).startsWith("ERR unknown command")) {
@@ -135,7 +137,7 @@ final class ServerCheck implements AutoCloseable {
     }
     if (reply instanceof List<?> pair && pair.size() == 2) {
       String master = Connections.text(pair.get(0)) + ":" + Connections.text(pair.get(1));
-      String why = SentinelQueries.address(reply).map(trouble).orElse("");
+      String why = SentinelQueries.address(reply).map(masterProblem).orElse("");
       String text = "reports the master " + master + (why.isEmpty() ? "" : ", which " + why);
       return new ServerDiagnosis(monitor, State.MASTER, text);
     }
@@ -165,6 +167,6 @@ final class ServerCheck implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
-    talks.close();
+    connections.close();
   }
 }

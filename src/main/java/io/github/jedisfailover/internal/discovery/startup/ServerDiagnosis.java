@@ -3,10 +3,11 @@ package io.github.jedisfailover.internal.discovery.startup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * What a starting client has found out about one node or monitor.
+ * The result of a starting client's check of one node or monitor.
  *
  * @param text follows the server's address in a message
  * @param advice a sentence with the next step; empty if there is none
@@ -19,7 +20,7 @@ record ServerDiagnosis(
     State state,
     String text,
     String advice,
-    JedisException failure,
+    @Nullable JedisException failure,
     Set<String> identities) {
 
   enum State {

@@ -29,7 +29,7 @@ public final class StartupChecks implements AutoCloseable {
 
   private final FailoverConfig config;
   private final RemoteMonitors remote;
-  private final Function<NodeAddress, String> trouble;
+  private final Function<NodeAddress, String> masterProblem;
   private final ServerCheck nodeCheck;
   private final ServerCheck monitorCheck;
   private final Map<NodeAddress, ServerDiagnosis> nodes = new ConcurrentHashMap<>();
@@ -46,8 +46,9 @@ public final class StartupChecks implements AutoCloseable {
       TopologySource source,
       BiPredicate<Throwable, JedisClientConfig> permanent) {
     this.config = config;
-    this.remote = source instanceof BuiltInSource ours ? ours.monitors() : RemoteMonitors.NONE;
-    this.trouble = source instanceof BuiltInSource ours ? ours::trouble : master -> "";
+    this.remote =
+        source instanceof BuiltInSource builtIn ? builtIn.monitors() : RemoteMonitors.NONE;
+    this.masterProblem = source instanceof BuiltInSource builtIn ? builtIn::trouble : master -> "";
     this.nodeCheck = check(config.clientConfig(), config.clientName(), permanent);
     this.monitorCheck = check(remote.login(), "observer", permanent);
   }
@@ -65,7 +66,7 @@ public final class StartupChecks implements AutoCloseable {
   /** Starts the checks, which run until this object is closed. */
   public void start(DaemonThreads threads) {
     Function<NodeAddress, ServerDiagnosis> ofMonitor =
-        monitor -> monitorCheck.monitor(monitor, config.masterName(), trouble);
+        monitor -> monitorCheck.monitor(monitor, config.masterName(), masterProblem);
     for (NodeAddress node : config.nodes()) {
       threads.start("check-" + node, () -> watch(node, nodeCheck, nodeCheck::node, nodes));
     }
@@ -94,7 +95,7 @@ public final class StartupChecks implements AutoCloseable {
     }
   }
 
-  /** What the latest checks have found. */
+  /** The results of the latest checks. */
   public StartupDiagnosis diagnosis() {
     return new StartupDiagnosis(
         remote, latest(remote.addresses(), monitors), latest(config.nodes(), nodes));

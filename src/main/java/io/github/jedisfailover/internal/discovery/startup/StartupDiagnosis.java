@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -141,7 +142,7 @@ public final class StartupDiagnosis {
   }
 
   /** The first exception of a node, or else of a monitor; {@code null} if there was none. */
-  public JedisException cause() {
+  public @Nullable JedisException cause() {
     return Stream.concat(nodes.stream(), monitors.stream())
         .map(ServerDiagnosis::failure)
         .filter(Objects::nonNull)

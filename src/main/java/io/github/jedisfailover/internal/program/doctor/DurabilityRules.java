@@ -4,21 +4,21 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Where monitors count copies: what a confirmed write would not survive. Whether enough replicas
- * follow now the monitors tell themselves.
+ * Finds the failures that an acknowledged write would not survive although {@code copies} is set.
+ * The monitors themselves report whether enough replicas are connected.
  */
 @NullMarked
 final class DurabilityRules {
   private DurabilityRules() {}
 
   static Stream<Finding> of(Facts facts) {
-    boolean counted = facts.monitors().stream().anyMatch(m -> m.copies() > 0);
-    return counted
-        ? Stream.of(uncounted(facts), inMemory(facts), startRole(facts)).flatMap(s -> s)
+    boolean copiesSet = facts.monitors().stream().anyMatch(m -> m.copies() > 0);
+    return copiesSet
+        ? Stream.of(copiesUnset(facts), inMemory(facts), startRole(facts)).flatMap(s -> s)
         : Stream.empty();
   }
 
-  private static Stream<Finding> uncounted(Facts facts) {
+  private static Stream<Finding> copiesUnset(Facts facts) {
     return Finding.ifAny(
         facts.monitors().stream()
             .filter(m -> m.knowsGroup() && m.copies() == 0)
@@ -27,7 +27,7 @@ final class DurabilityRules {
         Rule.COPIES_UNCOUNTED,
         "The setting copies is 0 here but not on other monitors. A monitor without"
             + " it may promote a replica that lacks acknowledged writes.",
-        "Set the same copies on all monitors, and remove Redis Sentinels from the" + " group.");
+        "Set the same copies on all monitors, and remove Redis Sentinels from the group.");
   }
 
   private static Stream<Finding> inMemory(Facts facts) {
@@ -42,7 +42,7 @@ final class DurabilityRules {
   }
 
   private static boolean isNot(NodeFacts node, String setting, String value) {
-    return node.setting(setting).filter(told -> !told.equals(value)).isPresent();
+    return node.setting(setting).filter(actual -> !actual.equals(value)).isPresent();
   }
 
   private static Stream<Finding> startRole(Facts facts) {

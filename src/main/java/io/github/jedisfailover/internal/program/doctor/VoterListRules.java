@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** Monitors that count each other differently. */
+/** Finds monitors whose lists of monitors differ so much that each can form its own majority. */
 @NullMarked
 final class VoterListRules {
   private VoterListRules() {}
@@ -24,7 +24,7 @@ final class VoterListRules {
     return Stream.empty();
   }
 
-  /** Whether there are enough voters for a majority of each list that have nobody in common. */
+  /** Whether the two lists allow majorities that have no monitor in common. */
   private static boolean twoMajorities(Set<String> one, Set<String> other) {
     Set<String> all = new TreeSet<>(one);
     all.addAll(other);
@@ -41,7 +41,7 @@ final class VoterListRules {
     return list;
   }
 
-  /** As the others call it, who may know another address of it than we do. */
+  /** The monitor's address as its peers know it, which may differ from the one that was queried. */
   private static String nameOf(MonitorFacts monitor, Facts facts) {
     return facts.watching().stream()
         .flatMap(m -> m.peers().stream())

@@ -21,8 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The process as the host of its monitor: it runs scripts, its settings change while it runs, and
- * it can be told to crash. Keeps the settings for whoever connects.
+ * Connects the monitor to the standalone process: it stores the state, writes the log, runs scripts
+ * and simulates crashes. It also keeps the current settings, which can change at run time, for new
+ * connections.
  */
 @NullMarked
 final class ProcessHost implements MonitorHost {
@@ -35,10 +36,10 @@ final class ProcessHost implements MonitorHost {
   private final HostLookups lookups;
   private final Map<String, MasterSettings> masters = new ConcurrentHashMap<>();
   private volatile GlobalSettings global = GlobalSettings.DEFAULT;
-  private volatile Optional<String> refused = Optional.empty();
+  private volatile Optional<String> storeFailure = Optional.empty();
 
   /**
-   * @param password what clients of this process need; empty if they need none
+   * @param password the password that this process requires of its clients; empty if there is none
    */
   ProcessHost(
       SentinelHost process,
@@ -66,15 +67,16 @@ final class ProcessHost implements MonitorHost {
     return global;
   }
 
-  /** Of the nodes of this master. */
+  /** The credentials for the nodes of this group. */
   private Login login(String master) {
     MasterSettings settings = masters.get(master);
     return settings == null ? Login.NONE : settings.login();
   }
 
   /**
-   * As the nodes of this master call a command; Sentinel says the same names to its peers. Where no
-   * group is named, the command keeps its own name as long as one group knows it by that.
+   * The command's name after the group's {@code rename-command} settings. Sentinel uses the same
+   * names for its peers. Without a known group, the original name is used if any group still uses
+   * it.
    */
   private String commandName(String command, String master) {
     MasterSettings settings = masters.get(master);
@@ -97,13 +99,15 @@ final class ProcessHost implements MonitorHost {
         : LinkAccess.ofSentinel(this::peerLogin, this::commandName, outlet);
   }
 
-  /** As Sentinel: what peers ask for is set, or else the same as what we ask for ourselves. */
+  /**
+   * As in Sentinel, peers get {@code sentinel-pass} if it is set, or else this process' password.
+   */
   private Login peerLogin() {
-    Login set = global.login();
-    return set.password().isEmpty() ? new Login("", password) : set;
+    Login configured = global.login();
+    return configured.password().isEmpty() ? new Login("", password) : configured;
   }
 
-  /** Of a peer, which serves all masters: the shortest of theirs. */
+  /** A link to a peer serves all groups, so it uses the shortest of their times. */
   @Override
   public long downAfterMillis(Target target) {
     MasterSettings settings =
@@ -117,19 +121,19 @@ final class ProcessHost implements MonitorHost {
   public void store(PersistentState state) throws IOException {
     try {
       store.save(state);
-      refused = Optional.empty();
+      storeFailure = Optional.empty();
     } catch (IOException e) {
-      refused = Optional.of(String.valueOf(e.getMessage()));
+      storeFailure = Optional.of(String.valueOf(e.getMessage()));
       throw e;
     }
   }
 
   /** Why the last state could not be stored; empty if it was. */
   Optional<String> diskTrouble() {
-    return refused;
+    return storeFailure;
   }
 
-  /** As a line of Sentinel's log. */
+  /** Logs the event in Sentinel's format. */
   @Override
   public void report(CoreAction.Report report) {
     process.log(report.level(), report.name() + " " + report.payload());
@@ -140,7 +144,7 @@ final class ProcessHost implements MonitorHost {
     process.log(note.level(), note.text());
   }
 
-  /** A process has no clients that follow it from inside. */
+  /** Does nothing, because a standalone process has no client in its JVM. */
   @Override
   public void publish(CoreAction.PublishTopology topology) {}
 

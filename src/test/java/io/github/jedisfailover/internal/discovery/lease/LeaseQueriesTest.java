@@ -40,7 +40,7 @@ class LeaseQueriesTest {
   }
 
   private static Optional<VoterStatus> word(Object master, Object vote) {
-    return LeaseQueries.word(List.of(master, vote));
+    return LeaseQueries.status(List.of(master, vote));
   }
 
   @Test
@@ -64,9 +64,9 @@ class LeaseQueriesTest {
   @Test
   void withoutAConnectionItCountsFromTheLastAnswer() {
     assertThat(word(master("master,disconnected", "0", "431"), NO_VOTE).orElseThrow())
-        .returns(431L, VoterStatus::silenceMillis);
+        .returns(431L, VoterStatus::unansweredMillis);
     assertThat(word(master("master", "20", "431"), NO_VOTE).orElseThrow())
-        .returns(20L, VoterStatus::silenceMillis);
+        .returns(20L, VoterStatus::unansweredMillis);
   }
 
   @Test
@@ -88,9 +88,9 @@ class LeaseQueriesTest {
   @Test
   void aVoterWithoutStateGrantsNoLease() {
     var fields = master("master", "0", "431");
-    assertThat(word(fields, NO_VOTE).orElseThrow().patienceMillis()).isPositive();
+    assertThat(word(fields, NO_VOTE).orElseThrow().grantedMillis()).isPositive();
 
     fields.addAll(List.of("state-missing", "1"));
-    assertThat(word(fields, NO_VOTE).orElseThrow().patienceMillis()).isZero();
+    assertThat(word(fields, NO_VOTE).orElseThrow().grantedMillis()).isZero();
   }
 }

@@ -135,7 +135,7 @@ class LeaseRuleTest {
     TimedVoterStatus again =
         TimedVoterStatus.after(heard(voted, 300), voted, nanos(500), nanos(510));
     TimedVoterStatus promoted =
-        heard(word("s_down,master", "reconf_slaves", 5_000, 6).of(OTHER), 320);
+        heard(word("s_down,master", "reconf_slaves", 5_000, 6).withMaster(OTHER), 320);
     assertThat(until(600, again, heard(well(), 320), promoted)).isNegative();
     assertThat(until(600, again, heard(well(), 320), heard(names(OTHER), 320))).isNegative();
   }

@@ -48,7 +48,7 @@ class PromiseRuleTest {
   void aVoterThatStoppedAnsweringWhileOthersAnswerDoesNotCount() {
     assertThat(promise(says(0, "removed"), says(DOWN_AFTER, 1, "", true)))
         .matches(WritePromise::holds);
-    assertThat(promise()).isEqualTo(PromiseRule.UNHEARD);
+    assertThat(promise()).isEqualTo(PromiseRule.UNREPORTED);
   }
 
   @Test

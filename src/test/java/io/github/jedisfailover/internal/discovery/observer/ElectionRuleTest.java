@@ -53,7 +53,7 @@ class ElectionRuleTest {
                 NodeView.replica(NEXT),
                 NodeView.replica(OTHER),
                 new NodeView(DETACHED, NodeRole.REPLICA, true, false, false)));
-    assertThat(ElectionRule.copies(before)).containsExactly(NEXT, OTHER);
+    assertThat(ElectionRule.linkedReplicas(before)).containsExactly(NEXT, OTHER);
     assertThat(ElectionRule.outcome(before, 6, NEXT).nodes(true))
         .containsExactly(
             NodeView.master(NEXT),

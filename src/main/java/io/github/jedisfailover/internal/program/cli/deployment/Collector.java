@@ -98,7 +98,7 @@ public final class Collector implements AutoCloseable {
   private Map<NodeAddress, MonitorFacts> monitors() {
     Map<NodeAddress, MonitorFacts> answers = rounds(target.monitors(), this::monitor, this::peers);
     Optional<String> only =
-        target.groupNamed() ? Optional.empty() : GroupChoice.instead(answers.values());
+        target.groupNamed() ? Optional.empty() : GroupChoice.insteadOfDefault(answers.values());
     if (only.isEmpty()) {
       return answers;
     }

@@ -9,18 +9,18 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/** Which group is meant if nobody named one, and what to say if there is no such group. Pure. */
+/** Chooses the group if {@code --master-name} is missing, and rejects an unknown name. Pure. */
 @NullMarked
 final class GroupChoice {
   private GroupChoice() {}
 
   /**
-   * In place of the usual one, if no monitor watches that.
+   * Returns the only watched group, if no monitor watches the group with the default name.
    *
-   * @return empty if one does, or none tells what it watches
-   * @throws ExitException if there are several
+   * @return empty if a monitor watches the default group, or none reports its groups
+   * @throws ExitException if the monitors watch several other groups
    */
-  static Optional<String> instead(Collection<MonitorFacts> monitors) {
+  static Optional<String> insteadOfDefault(Collection<MonitorFacts> monitors) {
     SortedSet<String> groups = groups(monitors);
     if (monitors.stream().anyMatch(MonitorFacts::knowsGroup) || groups.isEmpty()) {
       return Optional.empty();
@@ -35,7 +35,7 @@ final class GroupChoice {
   }
 
   /**
-   * @throws ExitException if all that is watched are other groups
+   * @throws ExitException if the monitors watch only other groups
    */
   static void check(String group, Collection<MonitorFacts> monitors) {
     SortedSet<String> groups = groups(monitors);
@@ -50,7 +50,7 @@ final class GroupChoice {
     }
   }
 
-  /** For those who did not say which one they look at; empty if there is no other. */
+  /** A hint for an operator who has named no group; empty if the monitors watch no other group. */
   static String others(String group, Collection<MonitorFacts> monitors) {
     SortedSet<String> groups = groups(monitors);
     groups.remove(group);

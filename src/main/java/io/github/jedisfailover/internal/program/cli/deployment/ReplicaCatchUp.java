@@ -12,19 +12,20 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
-/** Who copies a new master. */
+/** Waits until the other nodes replicate from a new master. */
 @NullMarked
 public final class ReplicaCatchUp {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-  private static final long LOOK_MILLIS = 100;
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
+  private static final long POLL_MILLIS = 100;
 
   private ReplicaCatchUp() {}
 
   /**
-   * Others tell the nodes to follow; waits for those that answer.
+   * Waits for the reachable nodes. It does not reconfigure them.
    *
-   * @param known before: once nobody follows the old master nobody names it
-   * @return those that do not follow, the silent ones too
+   * @param known the nodes before the change, because no server lists the old master once it has no
+   *     replicas
+   * @return the nodes that do not replicate from the master, including unreachable ones
    */
   public static List<NodeAddress> missing(
       Collector collector, List<NodeAddress> known, NodeAddress master) {
@@ -34,22 +35,22 @@ public final class ReplicaCatchUp {
       boolean all =
           facts.answering().stream()
               .filter(n -> !n.address().equals(master))
-              .allMatch(n -> follows(n, master) && isSeen(facts, n, master));
-      boolean over = MonotonicClock.SYSTEM.nanos() - start > PATIENCE.toNanos();
-      if (all || over || !DaemonThreads.pause(LOOK_MILLIS)) {
-        Set<NodeAddress> left = new TreeSet<>(known);
-        facts.nodes().forEach(n -> left.add(n.address()));
-        left.remove(master);
+              .allMatch(n -> replicates(n, master) && isSeenByMonitors(facts, n, master));
+      boolean timedOut = MonotonicClock.SYSTEM.nanos() - start > TIMEOUT.toNanos();
+      if (all || timedOut || !DaemonThreads.pause(POLL_MILLIS)) {
+        Set<NodeAddress> missing = new TreeSet<>(known);
+        facts.nodes().forEach(n -> missing.add(n.address()));
+        missing.remove(master);
         facts.nodes().stream()
-            .filter(n -> follows(n, master))
-            .forEach(n -> left.remove(n.address()));
-        return List.copyOf(left);
+            .filter(n -> replicates(n, master))
+            .forEach(n -> missing.remove(n.address()));
+        return List.copyOf(missing);
       }
     }
   }
 
-  /** By the monitors too, if there are any: else a switchover to it would be refused just now. */
-  private static boolean isSeen(Facts facts, NodeFacts replica, NodeAddress master) {
+  /** Whether all monitors see the link too. Until then they reject a switchover to this replica. */
+  private static boolean isSeenByMonitors(Facts facts, NodeFacts replica, NodeAddress master) {
     return facts.watching().stream()
         .allMatch(
             m ->
@@ -59,7 +60,7 @@ public final class ReplicaCatchUp {
                         .allMatch(r -> "ok".equals(r.get("master-link-status"))));
   }
 
-  private static boolean follows(NodeFacts node, NodeAddress master) {
+  private static boolean replicates(NodeFacts node, NodeAddress master) {
     return node.replica()
         && node.info().linkUp()
         && node.info().masterAddress().equals(Optional.of(master));

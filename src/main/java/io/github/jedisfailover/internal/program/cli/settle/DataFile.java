@@ -28,19 +28,19 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * All keys of a node in a file of this machine, as commands that {@code redis-cli --pipe} gives to
- * another one. A snapshot would be simpler, but a replica that has lost its master lets nobody have
- * one, and where the server writes its own the next one takes its place.
+ * Saves all keys of a node to a local file, as commands for {@code redis-cli --pipe}. An RDB
+ * snapshot would be simpler, but a replica that has lost its master rejects SYNC, and a snapshot on
+ * the server is overwritten by the next one.
  */
 @NullMarked
 final class DataFile implements AutoCloseable {
   private static final DateTimeFormatter TIME =
       DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss").withZone(ZoneOffset.UTC);
 
-  private static final int PORTION = 100;
+  private static final int SCAN_COUNT = 100;
 
-  /** A payload that holds no function. */
-  private static final int NO_FUNCTIONS = 10;
+  /** The length of a {@code FUNCTION DUMP} payload without functions. */
+  private static final int EMPTY_DUMP_LENGTH = 10;
 
   private final Path path;
   private final FileChannel channel;
@@ -49,7 +49,7 @@ final class DataFile implements AutoCloseable {
   private long keys;
 
   /**
-   * @param keys how many it has
+   * @param keys the number of keys in the file
    */
   record Saved(NodeAddress node, Path file, long keys) {}
 
@@ -58,11 +58,11 @@ final class DataFile implements AutoCloseable {
     this.clock = clock;
     this.channel =
         FileChannel.open(
-            path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownersOnly());
+            path, Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE), ownerOnly());
     this.out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
   }
 
-  private static FileAttribute<?>[] ownersOnly() {
+  private static FileAttribute<?>[] ownerOnly() {
     return FileSystems.getDefault().supportedFileAttributeViews().contains("posix")
         ? new FileAttribute<?>[] {
           PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))
@@ -71,18 +71,18 @@ final class DataFile implements AutoCloseable {
   }
 
   /**
-   * @throws redis.clients.jedis.exceptions.JedisException if the node does not tell all
+   * @throws redis.clients.jedis.exceptions.JedisException if the node does not return all its data
    * @throws UncheckedIOException if the file cannot be written
    */
-  static Saved save(BriefTalks talks, NodeFacts node, Path directory, MonotonicClock clock) {
+  static Saved save(BriefTalks connections, NodeFacts node, Path directory, MonotonicClock clock) {
     String name = node.address().toString().replaceAll("[^A-Za-z0-9.]+", "-");
     Path path = directory.resolve("redis-" + name + "-" + TIME.format(clock.wallNow()) + ".resp");
     try (DataFile file = new DataFile(path, clock)) {
-      talks.ask(
+      connections.ask(
           node.address(),
           connection -> {
-            file.functions(connection);
-            node.info().databases().forEach(db -> file.database(connection, db));
+            file.saveFunctions(connection);
+            node.info().databases().forEach(db -> file.saveDatabase(connection, db));
             return path;
           });
       file.finish();
@@ -95,7 +95,7 @@ final class DataFile implements AutoCloseable {
     }
   }
 
-  /** Half of the data would be taken for all. */
+  /** Deletes an incomplete file, which an operator could mistake for a complete one. */
   private static void discard(Path path) {
     try {
       Files.deleteIfExists(path);
@@ -104,11 +104,11 @@ final class DataFile implements AutoCloseable {
     }
   }
 
-  /** Redis has them from 7.0 on. */
-  private void functions(Connection connection) {
+  /** Saves the function libraries, which exist from Redis 7.0 on. */
+  private void saveFunctions(Connection connection) {
     connection.sendCommand(Command.FUNCTION, "DUMP");
     try {
-      if (connection.getOne() instanceof byte[] payload && payload.length > NO_FUNCTIONS) {
+      if (connection.getOne() instanceof byte[] payload && payload.length > EMPTY_DUMP_LENGTH) {
         write(bytes("FUNCTION"), bytes("RESTORE"), payload);
       }
     } catch (JedisDataException e) {
@@ -118,41 +118,41 @@ final class DataFile implements AutoCloseable {
     }
   }
 
-  private void database(Connection connection, int number) {
+  private void saveDatabase(Connection connection, int number) {
     Connections.ask(connection, Command.SELECT, Integer.toString(number));
     write(bytes("SELECT"), bytes(Integer.toString(number)));
     byte[] cursor = bytes("0");
     do {
       connection.sendCommand(
-          Command.SCAN, cursor, bytes("COUNT"), bytes(Integer.toString(PORTION)));
+          Command.SCAN, cursor, bytes("COUNT"), bytes(Integer.toString(SCAN_COUNT)));
       List<?> reply = (List<?>) connection.getOne();
       cursor = (byte[]) reply.get(0);
-      portion(connection, (List<?>) reply.get(1));
+      saveKeys(connection, (List<?>) reply.get(1));
     } while (!new String(cursor, StandardCharsets.US_ASCII).equals("0"));
   }
 
-  private void portion(Connection connection, List<?> names) {
+  private void saveKeys(Connection connection, List<?> names) {
     for (Object name : names) {
       connection.sendCommand(Command.DUMP, (byte[]) name);
       connection.sendCommand(Command.PTTL, (byte[]) name);
     }
     for (Object name : names) {
       Object payload = connection.getOne();
-      long left = (Long) connection.getOne();
-      if (payload instanceof byte[] value && left != -2) { // else it has just expired
-        long until = left < 0 ? 0 : clock.wallNow().toEpochMilli() + left;
-        write(bytes("RESTORE"), (byte[]) name, bytes("" + until), value, bytes("ABSTTL"));
+      long ttl = (Long) connection.getOne();
+      if (payload instanceof byte[] value && ttl != -2) { // Otherwise the key has just expired.
+        long expiresAt = ttl < 0 ? 0 : clock.wallNow().toEpochMilli() + ttl;
+        write(bytes("RESTORE"), (byte[]) name, bytes("" + expiresAt), value, bytes("ABSTTL"));
         keys++;
       }
     }
   }
 
-  private void write(byte[]... words) {
+  private void write(byte[]... arguments) {
     try {
-      out.write(bytes("*" + words.length + "\r\n"));
-      for (byte[] word : words) {
-        out.write(bytes("$" + word.length + "\r\n"));
-        out.write(word);
+      out.write(bytes("*" + arguments.length + "\r\n"));
+      for (byte[] argument : arguments) {
+        out.write(bytes("$" + argument.length + "\r\n"));
+        out.write(argument);
         out.write(bytes("\r\n"));
       }
     } catch (IOException e) {
@@ -160,7 +160,7 @@ final class DataFile implements AutoCloseable {
     }
   }
 
-  /** Returns when all of it survives a power loss. */
+  /** Flushes the file to disk, so that it survives a power loss. */
   private void finish() {
     try {
       out.flush();

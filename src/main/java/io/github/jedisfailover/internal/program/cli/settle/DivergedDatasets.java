@@ -10,36 +10,36 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which nodes hold data that others lack, by what they prove of it: a history and a place in it.
- * What proves nothing counts as different. Pure.
+ * Finds the nodes that have data that others lack, by comparing replication IDs and offsets.
+ * Datasets that cannot be compared count as different. Pure.
  */
 @NullMarked
 final class DivergedDatasets {
-  private static final Comparator<NodeFacts> MOST_FIRST =
+  private static final Comparator<NodeFacts> MOST_COMPLETE_FIRST =
       Comparator.comparing(NodeFacts::replica)
-          .thenComparing(Comparator.comparingLong(DivergedDatasets::written).reversed())
+          .thenComparing(Comparator.comparingLong(DivergedDatasets::offset).reversed())
           .thenComparing(NodeFacts::address);
 
   private DivergedDatasets() {}
 
-  /** One node for each data set, the fullest; nodes without keys have none. */
+  /** The most complete node of each dataset. Nodes without keys are omitted. */
   static List<NodeFacts> different(Facts facts) {
     return notIn(List.of(), facts);
   }
 
-  /** Whose data are gone if this node becomes the master. */
+  /** The nodes whose data is lost if this node becomes the master. */
   static List<NodeFacts> losers(NodeFacts winner, Facts facts) {
     return notIn(List.of(winner), facts);
   }
 
   private static List<NodeFacts> notIn(List<NodeFacts> kept, Facts facts) {
-    List<NodeFacts> sides = new ArrayList<>(kept);
+    List<NodeFacts> datasets = new ArrayList<>(kept);
     facts.answering().stream()
         .filter(n -> n.info().keys().orElse(1) > 0)
-        .sorted(MOST_FIRST)
-        .filter(n -> sides.stream().noneMatch(s -> s == n || hasAllOf(s, n)))
-        .forEach(sides::add);
-    return sides.subList(kept.size(), sides.size());
+        .sorted(MOST_COMPLETE_FIRST)
+        .filter(n -> datasets.stream().noneMatch(s -> s == n || hasAllOf(s, n)))
+        .forEach(datasets::add);
+    return datasets.subList(kept.size(), datasets.size());
   }
 
   private static boolean hasAllOf(NodeFacts one, NodeFacts other) {
@@ -52,12 +52,12 @@ final class DivergedDatasets {
       return false;
     }
     return a.history().equals(b.history())
-        ? written(one) >= written(other)
+        ? offset(one) >= offset(other)
         : a.formerHistory().equals(b.history())
-            && written(other) < a.formerUntil().orElse(Long.MIN_VALUE);
+            && offset(other) < a.formerUntil().orElse(Long.MIN_VALUE);
   }
 
-  private static long written(NodeFacts node) {
+  private static long offset(NodeFacts node) {
     return node.info().written().orElse(-1);
   }
 }

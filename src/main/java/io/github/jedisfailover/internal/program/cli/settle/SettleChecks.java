@@ -9,38 +9,38 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
-/** What speaks against a decision, and what it risks; pure. */
+/** Checks whether a node can be forced to be the master, and lists the risks. Pure. */
 @NullMarked
 final class SettleChecks {
   private SettleChecks() {}
 
-  /** What nobody can wish for. */
+  /** Why the node cannot become the master, even with {@code --force}; empty if it can. */
   static Optional<String> impossible(NodeFacts next) {
     if (!next.answered()) {
       return Optional.of(next.address() + " does not respond: " + next.problem());
     }
-    boolean copying = next.info().syncing().orElse(false);
-    return next.info().loading() || copying
+    boolean syncing = next.info().syncing().orElse(false);
+    return next.info().loading() || syncing
         ? Optional.of(
             next.address() + " is still loading or synchronizing its data. Try again later.")
         : Optional.empty();
   }
 
-  /** What whoever knows better may overrule. */
-  static Optional<String> doubt(Facts facts, NodeFacts next) {
+  /** An objection that {@code --force} overrides: the current master seems to be running. */
+  static Optional<String> objection(Facts facts, NodeFacts next) {
     Optional<NodeAddress> master = facts.named();
-    boolean lives = facts.master().isPresent();
+    boolean masterResponds = facts.master().isPresent();
     Optional<NodeAddress> linked =
         facts.replicas().stream()
             .filter(r -> r.info().linkUp() && r.info().masterAddress().equals(master))
-            .filter(r -> !lives || r == next)
+            .filter(r -> !masterResponds || r == next)
             .map(NodeFacts::address)
             .findFirst();
     if (linked.isEmpty()) {
       return Optional.empty();
     }
     return Optional.of(
-        lives
+        masterResponds
             ? "Master "
                 + master.get()
                 + " is running and "
@@ -53,34 +53,34 @@ final class SettleChecks {
                 + " is still connected to it");
   }
 
-  /** What it takes on itself. */
+  /** The risks that the operator accepts by forcing a master. */
   static List<String> risks(Facts facts) {
     List<String> risks = new ArrayList<>();
     int all = facts.voters();
-    int there = facts.watching().size();
-    if (there <= all / 2) {
-      String silent =
+    int responding = facts.watching().size();
+    if (responding <= all / 2) {
+      String others =
           facts.monitors().stream()
               .filter(m -> !m.knowsGroup())
               .map(m -> m.address().toString())
               .collect(Collectors.joining(", "));
       risks.add(
           "Only "
-              + there
+              + responding
               + " of "
               + all
               + " monitors respond. If the others ("
-              + silent
+              + others
               + ") are running behind a network partition, they may use another master"
               + " (split brain). When the partition heals, your choice wins and the other"
               + " side's writes are lost.");
     }
-    List<NodeAddress> silent =
+    List<NodeAddress> unreachable =
         facts.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList();
-    if (!silent.isEmpty() && DivergedDatasets.different(facts).isEmpty()) {
+    if (!unreachable.isEmpty() && DivergedDatasets.different(facts).isEmpty()) {
       risks.add(
           "Every reachable node is empty. The data on "
-              + silent
+              + unreachable
               + " cannot be saved and will be deleted when these nodes rejoin as replicas.");
     }
     return risks;

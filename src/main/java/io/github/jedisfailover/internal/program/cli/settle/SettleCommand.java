@@ -25,13 +25,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** People decide whose data count, where the monitors cannot. */
+/**
+ * The {@code settle} command, with which an operator forces a master if the monitors cannot choose
+ * one.
+ */
 @Command(
     name = "settle",
     description = {
@@ -52,9 +56,10 @@ import redis.clients.jedis.exceptions.JedisException;
     })
 @NullMarked
 public final class SettleCommand implements Callable<Integer> {
-  private static final int VALUE_MILLIS = 60_000;
+  /** The read timeout while data is saved, which must suffice for a large value. */
+  private static final int DUMP_TIMEOUT_MILLIS = 60_000;
 
-  private final CliEnvironment around;
+  private final CliEnvironment cli;
   private final MonotonicClock clock = MonotonicClock.SYSTEM;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
@@ -62,14 +67,14 @@ public final class SettleCommand implements Callable<Integer> {
       arity = "0..1",
       paramLabel = "HOST:PORT",
       description = "The node that becomes the master and whose data is kept.")
-  private String node;
+  private @Nullable String node;
 
   @Option(
       names = "--save-to",
       paramLabel = "DIRECTORY",
       defaultValue = ".",
       description = "Where to save the other nodes' data (default: the current directory).")
-  private Path directory;
+  private Path directory = Path.of(".");
 
   @Option(
       names = "--force",
@@ -79,13 +84,13 @@ public final class SettleCommand implements Callable<Integer> {
   @Option(names = "--json", description = "Print one JSON object instead of text.")
   private boolean json;
 
-  public SettleCommand(CliEnvironment around) {
-    this.around = around;
+  public SettleCommand(CliEnvironment cli) {
+    this.cli = cli;
   }
 
   @Override
   public Integer call() {
-    DeploymentAccess named = DeploymentReader.read(connection, around.environment());
+    DeploymentAccess named = DeploymentReader.read(connection, cli.environment());
     if (named.monitors().isEmpty()) {
       throw new ExitException(
           Exit.USAGE,
@@ -125,19 +130,19 @@ public final class SettleCommand implements Callable<Integer> {
       all.put("status", Exit.FINE);
       all.put("nodes", text.json());
       all.put("risks", risks);
-      around.terminal().out().println(Json.text(all));
+      cli.terminal().out().println(Json.text(all));
     } else {
-      text.lines(target, risks, around.terminal()).forEach(around.terminal().out()::println);
+      text.lines(target, risks, cli.terminal()).forEach(cli.terminal().out()::println);
     }
-    around.terminal().out().flush();
+    cli.terminal().out().flush();
   }
 
   private void check(Facts facts, NodeAddress next) {
     NodeFacts chosen = chosen(facts, next);
     SettleChecks.impossible(chosen).ifPresent(SettleCommand::refuse);
     if (!force) {
-      SettleChecks.doubt(facts, chosen)
-          .ifPresent(d -> refuse(d + ". To continue anyway, add --force."));
+      SettleChecks.objection(facts, chosen)
+          .ifPresent(reason -> refuse(reason + ". To continue anyway, add --force."));
     }
   }
 
@@ -153,34 +158,37 @@ public final class SettleCommand implements Callable<Integer> {
                         + known(facts)));
   }
 
-  private static void refuse(String why) {
-    throw new ExitException(Exit.REFUSED, why);
+  private static void refuse(String reason) {
+    throw new ExitException(Exit.REFUSED, reason);
   }
 
   /**
-   * @param risks gets what is lost, if that was forced
+   * @param risks receives an entry for each node whose data {@code --force} leaves unsaved
    */
   private List<DataFile.Saved> save(
       DeploymentAccess target, Facts facts, NodeAddress next, List<String> risks) {
     List<DataFile.Saved> saved = new ArrayList<>();
-    try (BriefTalks talks =
+    try (BriefTalks connections =
         new BriefTalks(
             new LinkConfig(
-                target.nodeLogin(), "jedis-failover-cli", target.timeoutMillis(), VALUE_MILLIS))) {
+                target.nodeLogin(),
+                "jedis-failover-cli",
+                target.timeoutMillis(),
+                DUMP_TIMEOUT_MILLIS))) {
       for (NodeFacts loser : DivergedDatasets.losers(chosen(facts, next), facts)) {
         try {
-          saved.add(DataFile.save(talks, loser, directory, clock));
+          saved.add(DataFile.save(connections, loser, directory, clock));
         } catch (JedisException | UncheckedIOException e) {
-          String why = e instanceof JedisException j ? Connections.reason(j) : e.getMessage();
+          String reason = e instanceof JedisException j ? Connections.reason(j) : e.getMessage();
           if (!force) {
             refuse(
                 "Nothing was changed, because the data on "
                     + loser.address()
                     + " would be lost and cannot be saved: "
-                    + why
+                    + reason
                     + ". To continue without saving it, add --force.");
           }
-          risks.add("The data on " + loser.address() + " was not saved and is lost: " + why);
+          risks.add("The data on " + loser.address() + " was not saved and is lost: " + reason);
         }
       }
     }
@@ -196,7 +204,7 @@ public final class SettleCommand implements Callable<Integer> {
       Collector collector) {
     List<NodeAddress> monitors = before.watching().stream().map(MonitorFacts::address).toList();
     long start = clock.millis();
-    new SettleRequest(target).give(monitors, next);
+    new SettleRequest(target).send(monitors, next);
     new SettleResult(
             target.group(),
             before.named(),
@@ -206,7 +214,7 @@ public final class SettleCommand implements Callable<Integer> {
             risks,
             before.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList(),
             ReplicaCatchUp.missing(collector, known(before), next))
-        .tell(around.terminal(), json);
+        .print(cli.terminal(), json);
   }
 
   private static List<NodeAddress> known(Facts facts) {

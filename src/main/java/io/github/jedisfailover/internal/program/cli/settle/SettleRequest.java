@@ -17,15 +17,15 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Tells one monitor what people have decided; the others hear it from that one. */
+/** Sends {@code SENTINEL SETTLE} to one monitor, which announces the new master to the others. */
 @NullMarked
 final class SettleRequest {
-  /** A monitor needs a moment to look at a node that it did not know. */
-  private static final long PATIENCE_MILLIS = 20_000;
+  /** How long INPROG is retried. A monitor needs time to check a node that it did not know. */
+  private static final long RETRY_MILLIS = 20_000;
 
   private static final long PAUSE_MILLIS = 250;
 
-  /** Longer than a monitor takes at most. */
+  /** The read timeout, which exceeds the monitor's own time limit for the command. */
   private static final int REPLY_MILLIS = 35_000;
 
   private final DeploymentAccess target;
@@ -36,12 +36,14 @@ final class SettleRequest {
   }
 
   /**
-   * @param monitors that watch the group
-   * @throws ExitException if none does it
+   * Tries the monitors in turn until one executes the command.
+   *
+   * @param monitors the monitors that watch the group
+   * @throws ExitException if none executes it
    */
-  void give(List<NodeAddress> monitors, NodeAddress master) {
+  void send(List<NodeAddress> monitors, NodeAddress master) {
     List<String> reasons = new ArrayList<>();
-    try (BriefTalks talks =
+    try (BriefTalks connections =
         new BriefTalks(
             new LinkConfig(
                 target.monitorLogin(),
@@ -49,7 +51,7 @@ final class SettleRequest {
                 target.timeoutMillis(),
                 REPLY_MILLIS))) {
       for (NodeAddress monitor : monitors) {
-        String reason = ask(talks, monitor, master);
+        String reason = ask(connections, monitor, master);
         if (reason.isEmpty()) {
           return;
         }
@@ -59,17 +61,17 @@ final class SettleRequest {
     throw new ExitException(Exit.REFUSED, String.join("; ", reasons));
   }
 
-  /** Why it is not done; empty if it is. */
-  private String ask(BriefTalks talks, NodeAddress monitor, NodeAddress master) {
+  /** Returns the reason for a failure; empty on success. */
+  private String ask(BriefTalks connections, NodeAddress monitor, NodeAddress master) {
     long start = clock.millis();
     while (true) {
       try {
-        return talks.ask(monitor, c -> order(c, master));
+        return connections.ask(monitor, c -> settle(c, master));
       } catch (JedisDataException e) {
-        String refusal = String.valueOf(e.getMessage());
-        boolean later = refusal.startsWith("INPROG") && clock.millis() - start < PATIENCE_MILLIS;
-        if (!later || !DaemonThreads.pause(PAUSE_MILLIS)) {
-          return refusal.matches("(?i)ERR unknown subcommand.*") ? older(master) : refusal;
+        String error = String.valueOf(e.getMessage());
+        boolean retry = error.startsWith("INPROG") && clock.millis() - start < RETRY_MILLIS;
+        if (!retry || !DaemonThreads.pause(PAUSE_MILLIS)) {
+          return error.matches("(?i)ERR unknown subcommand.*") ? unsupported(master) : error;
         }
       } catch (JedisException e) {
         return Connections.reason(e);
@@ -77,7 +79,7 @@ final class SettleRequest {
     }
   }
 
-  private String order(Connection connection, NodeAddress master) {
+  private String settle(Connection connection, NodeAddress master) {
     Connections.ask(
         connection,
         Command.SENTINEL,
@@ -88,7 +90,7 @@ final class SettleRequest {
     return "";
   }
 
-  private String older(NodeAddress master) {
+  private String unsupported(NodeAddress master) {
     return "Redis Sentinels and older monitors do not support settle. On each of them,"
         + " run SENTINEL REMOVE "
         + target.group()

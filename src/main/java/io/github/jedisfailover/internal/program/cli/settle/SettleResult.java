@@ -10,14 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A decision that was carried out.
+ * The result of a successful {@code settle}, which it prints as text or JSON.
  *
- * @param from empty if the monitors named no master
- * @param risks what it takes on itself
- * @param silent nodes that did not answer
- * @param notFollowing nodes that do not copy the new master yet, the silent ones too
+ * @param from the previous master; empty if the monitors reported none
+ * @param risks the risks that the operator has accepted
+ * @param unreachable the nodes that did not respond
+ * @param notFollowing the nodes that do not replicate from the new master yet, including
+ *     unreachable ones
  */
 @NullMarked
 record SettleResult(
@@ -27,9 +29,9 @@ record SettleResult(
     long tookMillis,
     List<DataFile.Saved> saved,
     List<String> risks,
-    List<NodeAddress> silent,
+    List<NodeAddress> unreachable,
     List<NodeAddress> notFollowing) {
-  void tell(Terminal terminal, boolean json) {
+  void print(Terminal terminal, boolean json) {
     if (json) {
       terminal.out().println(Json.text(json()));
     } else {
@@ -41,16 +43,16 @@ record SettleResult(
                   .out()
                   .println("Saved " + s.keys() + " keys of " + s.node() + " to\n  " + s.file()));
       risks.forEach(r -> warn(terminal, r));
-      silent.forEach(
+      unreachable.forEach(
           n -> warn(terminal, n + " is unreachable. It becomes a replica when it is back."));
       notFollowing.stream()
-          .filter(n -> !silent.contains(n))
-          .forEach(n -> warn(terminal, n + " " + left()));
+          .filter(n -> !unreachable.contains(n))
+          .forEach(n -> warn(terminal, n + " " + notReplicatingAdvice()));
     }
     terminal.out().flush();
   }
 
-  private String left() {
+  private String notReplicatingAdvice() {
     return "does not replicate from the new master yet. If status reports that the"
         + " node is not made a replica, and its data may be deleted, run REPLICAOF "
         + to.host()
@@ -63,8 +65,8 @@ record SettleResult(
     terminal.out().println(terminal.doubtful(Wrapped.text(text, "! ", "  ")));
   }
 
-  private Map<String, Object> json() {
-    Map<String, Object> all = new LinkedHashMap<>();
+  private Map<String, @Nullable Object> json() {
+    Map<String, @Nullable Object> all = new LinkedHashMap<>();
     all.put("command", "settle");
     all.put("group", group);
     all.put("status", Exit.FINE);

@@ -18,8 +18,9 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** What each node holds, for those who have to choose. */
+/** Describes each node's data for the operator who has to choose the master. */
 @NullMarked
 final class SettleText {
   private static final String UNKNOWN = "-";
@@ -40,20 +41,23 @@ final class SettleText {
     lines.add(terminal.strong(rows.get(0)));
     lines.addAll(rows.subList(1, rows.size()));
     lines.add("");
-    List<NodeFacts> sides = DivergedDatasets.different(facts);
-    if (sides.size() == 1) {
+    List<NodeFacts> datasets = DivergedDatasets.different(facts);
+    if (datasets.size() == 1) {
       lines.add(
           Wrapped.text(
-              sides.get(0).address() + " has all the data of the other reachable nodes.", "", ""));
-    } else if (sides.size() > 1) {
-      String names = sides.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
+              datasets.get(0).address() + " has all the data of the other reachable nodes.",
+              "",
+              ""));
+    } else if (datasets.size() > 1) {
+      String names = datasets.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
       lines.add(Wrapped.text("These nodes may each have data that others lack: " + names, "", ""));
     }
     risks.forEach(r -> lines.add(terminal.bad(Wrapped.text(r, "! ", "  "))));
     lines.add("");
     lines.add("Nothing was changed. To make a node the master, run the command below.");
     lines.add("It first saves data that exists only on other nodes to the current directory.");
-    List<NodeFacts> candidates = sides.isEmpty() ? facts.answering() : sides; // all may be empty
+    List<NodeFacts> candidates =
+        datasets.isEmpty() ? facts.answering() : datasets; // All may be empty.
     for (NodeFacts candidate : candidates) {
       lines.add("  " + command(target, candidate.address()));
     }
@@ -82,7 +86,7 @@ final class SettleText {
           text(node.info().keys()),
           text(node.info().written()),
           time(started(node)),
-          node.master() || node.info().linkUp() ? "now" : time(copiedUntil(node)),
+          node.master() || node.info().linkUp() ? "now" : time(replicatedUntil(node)),
           time(saved(node)));
     }
     return table;
@@ -96,8 +100,8 @@ final class SettleText {
     return ago(node.info().uptimeSeconds());
   }
 
-  /** When it heard its master last; empty if it never did since its start. */
-  private OptionalLong copiedUntil(NodeFacts node) {
+  /** When the replica lost the link to its master; empty if it has had none since its start. */
+  private OptionalLong replicatedUntil(NodeFacts node) {
     OptionalLong down = node.info().linkDownSeconds();
     return down.orElse(-1) < 0 ? OptionalLong.empty() : ago(down);
   }
@@ -122,13 +126,13 @@ final class SettleText {
     return (today ? TODAY : EARLIER).format(at);
   }
 
-  /** The same for scripts. */
-  List<Map<String, Object>> json() {
+  /** The content of the table for {@code --json}. */
+  List<Map<String, @Nullable Object>> json() {
     return facts.nodes().stream().map(this::json).toList();
   }
 
-  private Map<String, Object> json(NodeFacts node) {
-    Map<String, Object> one = new LinkedHashMap<>();
+  private Map<String, @Nullable Object> json(NodeFacts node) {
+    Map<String, @Nullable Object> one = new LinkedHashMap<>();
     one.put("address", node.address().toString());
     one.put("answered", node.answered());
     if (!node.answered()) {
@@ -139,16 +143,16 @@ final class SettleText {
     one.put("keys", number(node.info().keys()));
     one.put("offset", number(node.info().written()));
     one.put("startedAt", instant(started(node)));
-    one.put("copiedUntil", instant(copiedUntil(node)));
+    one.put("copiedUntil", instant(replicatedUntil(node)));
     one.put("savedAt", instant(saved(node)));
     return one;
   }
 
-  private static Long number(OptionalLong number) {
+  private static @Nullable Long number(OptionalLong number) {
     return number.isPresent() ? (Long) number.getAsLong() : null;
   }
 
-  private static String instant(OptionalLong epochSecond) {
+  private static @Nullable String instant(OptionalLong epochSecond) {
     return epochSecond.isPresent()
         ? Instant.ofEpochSecond(epochSecond.getAsLong()).toString()
         : null;

@@ -7,9 +7,9 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What other releases than 7.0, of Redis and of Valkey, have in their files and a sentinel does
- * without. Such lines stay as they are. Other unknown names are refused, as Redis does: one may be
- * a slip of the pen in an option that protects the monitor.
+ * Lists the directives of Valkey, and of Redis releases other than 7.0, that a Sentinel does not
+ * need. Their lines are kept unchanged. Other unknown names are rejected, as in Redis, because they
+ * may be misspellings of an option that protects the monitor.
  */
 @NullMarked
 final class IgnoredDirectives {
@@ -44,7 +44,7 @@ final class IgnoredDirectives {
           stream-idmp-maxsize tls-auth-clients-user unixsocketgroup
           """);
 
-  /** New values of older options, behind their names. */
+  /** New values of older options, each after its option's name. */
   private static final Set<String> VALUES =
       Set.of(
           "loglevel nothing",
@@ -59,7 +59,7 @@ final class IgnoredDirectives {
   }
 
   /**
-   * The option of this line, if it is one of them.
+   * The name of the line's directive, if the line is ignored.
    *
    * @param words the whole line
    */
