@@ -3,7 +3,9 @@ package io.github.jedisfailover.internal.client.execution.batch;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
+import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.durability.DurableExchange;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
@@ -13,12 +15,12 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One try of a batch on one node: how far it got. */
 final class BatchAttempt {
+  private DurableExchange durable; // null if no reply need last
   private int sent;
   private int replies;
   private boolean errors;
@@ -49,13 +51,15 @@ final class BatchAttempt {
       }
       try {
         if (write != null) {
-          write.begin(lane.pool(), connection);
+          attempt.durable = write.begin(lane.pool(), connection);
         }
         ScriptMemory.Speller speller = scripts.speller(connection);
         if (guard == null) {
-          attempt.exchange(connection, commands, speller);
+          attempt.send(connection, commands, speller);
+          attempt.receive(connection, commands);
         } else {
-          attempt.exchange(lane, connection, commands, speller, guard);
+          guard.probe(lane, connection);
+          guard.run(lane, attempt.new GuardedReads(connection, commands, speller));
         }
         speller.answered(attempt.errors);
         attempt.doubt = write == null ? null : write.doubt();
@@ -95,69 +99,94 @@ final class BatchAttempt {
     failure = new JedisException("The pipeline was aborted by " + thrown, thrown);
   }
 
-  private void exchange(
-      Lane lane,
-      NodeConnection connection,
-      List<QueuedCommand<?>> commands,
-      ScriptMemory.Speller speller,
-      ReadGuard.Call guard) {
-    guard.probe(lane, connection);
-    CommandArguments question = guard.question(lane, connection);
-    Object answer = null;
-    if (question != null) {
-      connection.ask(question);
-    }
-    send(connection, commands, speller);
-    CommandArguments last = guard.lastQuestion(lane);
-    if (last != null) {
-      connection.ask(last);
-    }
-    try {
-      int patience = guard.questionMillis(lane);
-      answer =
-          question == null
-              ? null
-              : guard.running(lane, () -> connection.questions().answerWithin(patience));
-      guard.running(lane, () -> receive(connection, commands));
-      answer = last == null ? answer : connection.questions().answerWithin(0);
-    } catch (JedisConnectionException e) {
-      guard.failed(lane, e, answer);
-      throw e;
-    }
-    guard.confirm(lane, answer);
-  }
-
-  private void exchange(
-      NodeConnection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
-    send(connection, commands, speller);
-    receive(connection, commands);
-  }
-
   private void send(
       NodeConnection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
     for (QueuedCommand<?> queued : commands) {
       queued.leaves();
+      CommandArguments command = speller.spell(queued.command().getArguments());
       // When it throws, the last bytes of this command have not been written: a node cannot run it.
-      connection.sendCommand(speller.spell(queued.command().getArguments()));
+      if (durable == null) {
+        connection.sendCommand(command);
+      } else {
+        durable.send(command);
+      }
       sent++;
     }
   }
 
-  private int receive(NodeConnection connection, List<QueuedCommand<?>> commands) {
+  private void receive(NodeConnection connection, List<QueuedCommand<?>> commands) {
     for (QueuedCommand<?> queued : commands) {
       queued.arrived(next(connection));
       replies++;
     }
-    return replies;
   }
 
   /** The first read sends what is left in the buffer. */
   private Object next(NodeConnection connection) {
     try {
+      if (durable != null) {
+        return durable.receive();
+      }
       return replies == 0 ? connection.getOne() : connection.getUnflushedObject();
     } catch (JedisDataException e) {
       errors = true;
       return e;
+    }
+  }
+
+  /** Runs a pipeline of reads between the checks of its guard. */
+  private final class GuardedReads implements Exchange<Void> {
+    private final NodeConnection connection;
+    private final List<QueuedCommand<?>> commands;
+    private final ScriptMemory.Speller speller;
+    private boolean checksBefore;
+    private boolean checksAfter;
+    private int timeoutMillis;
+    private Object replyBefore;
+    private Object replyAfter;
+
+    GuardedReads(
+        NodeConnection connection, List<QueuedCommand<?>> commands, ScriptMemory.Speller speller) {
+      this.connection = connection;
+      this.commands = commands;
+      this.speller = speller;
+    }
+
+    @Override
+    public NodeConnection connection() {
+      return connection;
+    }
+
+    @Override
+    public void submit(CommandArguments before, int timeoutMillis, CommandArguments after) {
+      this.timeoutMillis = timeoutMillis;
+      checksBefore = before != null;
+      checksAfter = after != null;
+      if (checksBefore) {
+        connection.ask(before);
+      }
+      send(connection, commands, speller);
+      if (checksAfter) {
+        connection.ask(after);
+      }
+    }
+
+    @Override
+    public Void receive() {
+      replyBefore = checksBefore ? connection.questions().answerWithin(timeoutMillis) : null;
+      BatchAttempt.this.receive(connection, commands);
+      replyAfter = checksAfter ? connection.questions().answerWithin(0) : null;
+      return null;
+    }
+
+    @Override
+    public Object replyBefore() {
+      return replyBefore;
+    }
+
+    @Override
+    public Object replyAfter() {
+      return replyAfter;
     }
   }
 

@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
+import io.github.jedisfailover.internal.client.execution.durability.DurableExchange;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.EarlyMessages;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
@@ -63,6 +64,7 @@ final class PinnedTransaction extends AbstractTransaction {
   private final NodeConnection connection;
   private final List<CommandObject<?>> commands = new ArrayList<>();
   private final List<Response<?>> responses = new ArrayList<>();
+  private DurableExchange durable; // null unless a durable EXEC is under way
   private boolean inMulti;
   private boolean watching;
   private boolean wroteOutside;
@@ -250,12 +252,10 @@ final class PinnedTransaction extends AbstractTransaction {
         guarded("MULTI", commands.stream().anyMatch(c -> DataWrites.contain(c.getArguments())));
     connection.writingSince(start);
     try {
-      if (write != null) {
-        write.begin(node(), connection);
-      }
+      durable = write == null ? null : write.begin(node(), connection);
       List<JedisDataException> errors = queueAtNode();
       refuseIfRefused(errors);
-      connection.sendCommand(Command.EXEC); // stays in the buffer until the reply is asked for
+      send(new CommandArguments(Command.EXEC)); // stays in the buffer until the reply is asked for
       List<?> replies = executed(errors, write);
       refuseIfDemoted(replies);
       context.watch().wrote(node(), start);
@@ -276,8 +276,20 @@ final class PinnedTransaction extends AbstractTransaction {
       throw notApplied("the connection broke before EXEC was sent", e);
     } finally {
       connection.writingSince(0);
-      connection.checkedBy(null, false);
+      durable = null;
     }
+  }
+
+  private void send(CommandArguments command) {
+    if (durable == null) {
+      connection.sendCommand(command);
+    } else {
+      durable.send(command);
+    }
+  }
+
+  private Object receive() {
+    return durable == null ? connection.getOne() : durable.receive();
   }
 
   private void forgetQueued() {
@@ -287,14 +299,14 @@ final class PinnedTransaction extends AbstractTransaction {
 
   private List<JedisDataException> queueAtNode() {
     ScriptMemory.Speller speller = scripts.speller();
-    connection.sendCommand(Command.MULTI);
+    send(new CommandArguments(Command.MULTI));
     for (CommandObject<?> command : commands) {
-      connection.sendCommand(speller.spell(command.getArguments()));
+      send(speller.spell(command.getArguments()));
     }
     List<JedisDataException> errors = new ArrayList<>();
     for (int i = 0; i <= commands.size(); i++) {
       try {
-        connection.getOne(); // OK or QUEUED
+        receive(); // OK or QUEUED
       } catch (JedisDataException e) {
         errors.add(e);
       }
@@ -368,7 +380,7 @@ final class PinnedTransaction extends AbstractTransaction {
 
   private List<?> executed(List<JedisDataException> queueErrors, DurableWrite write) {
     try {
-      return (List<?>) connection.getOne();
+      return (List<?>) receive();
     } catch (JedisDataException e) {
       String message = String.valueOf(e.getMessage());
       if (message.startsWith(ABORTED_BY)

@@ -141,7 +141,8 @@ public final class Attempt {
     try {
       T reply;
       if (guard != null) {
-        reply = guard.run(lane, connection, command);
+        guard.probe(lane, connection);
+        reply = guard.run(lane, new PooledExchange<>(connection, command));
       } else if (write != null) {
         reply = write.run(lane.pool(), connection, command);
       } else if (Cursors.index(command.getArguments()) > 0) {

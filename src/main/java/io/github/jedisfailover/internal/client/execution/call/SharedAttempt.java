@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
+import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableBatch;
@@ -30,6 +31,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -43,7 +45,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param <T> the reply
  */
 @NullMarked
-final class SharedAttempt<T> {
+final class SharedAttempt<T> implements Exchange<T> {
   /** For a socket without a time-out. */
   private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;
 
@@ -163,9 +165,9 @@ final class SharedAttempt<T> {
     try {
       T reply;
       if (guard != null) {
-        reply = read(guard);
+        reply = guard.run(lane, this);
       } else {
-        reply = write == null ? execute() : write.run(lane.pool(), arguments(), this::execute);
+        reply = write == null ? receive() : write.run(lane.pool(), arguments(), this::receive);
       }
       lane.answered();
       return reply;
@@ -192,32 +194,34 @@ final class SharedAttempt<T> {
     return run(null, null);
   }
 
-  private T read(ReadGuard.Call guard) {
-    CommandArguments question = guard.question(lane, connection());
-    int patience = question == null ? 0 : guard.questionMillis(lane);
-    call.between(question, patience, guard.lastQuestion(lane));
-    T reply;
-    try {
-      reply = guard.running(lane, this::execute);
-    } catch (JedisConnectionException e) {
-      guard.failed(lane, e, null);
-      throw e;
-    }
-    guard.confirm(lane, call.answer());
-    return reply;
+  @Override
+  public void submit(
+      @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after) {
+    call.between(before, timeoutMillis, after);
+  }
+
+  @Override
+  public @Nullable Object replyBefore() {
+    return call.replyBefore();
+  }
+
+  @Override
+  public @Nullable Object replyAfter() {
+    return call.replyAfter();
   }
 
   private CommandArguments arguments() {
     return command.getArguments();
   }
 
-  /** To tell by, never for I/O. */
-  private NodeConnection connection() {
+  @Override
+  public NodeConnection connection() {
     return (NodeConnection) shared.connection();
   }
 
   /** Sends it and waits; the reply is made in this thread, whoever has read it. */
-  private T execute() {
+  @Override
+  public T receive() {
     State end = shared.run(call);
     if (call.wasLarge()) {
       noteLarge(lane.pool().sharing(), arguments(), context.clock().nanos());

@@ -7,7 +7,6 @@ import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -74,10 +73,10 @@ public final class MasterSilence {
   }
 
   /** Runs a read of this client that may keep the master from answering anybody. */
-  <T> T whileBusy(Supplier<T> read) {
+  <T> T whileBusy(Exchange<T> read) {
     slowReads.incrementAndGet();
     try {
-      return read.get();
+      return read.receive();
     } finally {
       slowReads.decrementAndGet();
     }

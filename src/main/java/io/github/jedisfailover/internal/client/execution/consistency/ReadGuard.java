@@ -24,9 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -319,31 +317,24 @@ public final class ReadGuard {
     }
 
     /**
-     * Runs it on a connection of the lane.
+     * Runs the read with its checks. On a borrowed connection {@link #probe} comes first.
      *
      * @throws TooStaleException if the node is not proven to have what is needed, or not to the end
      *     of the read
      */
-    public <T> T run(Lane lane, NodeConnection connection, CommandObject<T> command) {
-      probe(lane, connection);
-      CommandArguments question = question(lane, connection);
+    public <T> T run(Lane lane, Exchange<T> exchange) {
+      CommandArguments question = question(lane, exchange.connection());
       CommandArguments last = lastQuestion(lane);
+      exchange.submit(question, question == null || slow ? 0 : patienceMillis(lane), last);
       T reply;
       try {
-        int patience = questionMillis(lane);
-        reply =
-            running(
-                lane,
-                () -> connection.questions().executeBetween(question, patience, command, last));
+        // While an expensive read runs at the master, its silence means nothing.
+        reply = expensive && isMaster(lane) ? master.whileBusy(exchange) : exchange.receive();
       } catch (JedisConnectionException e) {
-        failed(lane, e, connection.questions().firstAnswer());
+        failed(lane, e, exchange.replyBefore());
         throw e;
       }
-      confirm(
-          lane,
-          last == null
-              ? connection.questions().firstAnswer()
-              : connection.questions().lastAnswer());
+      confirm(lane, last == null ? exchange.replyBefore() : exchange.replyAfter());
       return reply;
     }
 
@@ -391,16 +382,11 @@ public final class ReadGuard {
       }
     }
 
-    /** Waits for the read. While an expensive one runs at the master, its silence means nothing. */
-    public <T> T running(Lane lane, Supplier<T> read) {
-      return expensive && isMaster(lane) ? master.whileBusy(read) : read.get();
-    }
-
     /**
      * What is to be asked after the read, in the same packet, so that the answer tells how much it
      * can have seen; {@code null} for nothing. Its answer counts instead of the first.
      */
-    public CommandArguments lastQuestion(Lane lane) {
+    private CommandArguments lastQuestion(Lane lane) {
       return footing != null && isMaster(lane) ? ReplicationInfo.QUESTION : null;
     }
 
@@ -410,7 +396,7 @@ public final class ReadGuard {
      *
      * @return {@code null} for nothing; else its answer is for {@link #confirm}
      */
-    public CommandArguments question(Lane lane, NodeConnection connection) {
+    private CommandArguments question(Lane lane, NodeConnection connection) {
       asks = false;
       askedNanos = 0;
       if (need.isNothing() && footing == null) {
@@ -435,11 +421,6 @@ public final class ReadGuard {
       return asks ? ReplicationInfo.QUESTION : null;
     }
 
-    /** Longest wait for the answer to the question; 0 for the usual time-out. */
-    public int questionMillis(Lane lane) {
-      return slow ? 0 : patienceMillis(lane);
-    }
-
     /** Longest wait for a sign of life of the node; 0 for the usual time-out. */
     public int patienceMillis(Lane lane) {
       return isMaster(lane) && (isWaivable() || takesAny) ? master.patienceMillis() : 0;
@@ -450,7 +431,7 @@ public final class ReadGuard {
      *
      * @param answer to the question, {@code null} if that has not come either
      */
-    public void failed(Lane lane, RuntimeException failure, Object answer) {
+    private void failed(Lane lane, RuntimeException failure, Object answer) {
       if (isMaster(lane)
           && isWaivable()
           && answer == null
@@ -466,7 +447,7 @@ public final class ReadGuard {
      * @param answer to the question
      * @throws TooStaleException if not
      */
-    public void confirm(Lane lane, Object answer) {
+    private void confirm(Lane lane, Object answer) {
       NodeAddress node = lane.pool().address();
       Optional<Progress> said = asks ? said(lane, answer) : Optional.empty();
       said.ifPresent(progress -> probes.told(reign, node, askedNanos, progress));

@@ -81,10 +81,10 @@ public final class DurableWrite implements WriteCheck {
    * @throws WaitReplyLostException if no word came of its copies
    */
   public <T> T run(NodePool node, NodeConnection connection, CommandObject<T> command) {
-    begin(node, connection);
+    DurableExchange exchange = begin(node, connection);
     T reply;
     try {
-      reply = connection.executeCommand(command);
+      reply = exchange.execute(command);
     } catch (JedisDataException e) {
       throw confirmed(e);
     } catch (RuntimeException e) {
@@ -156,7 +156,7 @@ public final class DurableWrite implements WriteCheck {
     master = node;
     guard.lastingObstacle(context, promised, deadline, "WAIT"); // its replicas may be on their way
     renewLease();
-    connection.checkedBy(null, false);
+
     cut = null;
     acknowledgement = acknowledgement(connection, false, deadline.leftNanos());
     acknowledgement.await(false, this::isLeased);
@@ -179,7 +179,7 @@ public final class DurableWrite implements WriteCheck {
    *
    * @throws NotAppliedException if the user may not ask for copies
    */
-  public void begin(NodePool node, NodeConnection connection) {
+  public DurableExchange begin(NodePool node, NodeConnection connection) {
     at(node);
     if (promised == Durability.REPLICATED && !guard.copies().isAnswered()) {
       if (tried(connection) instanceof JedisDataException e
@@ -192,7 +192,7 @@ public final class DurableWrite implements WriteCheck {
       }
     }
     notePosition(connection);
-    connection.checkedBy(this, false);
+    return new DurableExchange(this, connection);
   }
 
   /**
@@ -205,7 +205,7 @@ public final class DurableWrite implements WriteCheck {
 
   /** Asks for no replicas, to see whether the user may ask. */
   private RuntimeException tried(NodeConnection connection) {
-    connection.checkedBy(null, false);
+
     Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
     none.await(false, () -> true);
     if (none.failure() instanceof JedisConnectionException e) {

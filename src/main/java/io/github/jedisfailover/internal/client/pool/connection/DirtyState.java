@@ -124,7 +124,7 @@ public final class DirtyState {
   }
 
   /** Whether the next command will only be queued. */
-  boolean isQueueing() {
+  public boolean isQueueing() {
     return queueing;
   }
 

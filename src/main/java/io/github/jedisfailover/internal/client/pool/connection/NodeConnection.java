@@ -1,13 +1,16 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisCredentials;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -15,6 +18,13 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** A connection that knows its pool, and that another thread can cut. */
 public final class NodeConnection extends Connection {
   private static final List<String> SERVES_ALL_THE_SAME = List.of("MISCONF", "NOAUTH", "NOPERM");
+
+  /** {@code null} before Jedis 8. */
+  private static final Protocol.Command HIMPORT =
+      Stream.of(Protocol.Command.values())
+          .filter(c -> c.name().equals("HIMPORT"))
+          .findAny()
+          .orElse(null);
 
   private final NodeSocket socket;
   private final int era;
@@ -33,6 +43,7 @@ public final class NodeConnection extends Connection {
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
   private CheckedWrites checked; // null unless somebody looks after its writes
   private boolean inMany;
+  private boolean imported; // only touched by the borrower
   private int usualTimeout = -1; // unless the present one is shorter
   private KnownScripts scripts; // null until somebody asks
   private final DirtyState ownLogin = new DirtyState(); // once, and not for each give-back
@@ -123,6 +134,14 @@ public final class NodeConnection extends Connection {
     return checked == null
         ? super.executeCommand(read)
         : checked.whole(() -> super.executeCommand(read));
+  }
+
+  /**
+   * Whether {@link #executeCommand} may send commands of Jedis' own first: those of the command's
+   * hooks, or {@code HIMPORT DISCARD} for an earlier import on this connection.
+   */
+  public boolean mayNeedPreparation(CommandObject<?> command) {
+    return imported || CommandHooks.mayBeIn(command);
   }
 
   /**
@@ -371,6 +390,7 @@ public final class NodeConnection extends Connection {
       fetchEarly(); // First, because it may flush.
     }
     leftovers.sent(command);
+    imported |= command.getCommand() == HIMPORT;
     if (checked != null) {
       checked.sends(command, leftovers.isQueueing());
     }

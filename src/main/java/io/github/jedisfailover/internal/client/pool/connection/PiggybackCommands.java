@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -24,21 +25,23 @@ public final class PiggybackCommands {
   }
 
   /**
-   * Runs a command between two questions.
+   * Sets the commands that the next {@link #execute} sends before and after the borrower's command.
    *
-   * @param before {@code null} for none
-   * @param millis longest wait for the first answer, 0 for the usual time-out; the reply to the
-   *     command itself may take as long as ever
-   * @param after {@code null} for none
+   * @param millis the longest wait for the reply to {@code before}, or 0 for the socket timeout. It
+   *     does not apply to the borrower's command.
    */
-  public <T> T executeBetween(
-      CommandArguments before, int millis, CommandObject<T> command, CommandArguments after) {
+  public void surroundNext(
+      @Nullable CommandArguments before, int millis, @Nullable CommandArguments after) {
     first = before;
     last = after;
     patienceMillis = millis;
-    carrier = command.getArguments();
     firstAnswer = null;
     lastAnswer = null;
+  }
+
+  /** Runs the borrower's command in one packet with those of {@link #surroundNext}. */
+  public <T> T execute(CommandObject<T> command) {
+    carrier = command.getArguments();
     try {
       return connection.executeCommand(command);
     } finally {

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -126,9 +127,14 @@ public final class SharedCall {
     return reply;
   }
 
-  /** To the last of its questions. */
-  public Object answer() {
-    return after == null ? answer : lastAnswer;
+  /** Returns the reply to the check before the command; null unless all replies have arrived. */
+  public @Nullable Object replyBefore() {
+    return state() == State.ANSWERED ? answer : null;
+  }
+
+  /** Returns the reply to the check after the command. Only valid for an answered call. */
+  public @Nullable Object replyAfter() {
+    return lastAnswer;
   }
 
   public boolean writes() {

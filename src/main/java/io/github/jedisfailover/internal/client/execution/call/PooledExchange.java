@@ -1,0 +1,50 @@
+package io.github.jedisfailover.internal.client.execution.call;
+
+import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+
+/**
+ * Runs a guarded read on a borrowed connection.
+ *
+ * @param <T> the result of the read
+ */
+@NullMarked
+final class PooledExchange<T> implements Exchange<T> {
+  private final NodeConnection connection;
+  private final CommandObject<T> command;
+
+  PooledExchange(NodeConnection connection, CommandObject<T> command) {
+    this.connection = connection;
+    this.command = command;
+  }
+
+  @Override
+  public NodeConnection connection() {
+    return connection;
+  }
+
+  @Override
+  public void submit(
+      @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after) {
+    connection.questions().surroundNext(before, timeoutMillis, after);
+  }
+
+  @Override
+  public T receive() {
+    return connection.questions().execute(command);
+  }
+
+  @Override
+  public @Nullable Object replyBefore() {
+    return connection.questions().firstAnswer();
+  }
+
+  @Override
+  public @Nullable Object replyAfter() {
+    return connection.questions().lastAnswer();
+  }
+}

@@ -1,0 +1,37 @@
+package io.github.jedisfailover.internal.client.execution.consistency;
+
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+
+/**
+ * One round trip of a guarded read: an optional check ({@code INFO} or {@code PING}), the read or a
+ * pipeline of reads, and another optional check, all in one packet. {@link ReadGuard} chooses the
+ * checks and evaluates their replies. The implementations only transport them, over a borrowed or a
+ * shared connection. An instance is used once, by one thread.
+ *
+ * @param <T> the result of the read
+ */
+@NullMarked
+public interface Exchange<T> {
+  /** Returns the connection, to identify the server process. The guard does no I/O on it. */
+  NodeConnection connection();
+
+  /**
+   * Submits the read between two checks. They are sent no later than in {@link #receive}.
+   *
+   * @param timeoutMillis the longest wait for the reply to {@code before}; 0 for the socket timeout
+   */
+  void submit(
+      @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after);
+
+  /** Waits for all replies, and returns the result of the read. */
+  T receive();
+
+  /** Returns the reply to the check before the read, or null if it is not known to have arrived. */
+  @Nullable Object replyBefore();
+
+  /** Returns the reply to the check after the read, once {@link #receive} has returned. */
+  @Nullable Object replyAfter();
+}
