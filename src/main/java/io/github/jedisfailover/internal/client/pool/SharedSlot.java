@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.SharedNodeSocket;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
+import io.github.jedisfailover.internal.client.pool.socket.Backoff;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -22,9 +23,7 @@ final class SharedSlot {
   private static final Log log = Log.of(SharedSlot.class);
 
   /** From one opening to the next; longer each time while connections do not last. */
-  private static final long FIRST_PAUSE_NANOS = 50_000_000;
-
-  private static final long LONGEST_PAUSE_NANOS = 2_000_000_000;
+  private static final Backoff BACKOFF = new Backoff(50_000_000, 2_000_000_000);
 
   /** Callers count as many for so long after they were last seen together. */
   private static final long CROWDED_NANOS = 1_000_000_000;
@@ -39,7 +38,7 @@ final class SharedSlot {
   private final AtomicBoolean opening = new AtomicBoolean();
   private volatile SharedConnection current; // null while there is none
   private volatile long openedAt;
-  private volatile long pause = FIRST_PAUSE_NANOS;
+  private volatile long pause = BACKOFF.firstNanos();
   private volatile long crowdedAt;
 
   /**
@@ -59,7 +58,7 @@ final class SharedSlot {
     this.clock = clock;
     this.whole = whole;
     dialler = new NodeDialler(pool, factory, live);
-    openedAt = clock.nanos() - 2 * LONGEST_PAUSE_NANOS;
+    openedAt = clock.nanos() - 2 * BACKOFF.longestNanos();
     crowdedAt = openedAt;
   }
 
@@ -85,8 +84,7 @@ final class SharedSlot {
       shared.seal();
     }
     if (now - openedAt >= pause && !pool.isRetired() && opening.compareAndSet(false, true)) {
-      pause =
-          now - openedAt > 2 * pause ? FIRST_PAUSE_NANOS : Math.min(2 * pause, LONGEST_PAUSE_NANOS);
+      pause = now - openedAt > 2 * pause ? BACKOFF.firstNanos() : BACKOFF.after(pause);
       openedAt = now;
       sharing.start(this::openAndServe);
     }

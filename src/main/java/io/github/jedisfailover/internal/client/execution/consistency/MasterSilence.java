@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.stats.ReadCounts;
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.socket.Backoff;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,9 +28,7 @@ public final class MasterSilence {
   /**
    * One that loads its data answers now and then: it is tried again after this time, and longer.
    */
-  private static final long FIRST_HOLD_NANOS = 1_000_000_000L;
-
-  private static final long LONGEST_HOLD_NANOS = 8 * FIRST_HOLD_NANOS;
+  private static final Backoff HOLD = new Backoff(1_000_000_000L, 8_000_000_000L);
 
   private static final long PACE_NANOS = 250_000;
 
@@ -90,9 +89,8 @@ public final class MasterSilence {
   boolean wasSilent() {
     if (!silent && slowReads.get() == 0) {
       long now = clock.nanos();
-      boolean again = heardAt != 0 && now - heardAt < FIRST_HOLD_NANOS;
-      holdNanos =
-          again ? Math.min(Math.max(FIRST_HOLD_NANOS, 2 * holdNanos), LONGEST_HOLD_NANOS) : 0;
+      boolean again = heardAt != 0 && now - heardAt < HOLD.firstNanos();
+      holdNanos = again ? HOLD.after(holdNanos) : 0;
       silentSince = now;
       silentIn = probes.proofs().reign();
       silent = true;

@@ -23,8 +23,7 @@ import java.util.concurrent.locks.ReentrantLock;
  * live long. Thread-safe; never blocks on the network.
  */
 public final class EndWatch {
-  private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
-  private static final long LONGEST_PAUSE_NANOS = 60 * FIRST_PAUSE_NANOS;
+  private static final Backoff BACKOFF = new Backoff(1_000_000_000L, 60_000_000_000L);
 
   /** A process that ends closes all its connections, and callers notice it, within this time. */
   private static final long TOGETHER_NANOS = 1_000_000_000L;
@@ -43,7 +42,7 @@ public final class EndWatch {
   private int ends;
   private long openedAt;
   private long pausedAt;
-  private long pause = FIRST_PAUSE_NANOS;
+  private long pause = BACKOFF.firstNanos();
   private boolean closed;
   private boolean inOrder; // the last end
 
@@ -184,8 +183,8 @@ public final class EndWatch {
 
   private void drop() {
     pausedAt = clock.nanos();
-    boolean shortLived = pausedAt - openedAt < LONGEST_PAUSE_NANOS;
-    pause = shortLived ? Math.min(2 * pause, LONGEST_PAUSE_NANOS) : FIRST_PAUSE_NANOS;
+    boolean shortLived = pausedAt - openedAt < BACKOFF.longestNanos();
+    pause = shortLived ? BACKOFF.after(pause) : BACKOFF.firstNanos();
     connected = false;
     SocketChannel old = channel;
     channel = null;
