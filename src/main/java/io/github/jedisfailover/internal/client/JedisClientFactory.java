@@ -5,7 +5,10 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Clients of Jedis' own over our machinery, each where the release of Jedis has it. */
+/**
+ * Creates Jedis' own client types over this library's connections, as far as the Jedis version has
+ * them.
+ */
 @NullMarked
 public final class JedisClientFactory {
   private JedisClientFactory() {}
@@ -19,7 +22,7 @@ public final class JedisClientFactory {
   }
 
   /**
-   * @throws IllegalArgumentException if it cannot be made over our connections
+   * @throws IllegalArgumentException if the type cannot use this library's connections
    */
   public static <T extends UnifiedJedis> T of(Class<T> type, ClientRuntime runtime) {
     return type.getName().equals("redis.clients.jedis.RedisClient")

@@ -19,8 +19,8 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
- * The configuration in force of one client, and how it is changed: one change after the other, put
- * into force, logged and told to listeners before it returns. Thread-safe.
+ * Holds the current configuration of one client and changes it at run time. Changes run one at a
+ * time, and each is applied, logged and published before it returns. Thread-safe.
  */
 @NullMarked
 public final class LiveSettings {
@@ -31,7 +31,7 @@ public final class LiveSettings {
   private final EventDispatcher events;
   private final MonotonicClock clock;
   private volatile FailoverConfig config;
-  private volatile Consumer<FailoverConfig> taker = changed -> {};
+  private volatile Consumer<FailoverConfig> applier = changed -> {};
 
   LiveSettings(FailoverConfig config, EventDispatcher events, MonotonicClock clock) {
     this.config = config;
@@ -40,10 +40,10 @@ public final class LiveSettings {
   }
 
   /**
-   * @param taker puts a changed configuration into force; called by one thread at a time
+   * @param applier applies a changed configuration; one thread at a time calls it
    */
-  void takenBy(Consumer<FailoverConfig> taker) {
-    this.taker = taker;
+  void takenBy(Consumer<FailoverConfig> applier) {
+    this.applier = applier;
   }
 
   public FailoverConfig config() {
@@ -63,7 +63,9 @@ public final class LiveSettings {
   }
 
   /**
-   * @param value what is logged and told of the setting
+   * Changes one setting.
+   *
+   * @param value extracts the setting's value for the log and the event
    */
   public void change(
       String setting,
@@ -73,23 +75,25 @@ public final class LiveSettings {
     try {
       FailoverConfig before = config;
       FailoverConfig after = change.apply(before.toBuilder()).build();
-      String was = String.valueOf(value.apply(before));
-      String is = String.valueOf(value.apply(after));
+      String oldValue = String.valueOf(value.apply(before));
+      String newValue = String.valueOf(value.apply(after));
       config = after;
-      taker.accept(after);
-      log.info("[{}] setting {} changed from {} to {}", after.clientName(), setting, was, is);
+      applier.accept(after);
+      log.info(
+          "[{}] setting {} changed from {} to {}", after.clientName(), setting, oldValue, newValue);
       events.publish(
-          new FailoverEvent.SettingChanged(after.clientName(), clock.wallNow(), setting, was, is));
+          new FailoverEvent.SettingChanged(
+              after.clientName(), clock.wallNow(), setting, oldValue, newValue));
     } finally {
       lock.unlock();
     }
   }
 
   /**
-   * By name and text, as before the start.
+   * Changes a setting that is given as a property name and a string.
    *
-   * @throws IllegalArgumentException if there is no such setting, it cannot be changed any more, or
-   *     the value is wrong
+   * @throws IllegalArgumentException if the setting is unknown or cannot be changed at run time, or
+   *     the value is invalid
    */
   public void change(String name, String value) {
     change(
@@ -102,7 +106,7 @@ public final class LiveSettings {
         });
   }
 
-  /** The connections' configuration of before with the time-outs in force. */
+  /** Returns the given connection settings with the current timeouts. */
   JedisClientConfig timed(JedisClientConfig connections) {
     JedisClientConfig now = config.clientConfig();
     boolean same =

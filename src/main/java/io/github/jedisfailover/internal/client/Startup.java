@@ -16,6 +16,7 @@ import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Waits until a new client has a usable master, or throws an exception that names the cause. */
@@ -88,7 +89,7 @@ final class Startup {
     }
   }
 
-  private MasterUnavailableException failed(String reason, JedisException cause) {
+  private MasterUnavailableException failed(String reason, @Nullable JedisException cause) {
     String text = "Master group '" + config.masterName() + "': " + reason;
     log.warn("[{}] {}", config.clientName(), text);
     return new MasterUnavailableException(text, cause);

@@ -9,9 +9,9 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
 /**
- * Closes idle connections beyond {@code maxIdle} now and then, and not as they come back. Reads
- * take turns among the replicas, so with many threads each pool has more of them at one moment and
- * less at the next: Commons Pool would close the surplus and open it again all the time.
+ * Closes idle connections beyond {@code maxIdle} periodically instead of when they are returned.
+ * Reads rotate among the replicas, so the demand on each pool fluctuates, and Commons Pool would
+ * constantly close and reopen the surplus.
  */
 @NullMarked
 final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
@@ -24,21 +24,21 @@ final class IdleConnectionTrimmer extends DefaultEvictionPolicy<Connection> {
     this.maxIdle = maxIdle;
   }
 
-  /** Leaves pools alone that have no such surplus, or a policy of the application's own. */
+  /** Installs the trimmer, unless the pool can have no surplus or has a custom eviction policy. */
   static void closeLater(GenericObjectPoolConfig<Connection> config) {
     int maxIdle = config.getMaxIdle();
     boolean limited = maxIdle >= 0 && (config.getMaxTotal() < 0 || maxIdle < config.getMaxTotal());
-    boolean own =
+    boolean customPolicy =
         config.getEvictionPolicy() != null
             || !DefaultEvictionPolicy.class.getName().equals(config.getEvictionPolicyClassName());
-    if (!limited || own) {
+    if (!limited || customPolicy) {
       return;
     }
     config.setMaxIdle(config.getMaxTotal());
     config.setEvictionPolicy(new IdleConnectionTrimmer(maxIdle));
     if (config.getDurationBetweenEvictionRuns().compareTo(Duration.ZERO) <= 0) {
       config.setTimeBetweenEvictionRuns(PERIOD);
-      config.setNumTestsPerEvictionRun(-1); // all
+      config.setNumTestsPerEvictionRun(-1); // Examine all idle connections.
     }
   }
 

@@ -8,20 +8,21 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Whether a node is there although none of its connections comes back: then its callers hold them,
- * and not the node. It is asked on a connection of its own, by one of many callers. Thread-safe.
+ * Checks whether a node responds while its pool is exhausted. If it does, the callers are holding
+ * the connections, and the node is not at fault. One caller checks on a new connection, and the
+ * others share the result. Thread-safe.
  */
 @NullMarked
 final class LivenessCheck {
-  private static final int PATIENCE_MILLIS = 250;
-  private static final long GOOD_NANOS = TimeUnit.SECONDS.toNanos(1);
+  private static final int TIMEOUT_MILLIS = 250;
+  private static final long VALID_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final NodeDialler dialler;
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private boolean asked; // under the lock
-  private long askedAt; // under the lock
-  private boolean there; // under the lock
+  private boolean checked; // under the lock
+  private long checkedAt; // under the lock
+  private boolean responds; // under the lock
 
   LivenessCheck(NodeDialler dialler, MonotonicClock clock) {
     this.dialler = dialler;
@@ -31,23 +32,24 @@ final class LivenessCheck {
   boolean isSeen() {
     lock.lock();
     try {
-      if (!asked || clock.nanos() - askedAt > GOOD_NANOS) {
-        there = ask();
-        asked = true;
-        askedAt = clock.nanos();
+      if (!checked || clock.nanos() - checkedAt > VALID_NANOS) {
+        responds = check();
+        checked = true;
+        checkedAt = clock.nanos();
       }
-      return there;
+      return responds;
     } finally {
       lock.unlock();
     }
   }
 
-  private boolean ask() {
+  private boolean check() {
     try {
-      dialler.end(NodeConnectionFactory.within(PATIENCE_MILLIS, dialler::dial));
+      dialler.end(NodeConnectionFactory.within(TIMEOUT_MILLIS, dialler::dial));
       return true;
     } catch (JedisException e) {
-      return e.getCause() instanceof JedisDataException; // it may take no more clients
+      // An error, such as maxclients, is a reply too.
+      return e.getCause() instanceof JedisDataException;
     }
   }
 }

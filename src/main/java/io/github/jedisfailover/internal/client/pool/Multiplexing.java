@@ -6,14 +6,19 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeRole;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** What the shared connections of one client have in common. Thread-safe. */
+/**
+ * Holds what the shared connections of one client have in common: threads, statistics and the keys
+ * with large values. Thread-safe.
+ */
 @NullMarked
 public final class Multiplexing {
-  private static final int PLACES = 4_096;
+  private static final int SLOTS = 4_096;
   private static final long LARGE_NANOS = 600_000_000_000L;
 
   private final FailoverMetrics metrics;
@@ -21,8 +26,9 @@ public final class Multiplexing {
   private final LongAdder calls = new LongAdder();
   private final LongAdder batches = new LongAdder();
   private final LongAdder pooled = new LongAdder();
-  private volatile DaemonThreads threads; // null before the start
-  private volatile AtomicLongArray largeUntil; // by the hash of a key; null while none is large
+  private volatile @Nullable DaemonThreads threads; // Null until the client starts.
+  // By key hash; null until a value is large.
+  private volatile @Nullable AtomicLongArray largeUntil;
 
   Multiplexing(FailoverMetrics metrics, TimeoutWatch timeouts) {
     this.timeouts = timeouts;
@@ -34,7 +40,7 @@ public final class Multiplexing {
   }
 
   void start(Runnable connection) {
-    threads.startSoon("shared", connection);
+    Objects.requireNonNull(threads).startSoon("shared", connection);
   }
 
   void serve(SharedConnection connection) {
@@ -50,7 +56,7 @@ public final class Multiplexing {
     }
   }
 
-  /** A call that might have shared a connection borrows one. */
+  /** Counts a call that was eligible for a shared connection but borrows one from the pool. */
   public void bypassed(NodeRole role) {
     pooled.increment();
     metrics.measured(FailoverMeter.SHARED_BYPASSED, 1, tag(role));
@@ -60,21 +66,24 @@ public final class Multiplexing {
     return role == NodeRole.MASTER ? "master" : "replica";
   }
 
-  /** Calls about this key keep to the pool for ten minutes, and those of a few others with it. */
+  /** Sends the calls for this key, and for keys with the same slot, to the pool for ten minutes. */
   public void noteLarge(int keyHash, long now) {
-    if (largeUntil == null) {
-      largeUntil = new AtomicLongArray(PLACES); // two at once: one is noted the next time
+    AtomicLongArray slots = largeUntil;
+    if (slots == null) {
+      slots = new AtomicLongArray(SLOTS);
+      largeUntil = slots; // A key that a race loses is recorded by its next call.
     }
-    largeUntil.set(Math.floorMod(keyHash, PLACES), now + LARGE_NANOS | 1);
+    slots.set(Math.floorMod(keyHash, SLOTS), now + LARGE_NANOS | 1);
   }
 
   public boolean knowsLarge() {
     return largeUntil != null;
   }
 
-  /** Only if {@link #knowsLarge}. */
+  /** Returns whether a recent call for this key had a large value. */
   public boolean isLarge(int keyHash, long now) {
-    long until = largeUntil.get(Math.floorMod(keyHash, PLACES));
+    AtomicLongArray slots = largeUntil;
+    long until = slots == null ? 0 : slots.get(Math.floorMod(keyHash, SLOTS));
     return until != 0 && until - now > 0;
   }
 

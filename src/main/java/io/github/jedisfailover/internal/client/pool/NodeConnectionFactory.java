@@ -235,7 +235,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     if (connection.isBroken()) {
       return;
     }
-    if (connection.leftovers().spoil()) {
+    if (connection.leftovers().isDirty()) {
       connection.spend();
       return;
     }

@@ -125,7 +125,7 @@ public final class NodePools implements AutoCloseable {
    * Never told, it is whatever answers at the master's address.
    */
   public void use(MasterProcess process) {
-    gate.told(process);
+    gate.update(process);
   }
 
   /** Whether nobody connects to the master until there is news of its process. */

@@ -4,15 +4,17 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
-/** Runs in order what another master has refused since it is none any more. */
+/**
+ * Runs the commands of a pipeline that a demoted master has refused on the new master, in order.
+ */
 @NullMarked
 public interface PipelineReplay {
   /**
-   * Runs those that had no effect, or throws.
+   * Runs the commands that had no effect, or throws if that is not safe.
    *
-   * @param commands from the first one that was refused on
-   * @param replies of the demoted master
-   * @return a reply for each, errors of the server among them
+   * @param commands the pipeline from the first refused command on
+   * @param replies the demoted master's replies to them
+   * @return one reply per command, including the server's errors
    */
   List<Object> run(NodePool demoted, List<CommandArguments> commands, List<Object> replies);
 }

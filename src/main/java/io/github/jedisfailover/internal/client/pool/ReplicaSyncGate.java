@@ -5,28 +5,33 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Keeps reads away from a server that has no copy of its master's data: one that was just started
- * anew is asked sooner than the monitors notice, and would answer nil for keys that exist. A
- * replica that was promoted goes on serving until its pool is retired: it is the process that had a
- * copy before. Thread-safe.
+ * Keeps reads away from a replica that has not completed its initial sync. A restarted server
+ * receives reads before the monitors notice the restart, and would return nil for keys that exist.
+ * A promoted replica continues to serve reads until its pool is retired, because it is the process
+ * that had synchronized before. Thread-safe.
  */
 @NullMarked
 final class ReplicaSyncGate {
-  /** Run id; empty before the first, or if the user may not ask. */
-  private volatile String holder = "";
+  /**
+   * The run ID of the last admitted process; empty before the first, or if the user may not run
+   * {@code INFO}.
+   */
+  private volatile String admittedRunId = "";
 
   /**
-   * @throws JedisConnectionException if the node is not to be read from
+   * Opens a connection and checks its server.
+   *
+   * @throws JedisConnectionException if the node must not serve reads
    */
-  void admit(NodeConnection made, Runnable connect) {
-    made.server().askProcessAtOnce(true);
+  void admit(NodeConnection connection, Runnable connect) {
+    connection.server().askProcessAtOnce(true);
     connect.run();
-    String process = made.server().process("");
-    boolean hadCopy = !process.isEmpty() && process.equals(holder);
-    if (!made.server().hasCopy(hadCopy)) {
+    String runId = connection.server().process("");
+    boolean hadSynchronized = !runId.isEmpty() && runId.equals(admittedRunId);
+    if (!connection.server().hasSynchronized(hadSynchronized)) {
       throw new JedisConnectionException(
           "The node is not a replica that has synchronized with its master");
     }
-    holder = process;
+    admittedRunId = runId;
   }
 }

@@ -3,29 +3,34 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.MasterProcess;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Keeps callers from a server process that nobody has judged yet: a supervisor starts a dead master
- * within milliseconds, and callers connect before any monitor looks. The first new connection that
- * meets such a process is enough: the others fail without connecting, until there is news.
- * Thread-safe.
+ * Keeps callers away from a restarted master until the monitors have checked it for data loss. A
+ * supervisor restarts a crashed master within milliseconds, so callers connect before any monitor
+ * notices. After one connection has seen an unchecked run ID, further ones fail without connecting
+ * until the monitors report again. Thread-safe.
  */
 @NullMarked
 final class RunIdGate {
   private volatile MasterProcess usable = MasterProcess.ANY;
-  private volatile MasterProcess refusing; // the word by which another process was refused
+  // The report under which a process was refused.
+  private volatile @Nullable MasterProcess refusing;
 
-  /** For the pool of the next master: a late look at the former one must not shut it. */
+  /**
+   * Returns the gate for the next master's pool, which a late connection to the former master must
+   * not shut.
+   */
   RunIdGate next() {
     RunIdGate next = new RunIdGate();
     next.usable = usable;
     return next;
   }
 
-  void told(MasterProcess word) {
-    if (!word.equals(usable)) { // the same again is no news
-      usable = word;
+  void update(MasterProcess report) {
+    if (!report.equals(usable)) { // An equal report must not reopen the gate.
+      usable = report;
     }
   }
 
@@ -33,23 +38,25 @@ final class RunIdGate {
     return isShut(usable);
   }
 
-  private boolean isShut(MasterProcess word) {
-    return word.held() || word == refusing;
+  private boolean isShut(MasterProcess report) {
+    return report.held() || report == refusing;
   }
 
   /**
-   * @throws JedisConnectionException if the process at the other end is not to be used
+   * Opens a connection and checks its server's run ID.
+   *
+   * @throws JedisConnectionException if that process must not be used
    */
-  void admit(NodeConnection made, Runnable connect) {
-    MasterProcess word = usable;
-    if (!isShut(word)) {
-      made.server().askProcessAtOnce(word.judged());
+  void admit(NodeConnection connection, Runnable connect) {
+    MasterProcess report = usable;
+    if (!isShut(report)) {
+      connection.server().askProcessAtOnce(report.judged());
       connect.run();
-      String process = word.judged() ? made.server().process("") : "";
-      if (process.isEmpty() || word.admits(process)) { // empty: the user may not ask
+      String runId = report.judged() ? connection.server().process("") : "";
+      if (runId.isEmpty() || report.admits(runId)) { // It is empty if INFO is denied.
         return;
       }
-      refusing = word; // not for ever: news that came meanwhile are another word
+      refusing = report; // A report that has arrived meanwhile keeps the gate open.
     }
     throw new JedisConnectionException(
         "The master has restarted, and the monitors have not checked it for data loss yet");

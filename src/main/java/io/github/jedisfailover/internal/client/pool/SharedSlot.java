@@ -11,62 +11,66 @@ import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Keeps one shared connection to a node while callers ask for it. Nobody waits for it to be opened:
- * meanwhile they borrow from the pool, which also finds out and tells why a node cannot be reached.
- * One that is in any doubt is replaced, also for a new token. Thread-safe.
+ * Keeps one shared connection to a node open while callers need it. No caller waits for it to open:
+ * meanwhile callers borrow from the pool, which also reports why a node is unreachable. The
+ * connection is replaced if it may be stale or has a new token. Thread-safe.
  */
 @NullMarked
 final class SharedSlot {
   private static final Log log = Log.of(SharedSlot.class);
 
-  /** From one opening to the next; longer each time while connections do not last. */
+  /** The pause between two connection attempts. It grows while connections are short-lived. */
   private static final Backoff BACKOFF = new Backoff(50_000_000, 2_000_000_000);
 
-  /** Callers count as many for so long after they were last seen together. */
+  /** The load counts as high for this long after calls were last seen to overlap. */
   private static final long CROWDED_NANOS = 1_000_000_000;
 
   private final NodePool pool;
   private final NodeConnectionFactory factory;
   private final LiveConnections live;
   private final NodeDialler dialler;
-  private final Multiplexing sharing;
+  private final Multiplexing multiplexing;
   private final MonotonicClock clock;
-  private final boolean whole;
+  private final boolean replicated;
   private final AtomicBoolean opening = new AtomicBoolean();
-  private volatile SharedConnection current; // null while there is none
+  private volatile @Nullable SharedConnection current; // Null until the first one is open.
   private volatile long openedAt;
   private volatile long pause = BACKOFF.firstNanos();
   private volatile long crowdedAt;
 
   /**
-   * @param whole whether it is for writes that wait for their copies
+   * @param replicated whether the connection carries writes that wait for replicas
    */
   SharedSlot(
       NodePool pool,
       NodeConnectionFactory factory,
       LiveConnections live,
-      Multiplexing sharing,
+      Multiplexing multiplexing,
       MonotonicClock clock,
-      boolean whole) {
+      boolean replicated) {
     this.pool = pool;
     this.factory = factory;
     this.live = live;
-    this.sharing = sharing;
+    this.multiplexing = multiplexing;
     this.clock = clock;
-    this.whole = whole;
+    this.replicated = replicated;
     dialler = new NodeDialler(pool, factory, live);
     openedAt = clock.nanos() - 2 * BACKOFF.longestNanos();
     crowdedAt = openedAt;
   }
 
   /**
-   * @param always else only from when callers wait for the pool until they come one by one again
-   * @return {@code null} if the caller has to borrow a connection
+   * Returns the shared connection, or starts to open one.
+   *
+   * @param always if false, the connection is only used from when callers wait for the pool until
+   *     their calls no longer overlap
+   * @return null if the caller must borrow a connection
    */
-  SharedConnection get(boolean always, long now) {
+  @Nullable SharedConnection get(boolean always, long now) {
     if (!always && now - crowdedAt > CROWDED_NANOS) {
       if (pool.waiting() == 0) {
         return null;
@@ -86,7 +90,7 @@ final class SharedSlot {
     if (now - openedAt >= pause && !pool.isRetired() && opening.compareAndSet(false, true)) {
       pause = now - openedAt > 2 * pause ? BACKOFF.firstNanos() : BACKOFF.after(pause);
       openedAt = now;
-      sharing.start(this::openAndServe);
+      multiplexing.start(this::openAndServe);
     }
     return null;
   }
@@ -100,15 +104,19 @@ final class SharedSlot {
         connection.socket().widen();
         shared =
             new SharedConnection(
-                new SharedNodeSocket(connection, live), pool.mostLent(), whole, clock, this::sent);
+                new SharedNodeSocket(connection, live),
+                pool.mostLent(),
+                replicated,
+                clock,
+                this::sent);
         current = shared;
       } finally {
         opening.set(false);
       }
       if (pool.isRetired()) {
-        shared.seal(); // it was not there to be seen
+        shared.seal(); // The pool was retired before it could see this connection.
       }
-      sharing.serve(shared);
+      multiplexing.serve(shared);
     } catch (JedisException | IOException e) {
       log.debug("no shared connection to {}", pool, e);
     } finally {
@@ -122,23 +130,25 @@ final class SharedSlot {
     if (calls > 1) {
       crowdedAt = clock.nanos();
     }
-    sharing.sent(pool.role(), calls, queuedNanos);
+    multiplexing.sent(pool.role(), calls, queuedNanos);
   }
 
-  /** The one that takes calls. */
+  /** Returns the connection if it accepts calls. */
   Optional<SharedConnection> open() {
     return Optional.ofNullable(current).filter(shared -> !shared.isSealed());
   }
 
-  /** Whether none waits for replies any more. */
+  /** Returns whether all connections, including sealed ones, have ended. */
   boolean isClosed() {
     return dialler.open() == 0;
   }
 
-  /** For people; empty while there is none. */
+  /** Describes the connection for the dump; empty while there is none. */
   String describe() {
     return open()
-        .map(shared -> "; shared connection" + (whole ? " of replicated writes: " : ": ") + shared)
+        .map(
+            shared ->
+                "; shared connection" + (replicated ? " of replicated writes: " : ": ") + shared)
         .orElse("");
   }
 }

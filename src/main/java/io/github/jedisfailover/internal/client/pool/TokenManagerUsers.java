@@ -8,21 +8,22 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.authentication.AuthXManager;
 
 /**
- * Who uses which token manager. It renews tokens on threads of its own and cannot be started twice,
- * so it ends with the last client that uses it, and only if a client had to start it: the
- * application may have others that need it.
+ * Counts the clients that use each token manager. A manager renews tokens on its own threads and
+ * cannot be restarted. It is therefore stopped with its last client, and only if a client started
+ * it, because the application may use it elsewhere.
  */
 @NullMarked
 public final class TokenManagerUsers {
   private static final ReentrantLock LOCK = new ReentrantLock();
-  private static final Map<AuthXManager, TokenManagerUsers> USED =
-      new IdentityHashMap<>(); // under it
+  // Guarded by LOCK.
+  private static final Map<AuthXManager, TokenManagerUsers> USED = new IdentityHashMap<>();
 
-  private static final Set<AuthXManager> ENDED =
-      Collections.newSetFromMap(new WeakHashMap<>()); // under it
+  // Guarded by LOCK.
+  private static final Set<AuthXManager> ENDED = Collections.newSetFromMap(new WeakHashMap<>());
   private static final Log log = Log.of(TokenManagerUsers.class);
 
   private final boolean startedHere;
@@ -32,12 +33,8 @@ public final class TokenManagerUsers {
     this.startedHere = startedHere;
   }
 
-  /**
-   * Waits for the first token.
-   *
-   * @param tokens {@code null} for none
-   */
-  public static void begin(AuthXManager tokens) {
+  /** Registers a client, starts the manager and waits for the first token. Ignores null. */
+  public static void begin(@Nullable AuthXManager tokens) {
     if (tokens == null) {
       return;
     }
@@ -57,12 +54,15 @@ public final class TokenManagerUsers {
     tokens.start();
   }
 
-  /** Once for each {@link #begin}. */
-  public static void end(AuthXManager tokens) {
+  /** Unregisters a client. It must be called once for each {@link #begin}. */
+  public static void end(@Nullable AuthXManager tokens) {
+    if (tokens == null) {
+      return;
+    }
     boolean last = false;
     LOCK.lock();
     try {
-      TokenManagerUsers use = tokens == null ? null : USED.get(tokens);
+      TokenManagerUsers use = USED.get(tokens);
       if (use != null && --use.users == 0) {
         USED.remove(tokens);
         last = use.startedHere;
@@ -78,7 +78,7 @@ public final class TokenManagerUsers {
     }
   }
 
-  /** It has no word for that, and no credentials before its first token. */
+  /** The manager does not expose its state, but it has no credentials before its first token. */
   private static boolean isStarted(AuthXManager tokens) {
     try {
       return tokens.get() != null;

@@ -5,8 +5,8 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * Channels on which a replica does not say all that the master does: only the master publishes that
- * a key has expired or was evicted.
+ * Recognizes subscriptions to keyspace notifications, which must use the master: only the master
+ * publishes that a key has expired or was evicted.
  */
 @NullMarked
 final class MasterOnlyChannels {
@@ -14,18 +14,20 @@ final class MasterOnlyChannels {
 
   private MasterOnlyChannels() {}
 
-  /** Whether a listener that says this wants to hear such a channel. */
+  /**
+   * Returns whether the command subscribes to such a channel, or to a pattern that may match one.
+   */
   static boolean isAskedFor(CommandArguments command) {
     boolean pattern = command.getCommand() == Command.PSUBSCRIBE;
     return (pattern || isSubscribe(command))
-        && Channels.names(command).stream().anyMatch(name -> may(name, pattern));
+        && Channels.names(command).stream().anyMatch(name -> mayMatch(name, pattern));
   }
 
   private static boolean isSubscribe(CommandArguments command) {
     return command.getCommand() == Command.SUBSCRIBE;
   }
 
-  private static boolean may(String name, boolean pattern) {
+  private static boolean mayMatch(String name, boolean pattern) {
     String start = pattern ? name.split("[*?\\[\\\\]", 2)[0] : name;
     return start.startsWith(EVENTS) || pattern && EVENTS.startsWith(start);
   }

@@ -114,7 +114,7 @@ public final class Subscription extends Connection {
         heardAt = context.clock().nanos();
         Object told = heartbeat.isPong(reply) ? null : conversation.heard(reply);
         if (told != null) {
-          context.following().heardNews();
+          context.following().messageReceived();
           return told;
         }
       } catch (JedisConnectionException e) {

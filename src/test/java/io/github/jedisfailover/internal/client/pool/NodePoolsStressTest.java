@@ -262,7 +262,7 @@ class NodePoolsStressTest {
   @Test
   void idleConnectionsAsOldAsADeadOneAreNotLent() {
     NodePool pool = pools.apply(says(NodeRole.MASTER)).get(node);
-    Connection dead = pool.borrow();
+    NodeConnection dead = pool.borrow();
     Connection neighbour = pool.borrow();
     neighbour.close();
     pool.distrustConnectionsAsOldAs(dead);

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.topology.NodeView;
@@ -66,7 +67,7 @@ class WarmUpTest {
   }
 
   private static void use(NodePool pool, int connections) {
-    List<Connection> lent = Stream.generate(pool::borrow).limit(connections).toList();
+    List<NodeConnection> lent = Stream.generate(pool::borrow).limit(connections).toList();
     lent.forEach(Connection::close);
   }
 

@@ -11,13 +11,14 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
 /**
- * Looks after the writes of a holder who has a connection to himself and knows only Jedis: its own
- * pipelines and transactions, and {@code Jedis} objects. Each exchange with the server counts as a
- * call. Not thread-safe.
+ * Makes the writes on a connection durable that the application has borrowed through Jedis' own
+ * pipelines, transactions or {@code Jedis} objects. Each round trip counts as one call. Not
+ * thread-safe.
  */
 @NullMarked
 final class BorrowerDurableWrites implements WriteCheck {
@@ -35,14 +36,17 @@ final class BorrowerDurableWrites implements WriteCheck {
     this.write = context.writes().write(context, deadline);
   }
 
-  /** Makes the writes on a borrowed connection durable, if the client or view requires that. */
-  static void guard(CallContext context, NodePool node, NodeConnection lent) {
+  /**
+   * Installs the check if the client or view requires durability, and otherwise removes the check
+   * of an earlier borrower.
+   */
+  static void guard(CallContext context, NodePool node, NodeConnection connection) {
     boolean durable = context.writes().isAsked();
-    lent.checkedBy(durable ? new BorrowerDurableWrites(context, node) : null, true);
+    connection.checkedBy(durable ? new BorrowerDurableWrites(context, node) : null, true);
   }
 
   @Override
-  public boolean concerns(CommandArguments command) {
+  public boolean register(CommandArguments command) {
     admitted &= command.getCommand() != Command.DISCARD;
     if (!admitted && DataWrites.contain(command)) {
       deadline.restart();
@@ -53,29 +57,29 @@ final class BorrowerDurableWrites implements WriteCheck {
         begun = true;
       }
     }
-    return begun && write.concerns(command);
+    return begun && write.register(command);
   }
 
-  /** The holder may take any time to fill a pipeline. The call begins when it is sent. */
+  /** The borrower may take any time to fill a pipeline, so the call begins when it is flushed. */
   @Override
-  public void ask(NodeConnection connection) {
+  public void sendChecks(NodeConnection connection) {
     deadline.restart();
     write.renewLease();
-    write.ask(connection);
+    write.sendChecks(connection);
   }
 
   @Override
-  public void replied(Object reply) {
+  public void replied(@Nullable Object reply) {
     write.replied(reply);
   }
 
   @Override
-  public void answered(NodeConnection connection) {
-    write.answered(connection);
+  public void receiveChecks(NodeConnection connection) {
+    write.receiveChecks(connection);
   }
 
   @Override
-  public void confirm(Object reply) {
+  public void confirm(@Nullable Object reply) {
     admitted = false;
     begun = false;
     if (reply instanceof List<?> replies) {

@@ -12,48 +12,51 @@ import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * What a replica must have before a long read may begin there, such as an iteration: it is waited
- * for, since the master should be spared such a read.
+ * Waits for a replica to reach the master's offset before a long read, such as an iteration, begins
+ * there. Waiting briefly is better than burdening the master with that read.
  *
- * @param position of the master; {@code null} for nothing
+ * @param position the master's position; null if any replica will do
  */
 @NullMarked
-record ReplicaCatchUpWait(Position position) {
+record ReplicaCatchUpWait(@Nullable Position position) {
   static final ReplicaCatchUpWait NONE = new ReplicaCatchUpWait(null);
 
-  /** Instead of a reply. */
+  /** Stands in for the reply if the replica has not caught up. */
   static final Object BEHIND = new Object();
 
-  private static final Duration PATIENCE = Duration.ofMillis(MasterSilence.PATIENCE_MILLIS);
+  private static final Duration TIMEOUT = Duration.ofMillis(MasterSilence.PATIENCE_MILLIS);
   private static final Duration PAUSE = Duration.ofMillis(1);
 
-  /** Asks the master, if the read must see something. */
+  /** Queries the master's offset if the read must observe earlier writes. */
   static ReplicaCatchUpWait of(CallContext context, CommandArguments read) {
     ReadFrom policy = context.routes().policy();
     Lane master = context.routes().table().master();
-    boolean follows = policy.allowsMaster() && policy.allowsReplica() && master != null;
-    if (!follows || context.following().since(read) == LastWriteTimes.NEVER) {
+    boolean usesBothRoles = policy.allowsMaster() && policy.allowsReplica();
+    if (!usesBothRoles
+        || master == null
+        || context.following().since(read) == LastWriteTimes.NEVER) {
       return NONE;
     }
-    try (Connection connection = master.pool().borrow(PATIENCE, MasterSilence.PATIENCE_MILLIS)) {
+    try (Connection connection = master.pool().borrow(TIMEOUT, MasterSilence.PATIENCE_MILLIS)) {
       return ReplicationInfo.ask(connection)
-          .map(said -> new ReplicaCatchUpWait(said.position()))
+          .map(progress -> new ReplicaCatchUpWait(progress.position()))
           .orElse(NONE);
     } catch (JedisException e) {
-      return NONE; // what is there will do
+      return NONE; // Without a master, the replica's data must suffice.
     }
   }
 
-  /** Whether the node has it, or gets it soon. */
+  /** Returns whether the node has reached the position, after a short wait if necessary. */
   boolean isDone(Lane lane, Connection connection) {
     boolean done = position == null || lane.pool().role() == NodeRole.MASTER;
-    for (long left = PATIENCE.dividedBy(PAUSE); !done && left > 0; left--) {
-      done = ReplicationInfo.ask(connection).filter(this::isIn).isPresent();
+    for (long left = TIMEOUT.dividedBy(PAUSE); !done && left > 0; left--) {
+      done = ReplicationInfo.ask(connection).filter(this::isReachedBy).isPresent();
       if (!done) {
         LockSupport.parkNanos(PAUSE.toNanos());
       }
@@ -61,7 +64,9 @@ record ReplicaCatchUpWait(Position position) {
     return done;
   }
 
-  private boolean isIn(Progress said) {
-    return said.kind() == Progress.Kind.IN_STEP && said.contains(position);
+  private boolean isReachedBy(Progress progress) {
+    return position != null
+        && progress.kind() == Progress.Kind.IN_STEP
+        && progress.contains(position);
   }
 }

@@ -8,7 +8,10 @@ import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.util.IOUtils;
 
-/** An executor for single commands and a provider for the rest, as the one that Jedis asks for. */
+/**
+ * Combines an executor for single commands and a provider for everything else into the one {@link
+ * ConnectionProvider} that Jedis expects.
+ */
 @NullMarked
 public final class RoutedCommands implements ConnectionProvider {
   private final CommandExecutor executor;
@@ -16,7 +19,7 @@ public final class RoutedCommands implements ConnectionProvider {
   private final Connection commands;
 
   /**
-   * @param executor closed with this
+   * @param executor is closed together with this provider
    */
   public RoutedCommands(CommandExecutor executor, ConnectionProvider connections) {
     this.executor = executor;
@@ -24,7 +27,7 @@ public final class RoutedCommands implements ConnectionProvider {
     this.commands = new RoutingConnection(executor);
   }
 
-  /** For one command, whole. */
+  /** Returns a stand-in that routes each complete command. */
   @Override
   public Connection getConnection(CommandArguments command) {
     return commands;

@@ -7,8 +7,9 @@ import redis.clients.jedis.JedisSocketFactory;
 import redis.clients.jedis.executors.CommandExecutor;
 
 /**
- * What Jedis' own executor takes for a connection: each command goes where the routes say. The one
- * way for commands into a client that Jedis 6, 7 and 8 have in common. Never connects.
+ * Acts as a connection for Jedis' own executor, and passes each command to the routing executor.
+ * This is the only entry point for commands that Jedis 6, 7 and 8 have in common. It never
+ * connects.
  */
 @NullMarked
 final class RoutingConnection extends Connection {
@@ -29,7 +30,7 @@ final class RoutingConnection extends Connection {
     return executor.executeCommand(command);
   }
 
-  /** Lent to all callers at once: there is nothing to give back. */
+  /** All callers share this instance, so there is nothing to return. */
   @Override
   public void close() {}
 }

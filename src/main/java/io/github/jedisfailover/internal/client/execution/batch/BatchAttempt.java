@@ -62,7 +62,7 @@ final class BatchAttempt {
           guard.run(lane, attempt.new GuardedReads(connection, commands, speller));
         }
         speller.answered(attempt.errors);
-        attempt.doubt = write == null ? null : write.doubt();
+        attempt.doubt = write == null ? null : write.unconfirmed();
         lane.answered();
       } catch (TooStaleException e) {
         attempt.failure = e;
@@ -173,9 +173,9 @@ final class BatchAttempt {
 
     @Override
     public Void receive() {
-      replyBefore = checksBefore ? connection.questions().answerWithin(timeoutMillis) : null;
+      replyBefore = checksBefore ? connection.questions().replyWithin(timeoutMillis) : null;
       BatchAttempt.this.receive(connection, commands);
-      replyAfter = checksAfter ? connection.questions().answerWithin(0) : null;
+      replyAfter = checksAfter ? connection.questions().replyWithin(0) : null;
       return null;
     }
 

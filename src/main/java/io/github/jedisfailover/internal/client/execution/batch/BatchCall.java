@@ -147,7 +147,7 @@ final class BatchCall {
         if (fate == WriteOutcome.LOST) {
           continue;
         }
-        doubt = fate == WriteOutcome.KEPT ? write.doubt() : doubt;
+        doubt = fate == WriteOutcome.KEPT ? write.unconfirmed() : doubt;
       }
       if (ledger == null && attempt.failure() == null && !attempt.hasErrors() && doubt == null) {
         rounds.succeeded(lane);
@@ -344,7 +344,7 @@ final class BatchCall {
         counts + " each Response has its own outcome. First failure: " + first.getMessage();
     if (unknown > 0) {
       OutcomeUnknownException failure =
-          doubt == null ? new OutcomeUnknownException(text, last) : doubt.saying(text);
+          doubt == null ? new OutcomeUnknownException(text, last) : doubt.toException(text);
       throw context.watch().unknown(CallWatch.PIPELINE, failure);
     }
     if (first instanceof MasterUnavailableException) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Builds the messages of calls that fail without having been applied. */
 @NullMarked
@@ -14,17 +15,17 @@ public final class CallMessages {
   }
 
   /**
-   * For a call that needed the master and has used up its time or its attempts.
+   * Builds the message for a call that needed the master and has used up its time or its attempts.
    *
-   * @param obstacle why a write would not have been durable; {@code null} if it would
-   * @param last the failure of the last attempt; {@code null} if there was none
+   * @param obstacle why a write would not have been durable; null if it would
+   * @param last the failure of the last attempt; null if there was none
    */
   public static String withoutMaster(
       CallContext context,
       String what,
       CandidateRounds rounds,
-      String obstacle,
-      RuntimeException last) {
+      @Nullable String obstacle,
+      @Nullable RuntimeException last) {
     Lane master = rounds.round().master();
     String reason =
         master == null
@@ -40,7 +41,7 @@ public final class CallMessages {
   }
 
   /** The last failure, followed by what prevents a failover if that is known. */
-  public static String outage(CallContext context, RuntimeException last) {
+  public static String outage(CallContext context, @Nullable RuntimeException last) {
     String obstacle = context.watch().failoverObstacle();
     return Causes.inParentheses(last) + (obstacle.isEmpty() ? "" : ". " + obstacle);
   }

@@ -5,28 +5,32 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 
-/** A client's settings in force, with another deadline. Thread-safe. */
+/** Supplies the client's current settings with the {@code callTimeout} of a view. Thread-safe. */
 @NullMarked
 final class LimitedSettings implements Supplier<FailoverConfig> {
   private final Supplier<FailoverConfig> client;
   private final Duration limit;
-  private volatile Made made = new Made(null, null);
+  private volatile Derived cached;
 
-  private record Made(FailoverConfig from, FailoverConfig limited) {}
+  private record Derived(FailoverConfig from, FailoverConfig limited) {}
 
   LimitedSettings(Supplier<FailoverConfig> client, Duration limit) {
     this.client = client;
     this.limit = limit;
-    get(); // tells at once if there is no such limit
+    cached = derive(client.get()); // This rejects an invalid limit at once.
+  }
+
+  private Derived derive(FailoverConfig from) {
+    return new Derived(from, from.toBuilder().callTimeout(limit).build());
   }
 
   @Override
   public FailoverConfig get() {
     FailoverConfig now = client.get();
-    Made known = made;
+    Derived known = cached;
     if (known.from() != now) {
-      known = new Made(now, now.toBuilder().callTimeout(limit).build());
-      made = known; // two threads at once make the same
+      known = derive(now);
+      cached = known; // Concurrent threads derive equal settings.
     }
     return known.limited();
   }

@@ -16,6 +16,9 @@ import redis.clients.jedis.CommandObject;
 final class PooledExchange<T> implements Exchange<T> {
   private final NodeConnection connection;
   private final CommandObject<T> command;
+  private @Nullable CommandArguments before;
+  private int timeoutMillis;
+  private @Nullable CommandArguments after;
 
   PooledExchange(NodeConnection connection, CommandObject<T> command) {
     this.connection = connection;
@@ -30,21 +33,23 @@ final class PooledExchange<T> implements Exchange<T> {
   @Override
   public void submit(
       @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after) {
-    connection.questions().surroundNext(before, timeoutMillis, after);
+    this.before = before;
+    this.timeoutMillis = timeoutMillis;
+    this.after = after;
   }
 
   @Override
   public T receive() {
-    return connection.questions().execute(command);
+    return connection.questions().executeBetween(before, timeoutMillis, command, after);
   }
 
   @Override
   public @Nullable Object replyBefore() {
-    return connection.questions().firstAnswer();
+    return connection.questions().replyBefore();
   }
 
   @Override
   public @Nullable Object replyAfter() {
-    return connection.questions().lastAnswer();
+    return connection.questions().replyAfter();
   }
 }

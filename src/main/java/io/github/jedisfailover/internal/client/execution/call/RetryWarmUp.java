@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Runs what only a failed attempt needs, on objects of its own. The first time takes some 50 ms of
- * loading and linking, which a call would else spend in the middle of a failover.
+ * Loads and runs the retry code at startup, on throwaway objects. Its first use takes about 50 ms
+ * of class loading and linking, which a call would otherwise spend during a failover.
  */
 @NullMarked
 public final class RetryWarmUp {

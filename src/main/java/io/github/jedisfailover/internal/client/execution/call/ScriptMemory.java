@@ -189,7 +189,7 @@ public final class ScriptMemory {
       if (known != null && errors) {
         known.forget();
       } else if (known != null && !told.isEmpty()) {
-        known.told(told, clock.nanos());
+        known.add(told, clock.nanos());
       }
     }
   }

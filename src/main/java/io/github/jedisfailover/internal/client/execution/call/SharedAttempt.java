@@ -39,27 +39,27 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * As {@link Attempt}, over a connection that many callers share. It fails in the same ways, so that
- * all rules for repeats hold. Not thread-safe.
+ * Runs one attempt of a command on a shared (multiplexed) connection. It fails in the same ways as
+ * {@link Attempt}, so the same retry rules apply. Not thread-safe.
  *
  * @param <T> the reply
  */
 @NullMarked
 final class SharedAttempt<T> implements Exchange<T> {
-  /** For a socket without a time-out. */
+  /** Stands in for the timeout of a socket that has none. */
   private static final long FOR_EVER_NANOS = Long.MAX_VALUE / 4;
 
   private final CallContext context;
-  private final SessionState session;
+  private final @Nullable SessionState session;
   private final Lane lane;
   private final SharedConnection shared;
   private final CommandObject<T> command;
   private final SharedCall call;
-  private DurableWrite replicated; // null unless it waits for copies
+  private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
   private SharedAttempt(
       CallContext context,
-      SessionState session,
+      @Nullable SessionState session,
       Lane lane,
       SharedConnection shared,
       CommandObject<T> command,
@@ -73,19 +73,20 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
-   * @param session {@code null} for none
+   * Prepares an attempt if the command may use a shared connection now.
+   *
    * @param start when the call began
-   * @param write {@code null} if its reply need not last
-   * @return {@code null} if this attempt has to borrow a connection
+   * @param write null unless the write must be durable
+   * @return null if the attempt must borrow a connection
    */
-  static <T> SharedAttempt<T> of(
+  static <T> @Nullable SharedAttempt<T> of(
       CallContext context,
-      SessionState session,
+      @Nullable SessionState session,
       Lane lane,
       CommandObject<T> command,
       CommandIntent intent,
       long start,
-      DurableWrite write) {
+      @Nullable DurableWrite write) {
     FailoverConfig config = context.config();
     CommandArguments arguments = command.getArguments();
     if (config.sharedConnections() == SharedConnections.OFF
@@ -93,44 +94,47 @@ final class SharedAttempt<T> implements Exchange<T> {
         || CommandHooks.mayBeIn(command)) {
       return null;
     }
-    Multiplexing sharing = lane.pool().sharing();
+    Multiplexing multiplexing = lane.pool().sharing();
     long now = context.clock().nanos();
     long bytes = SharedCommands.bytes(arguments);
     if (bytes > SharedCommands.MOST_BYTES) {
       if (arguments.getKeys().size() == 1) {
-        noteLarge(sharing, arguments, now); // somebody will read it
+        noteLarge(multiplexing, arguments, now); // A later read of this key will be large too.
       }
       return null;
     }
     long deadline = start + config.callTimeout().toNanos();
-    boolean copies = write != null && write.isReplicated();
-    // A batch waits for its copies as long as it may: who has less time asks alone.
+    boolean waitsForReplicas = write != null && write.isReplicated();
+    // A batch may wait for the whole copyTimeout, so a call with less time left uses the pool.
     long sendBy =
-        copies
+        waitsForReplicas
             ? deadline
-                - config.copyTimeout().plusMillis(WaitCommand.Patience.GRACE_MILLIS).toNanos()
+                - config.copyTimeout().plusMillis(WaitCommand.Timeouts.GRACE_MILLIS).toNanos()
             : deadline;
     boolean fits =
-        !isLarge(sharing, arguments, now)
-            && (!copies || sendBy - now > 0 && context.writes().copies().isAnswered());
+        !isLarge(multiplexing, arguments, now)
+            && (!waitsForReplicas
+                || sendBy - now > 0 && context.writes().waitCommand().isAnswered());
     SharedConnection shared =
         fits
-            ? lane.pool().shared(copies, config.sharedConnections() == SharedConnections.ON, now)
+            ? lane.pool()
+                .shared(waitsForReplicas, config.sharedConnections() == SharedConnections.ON, now)
             : null;
     if (shared == null) {
-      sharing.bypassed(lane.pool().role());
+      multiplexing.bypassed(lane.pool().role());
       return null;
     }
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);
     long left = AttemptTimeout.millis(context, now - start) * 1_000_000L;
-    boolean hurried = context.isLimited() || left > 0 && left < socketNanos(config) && !copies;
+    boolean shortOfTime =
+        context.isLimited() || left > 0 && left < socketNanos(config) && !waitsForReplicas;
     call.limit(
         sendBy,
-        hurried ? Math.max(deadline, now + left) : deadline + socketNanos(config),
-        !hurried);
+        shortOfTime ? Math.max(deadline, now + left) : deadline + socketNanos(config),
+        !shortOfTime);
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
-    if (copies) {
+    if (waitsForReplicas) {
       attempt.replicated = write;
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
     }
@@ -142,15 +146,16 @@ final class SharedAttempt<T> implements Exchange<T> {
     return millis == 0 ? FOR_EVER_NANOS : millis * 1_000_000L;
   }
 
-  private static boolean isLarge(Multiplexing sharing, CommandArguments command, long now) {
-    return sharing.knowsLarge() && keys(command).anyMatch(key -> sharing.isLarge(key, now));
+  private static boolean isLarge(Multiplexing multiplexing, CommandArguments command, long now) {
+    return multiplexing.knowsLarge()
+        && keys(command).anyMatch(key -> multiplexing.isLarge(key, now));
   }
 
-  private static void noteLarge(Multiplexing sharing, CommandArguments command, long now) {
-    keys(command).forEach(key -> sharing.noteLarge(key, now));
+  private static void noteLarge(Multiplexing multiplexing, CommandArguments command, long now) {
+    keys(command).forEach(key -> multiplexing.noteLarge(key, now));
   }
 
-  /** A raw command names none. */
+  /** Returns the hashes of the keys. A raw command declares none, so its first argument is used. */
   private static IntStream keys(CommandArguments command) {
     return command.getKeys().isEmpty() && command.size() > 1
         ? IntStream.of(KeyHashes.of(CommandNames.at(command, 1)))
@@ -158,10 +163,12 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
-   * @param guard {@code null} unless it is a read that needs one
-   * @param write {@code null} if its reply need not last
+   * Runs the attempt.
+   *
+   * @param guard null unless the command is a read that needs an offset check
+   * @param write null unless the write must be durable
    */
-  T run(ReadGuard.Call guard, DurableWrite write) {
+  T run(ReadGuard.@Nullable Call guard, @Nullable DurableWrite write) {
     try {
       T reply;
       if (guard != null) {
@@ -183,10 +190,11 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
-   * As {@link Attempt#run(Lane, CommandObject, Proofs.Standing)}; {@code null} if it needs no
-   * proof.
+   * Works like {@link Attempt#run(Lane, CommandObject, Proofs.Standing)}.
+   *
+   * @param proof null if the command needs none
    */
-  T run(Proofs.Standing proof) {
+  T run(Proofs.@Nullable Standing proof) {
     if (proof != null && !ReadGuard.speaksFor(proof, connection())) {
       lane.answered();
       throw new TooStaleException(lane.pool().address());
@@ -219,7 +227,10 @@ final class SharedAttempt<T> implements Exchange<T> {
     return (NodeConnection) shared.connection();
   }
 
-  /** Sends it and waits; the reply is made in this thread, whoever has read it. */
+  /**
+   * Sends the command and waits. The result is built in this thread, whichever thread read the
+   * reply.
+   */
   @Override
   public T receive() {
     State end = shared.run(call);
@@ -227,19 +238,22 @@ final class SharedAttempt<T> implements Exchange<T> {
       noteLarge(lane.pool().sharing(), arguments(), context.clock().nanos());
     }
     RuntimeException failure = end == State.ANSWERED ? null : failure(end);
-    boolean batched = replicated != null && (end == State.ANSWERED || end == State.CUT);
-    if (batched && ((DurableBatch) call.batch()).outcome() != null) {
-      replicated.wentWith(((DurableBatch) call.batch()).outcome(), failure);
+    boolean batched = false;
+    if (replicated != null && (end == State.ANSWERED || end == State.CUT)) {
+      batched = true;
+      if (call.batch() instanceof DurableBatch batch && batch.outcome() != null) {
+        replicated.adoptOutcomeOf(batch.outcome(), failure);
+      }
     }
     if (failure != null && !(batched && call.hasReply())) {
       throw failure;
     }
     if (call.reply() instanceof JedisDataException error) {
-      witness(null);
-      error.fillInStackTrace(); // it shows the call of whoever was reading
+      recordAtMaster(null);
+      error.fillInStackTrace(); // It would show the stack of the thread that read it.
       throw error;
     }
-    witness(call.reply());
+    recordAtMaster(call.reply());
     try {
       return Resp3PairReplies.of(command).getBuilder().build(call.reply());
     } catch (RuntimeException e) {
@@ -247,7 +261,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
   }
 
-  private void witness(Object reply) {
+  private void recordAtMaster(@Nullable Object reply) {
     if (!lane.isReplica()) {
       context.following().ended(arguments(), reply);
     }
@@ -255,15 +269,15 @@ final class SharedAttempt<T> implements Exchange<T> {
 
   private RuntimeException failure(State end) {
     return switch (end) {
-      case REFUSED -> full();
+      case REFUSED -> queueFull();
       case WITHDRAWN -> withdrawn();
-      case LEFT -> left();
-      case CUT -> cut();
+      case LEFT -> abandoned();
+      case CUT -> connectionLost();
       default -> new NotMultiplexedException();
     };
   }
 
-  private RuntimeException full() {
+  private RuntimeException queueFull() {
     return new LeaseFailedException(
         LeaseFailedException.Reason.EXHAUSTED,
         "No free capacity on the shared connection to "
@@ -281,9 +295,8 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (replicated != null) {
       return new NotMultiplexedException();
     }
-    return call.isOverdue(context.clock().nanos())
-        ? full()
-        : timedOut(); // a read gave a silent server up
+    // A read has given up on an unresponsive server.
+    return call.isOverdue(context.clock().nanos()) ? queueFull() : timedOut();
   }
 
   private RuntimeException interrupted() {
@@ -296,15 +309,15 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
-   * The connection lives on, so a write may yet be applied: until then no replica is sure to have
-   * it.
+   * Handles a caller that stops waiting after its command was sent. The connection stays open, so a
+   * write may still be applied. No replica is known to have it until its reply arrives.
    */
-  private RuntimeException left() {
+  private RuntimeException abandoned() {
     if (!call.writes()) {
       return call.wasInterrupted() ? interrupted() : timedOut();
     }
-    witness(null);
-    call.whenSettled(() -> witness(null));
+    recordAtMaster(null);
+    call.whenSettled(() -> recordAtMaster(null));
     if (session != null) {
       session.lend();
       call.whenSettled(session::takeBack);
@@ -314,14 +327,14 @@ final class SharedAttempt<T> implements Exchange<T> {
         : timedOut();
   }
 
-  private RuntimeException cut() {
-    witness(null);
-    RuntimeException why = shared.failure();
-    Throwable cause = why.getCause() instanceof IOException system ? system : why;
+  private RuntimeException connectionLost() {
+    recordAtMaster(null);
+    RuntimeException failure = shared.failure();
+    Throwable cause = failure.getCause() instanceof IOException system ? system : failure;
     if (!(cause instanceof SocketTimeoutException)) {
       lane.pool().distrustConnectionsAsOldAs(connection());
     }
-    JedisConnectionException own = new JedisConnectionException(why.getMessage(), cause);
-    return shared.wasUnread(call) ? new UnreadRequestException(own) : own;
+    JedisConnectionException thrown = new JedisConnectionException(failure.getMessage(), cause);
+    return shared.wasUnread(call) ? new UnreadRequestException(thrown) : thrown;
   }
 }

@@ -5,22 +5,23 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What a view does in another way than its client; {@code null} where it does the same.
+ * The settings that a view overrides. A component is null if the client's setting applies.
  *
  * @param within how long a call may take
- * @param failsFast whether a call ends at once while no node is known that could serve it
- * @param durability what a confirmed write is sure to survive
+ * @param failsFast whether a call fails at once while no node is known that could serve it
+ * @param durability which failures an acknowledged write must survive
  */
 @NullMarked
 public record ViewOptions(
-    ReadFrom reads,
-    RetryPolicy repeats,
-    Duration within,
+    @Nullable ReadFrom reads,
+    @Nullable RetryPolicy repeats,
+    @Nullable Duration within,
     boolean failsFast,
-    Durability durability) {
-  /** The client's own. */
+    @Nullable Durability durability) {
+  /** Overrides nothing. */
   public static final ViewOptions SAME = new ViewOptions(null, null, null, false, null);
 
   public ViewOptions reading(ReadFrom policy) {
@@ -39,7 +40,7 @@ public record ViewOptions(
     return new ViewOptions(reads, repeats, within, true, durability);
   }
 
-  public ViewOptions durable(Durability promise) {
-    return new ViewOptions(reads, repeats, within, failsFast, promise);
+  public ViewOptions durable(Durability level) {
+    return new ViewOptions(reads, repeats, within, failsFast, level);
   }
 }

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -27,7 +28,7 @@ public final class WriteOutcomeLookup {
   /**
    * Waits for a master that shows the outcome, at most until the call's deadline.
    *
-   * @param rounds of the call, which already know that the last master has failed
+   * @param rounds the call's rounds, which have already recorded the failure of the last master
    */
   public static WriteOutcome find(CallContext context, DurableWrite write, CandidateRounds rounds) {
     SentWrite sent = write.sent();
@@ -38,8 +39,8 @@ public final class WriteOutcomeLookup {
     }
   }
 
-  /** The same for a write on a borrowed connection, which has no rounds of its own. */
-  public static WriteOutcome find(CallContext context, DurableWrite write, String what) {
+  /** Looks up the outcome of a write on a borrowed connection, which has no rounds of its own. */
+  public static WriteOutcome find(CallContext context, DurableWrite write, String callName) {
     long timeout = context.config().callTimeout().toNanos();
     CandidateRounds rounds =
         new CandidateRounds(
@@ -50,7 +51,7 @@ public final class WriteOutcomeLookup {
             context.routes().table(),
             context.clock().nanos() + write.leftNanos() - timeout,
             null,
-            () -> what);
+            () -> callName);
     try {
       return find(context, write, rounds);
     } finally {
@@ -58,8 +59,11 @@ public final class WriteOutcomeLookup {
     }
   }
 
-  /** As {@link DurableWrite#confirm(Object)}, but first asks the next master if that is needed. */
-  public static void confirm(CallContext context, DurableWrite write, Object reply) {
+  /**
+   * Works like {@link DurableWrite#confirm(Object)}, but first queries the next master if
+   * necessary.
+   */
+  public static void confirm(CallContext context, DurableWrite write, @Nullable Object reply) {
     if (write.isCutAfter(reply)) {
       find(context, write, write.name());
     }
@@ -73,13 +77,13 @@ public final class WriteOutcomeLookup {
         connection.limit(rounds.patienceMillis());
         NodeAddress node = lane.pool().address();
         Optional<Progress> next = ReplicationInfo.ask(connection);
-        WriteOutcome fate =
-            next.map(said -> sent.outcomeAt(node, said)).orElse(WriteOutcome.UNKNOWN);
-        if (fate == WriteOutcome.KEPT) {
-          write.recount(lane.pool(), connection);
+        WriteOutcome outcome =
+            next.map(progress -> sent.outcomeAt(node, progress)).orElse(WriteOutcome.UNKNOWN);
+        if (outcome == WriteOutcome.KEPT) {
+          write.awaitReplicasOf(lane.pool(), connection);
         }
-        if (next.filter(said -> said.kind() != Progress.Kind.MASTER).isEmpty()) {
-          return fate;
+        if (next.filter(progress -> progress.kind() != Progress.Kind.MASTER).isEmpty()) {
+          return outcome;
         }
         throw new JedisConnectionException(node + " is no longer the master");
       } catch (JedisDataException e) {

@@ -17,18 +17,20 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 
 /**
- * What a program has done, and what it was told through Redis, its reads see: all that the master
- * had when their thread was there last, when one of their keys was changed last, and when a job, a
- * lock or a message came from Redis. A WATCH is a visit to the master like any other. Thread-safe.
+ * Provides read-your-writes and causal consistency for replica reads. A read must observe
+ * everything that the master had at the latest of three times: when the reading thread last used
+ * the master, when one of the read's keys was last changed, and when a job, a lock or a message
+ * last came from Redis. {@code WATCH} counts as a use of the master. Thread-safe.
  */
 @NullMarked
 public final class CausalReads implements ReadRequirement, CommandListener {
-  /** Say nothing of anybody's data. */
+  /** The replies to these commands reveal no data. */
   private static final Set<Command> ABOUT_THE_CONNECTION =
       EnumSet.of(
           Command.PING,
@@ -46,44 +48,49 @@ public final class CausalReads implements ReadRequirement, CommandListener {
           Command.UNWATCH,
           Command.DISCARD);
 
-  /** How exactly it is known when the master has answered: threads would share a line of memory. */
-  private static final long HEARD_NANOS = 1_000_000;
+  /**
+   * The resolution of {@link #lastReplyAt}. More frequent updates would contend for its cache line.
+   */
+  private static final long REPLY_RESOLUTION_NANOS = 1_000_000;
 
   private final CommandClassifier classifier = new CommandClassifier();
   private final MonotonicClock clock;
-  private final ThreadLocal<LastRead> footings = ThreadLocal.withInitial(LastRead::new);
-  private volatile LastWriteTimes moments = new LastWriteTimes();
-  private final AtomicLong heardAt;
+  private final ThreadLocal<LastRead> lastReads = ThreadLocal.withInitial(LastRead::new);
+  private volatile LastWriteTimes writeTimes = new LastWriteTimes();
+  private final AtomicLong lastReplyAt;
   private final Supplier<FailoverConfig> settings;
 
   public CausalReads(MonotonicClock clock, Supplier<FailoverConfig> settings) {
     this.settings = settings;
-    this.heardAt = new AtomicLong(clock.nanos());
+    this.lastReplyAt = new AtomicLong(clock.nanos());
     this.clock = clock;
   }
 
-  /** Who writes to the same master has the same memory. No I/O. */
+  /** Shares the write times with all clients in this JVM that use the same master. Does no I/O. */
   public void use(NodeAddress master) {
-    LastWriteTimes own = moments;
+    LastWriteTimes own = writeTimes;
     LastWriteTimes shared = SharedWriteTimes.of(master, own);
     if (shared != own) {
-      moments = shared;
+      writeTimes = shared;
       shared.add(own);
     }
   }
 
-  /** Since when a replica must have all; {@link LastWriteTimes#NEVER} if any will do. */
+  /**
+   * Returns the time up to which a replica must have all writes, or {@link LastWriteTimes#NEVER} if
+   * any replica will do.
+   */
   public long since(CommandArguments read) {
     if (settings.get().consistency() == Consistency.EVENTUAL) {
       return LastWriteTimes.NEVER;
     }
-    long since = moments.seenBy(thisThread());
+    long since = writeTimes.seenBy(thisThread());
     List<Object> keys = read.getKeys();
     if (keys.isEmpty() || read.getCommand() == Command.SORT_RO) { // It may read any key.
-      return LastWriteTimes.later(since, moments.lastChange());
+      return LastWriteTimes.later(since, writeTimes.lastChange());
     }
     for (int i = 0; i < keys.size(); i++) {
-      since = LastWriteTimes.later(since, moments.lastChange(KeyHashes.of(keys.get(i))));
+      since = LastWriteTimes.later(since, writeTimes.lastChange(KeyHashes.of(keys.get(i))));
     }
     return since;
   }
@@ -94,77 +101,82 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     return since == LastWriteTimes.NEVER ? bounds : bounds.since(since);
   }
 
-  /** Where this thread has read last; {@code null} if its reads may go back in time. */
-  LastRead footing() {
-    return isMonotonic() ? footings.get() : null;
+  /** Returns where this thread read last, or null unless reads are monotonic. */
+  @Nullable LastRead lastRead() {
+    return isMonotonic() ? lastReads.get() : null;
   }
 
   boolean isMonotonic() {
     return settings.get().consistency() == Consistency.MONOTONIC;
   }
 
-  /** {@link Thread#getId} is the application's to override. */
+  /**
+   * Identifies the thread. {@link Thread#getId} is not used because an application may override it.
+   */
   static int thisThread() {
     return System.identityHashCode(Thread.currentThread());
   }
 
-  /** A read is no reason for others: what it has seen may be older at a replica. */
+  /**
+   * Records a command that the master has run. Reads are ignored, so a later read may see older
+   * data on a replica.
+   */
   @Override
-  public void ended(CommandArguments command, Object reply) {
+  public void ended(CommandArguments command, @Nullable Object reply) {
     if (ABOUT_THE_CONNECTION.contains(command.getCommand())
         || classifier.classify(command) == CommandIntent.ANY_NODE) {
       return;
     }
-    long now = clock.nanos(); // after the reply: what was done for it was done before
-    if (reply != null && now - heardAt.get() > HEARD_NANOS) {
-      heardAt.lazySet(now);
+    long now = clock.nanos(); // The reply has arrived, so the command ran before this time.
+    if (reply != null && now - lastReplyAt.get() > REPLY_RESOLUTION_NANOS) {
+      lastReplyAt.lazySet(now);
     }
     changed(command, now);
-    moments.wasAtMaster(thisThread(), now);
+    writeTimes.wasAtMaster(thisThread(), now);
     if (JobsAndLocks.isIn(command, reply) || WideWrites.contain(command)) {
-      moments.heardNews(now);
+      writeTimes.messageReceived(now);
     }
   }
 
   private void changed(CommandArguments command, long now) {
     List<Object> keys = command.getKeys();
     for (int i = 0; i < keys.size(); i++) {
-      moments.changed(KeyHashes.of(keys.get(i)), now);
+      writeTimes.changed(KeyHashes.of(keys.get(i)), now);
     }
-    if (keys.isEmpty()) { // each argument may be one
-      moments.changedAnything(now);
-      for (Rawable argument : command) { // its name does no harm
-        moments.changed(KeyHashes.of(argument), now);
+    if (keys.isEmpty()) { // Any argument may be a key.
+      writeTimes.changedAnything(now);
+      for (Rawable argument : command) { // Including the command's name is harmless.
+        writeTimes.changed(KeyHashes.of(argument), now);
       }
     }
   }
 
   @Override
   public void visited() {
-    moments.wasAtMaster(thisThread(), clock.nanos());
+    writeTimes.wasAtMaster(thisThread(), clock.nanos());
   }
 
-  /** A read has ended that went by another policy, such as that of a view or a session. */
+  /** Records a read that used another policy, such as that of a view or a session. */
   public void readElsewhere() {
     if (isMonotonic()) {
       visited();
     }
   }
 
-  /** The master has answered. */
+  /** Records a reply of the master. */
   void heard() {
-    heardAt.lazySet(clock.nanos());
+    lastReplyAt.lazySet(clock.nanos());
   }
 
-  /** How long ago the master has answered anything, in nanoseconds. */
+  /** Returns the nanoseconds since the master's last reply. */
   long silence() {
-    return clock.nanos() - heardAt.get();
+    return clock.nanos() - lastReplyAt.get();
   }
 
-  /** What the sender of a message has done before is there to be read. */
+  /** Makes later reads observe everything that the sender of a message wrote before it. */
   @Override
-  public void heardNews() {
-    moments.heardNews(clock.nanos());
+  public void messageReceived() {
+    writeTimes.messageReceived(clock.nanos());
   }
 
   @Override

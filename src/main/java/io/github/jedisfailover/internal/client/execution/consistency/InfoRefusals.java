@@ -10,17 +10,17 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Nodes that do not tell how far they are, mostly since the user may not run INFO. Time stands in
- * for the proof then: for a replica that does not tell, or for all if the master does not.
- * Thread-safe.
+ * Tracks the nodes that refuse to report their replication offset, usually because the user lacks
+ * the permission for {@code INFO}. A fixed delay then replaces the offset check: for one replica if
+ * that replica refuses, and for all if the master does. Thread-safe.
  */
 @NullMarked
 public final class InfoRefusals {
-  /** So long after a write a node without a proof may serve its readers. */
+  /** This long after a write, a replica may serve reads without an offset check. */
   static final long UNPROVEN_NANOS = 2_000_000_000L;
 
-  /** Somebody may give the right. */
-  private static final long LAST_NANOS = 60_000_000_000L;
+  /** A refusal expires after this time, because an operator may grant the permission. */
+  private static final long EXPIRY_NANOS = 60_000_000_000L;
 
   private static final Log log = Log.of(InfoRefusals.class);
 
@@ -29,28 +29,28 @@ public final class InfoRefusals {
   private final ReentrantLock lock = new ReentrantLock();
   private final WarnPace warnings = new WarnPace(); // under the lock
   private final Map<NodeAddress, Long> replicas = new ConcurrentHashMap<>();
-  private volatile boolean master;
-  private volatile long masterAt;
+  private volatile boolean masterRefused;
+  private volatile long masterRefusedAt;
 
   public InfoRefusals(MonotonicClock clock, String client) {
     this.clock = clock;
     this.client = client;
   }
 
-  void byMaster(String why) {
-    masterAt = clock.nanos();
-    master = true;
+  void byMaster(String reason) {
+    masterRefusedAt = clock.nanos();
+    masterRefused = true;
     if (isWarningDue()) {
       log.warn(
           "[{}] cannot read replication offsets (INFO replication: {}). Reads go to the master for"
               + " {} s after each write. Grant +info to the Redis user",
           client,
-          why,
+          reason,
           UNPROVEN_NANOS / 1_000_000_000);
     }
   }
 
-  void byReplica(NodeAddress node, String why) {
+  void byReplica(NodeAddress node, String reason) {
     replicas.put(node, clock.nanos());
     if (isWarningDue()) {
       log.warn(
@@ -58,7 +58,7 @@ public final class InfoRefusals {
               + " nodes for {} s after each write. Grant +info to the Redis user",
           client,
           node,
-          why,
+          reason,
           UNPROVEN_NANOS / 1_000_000_000);
     }
   }
@@ -73,19 +73,19 @@ public final class InfoRefusals {
   }
 
   boolean isByMaster() {
-    if (master && clock.nanos() - masterAt > LAST_NANOS) {
-      master = false;
+    if (masterRefused && clock.nanos() - masterRefusedAt > EXPIRY_NANOS) {
+      masterRefused = false;
     }
-    return master;
+    return masterRefused;
   }
 
-  /** Whether nothing but time proves what this replica has. */
+  /** Returns whether the fixed delay replaces the offset check for this replica. */
   boolean concern(NodeAddress replica) {
     if (isByMaster()) {
       return true;
     }
     Long since = replicas.get(replica);
-    if (since != null && clock.nanos() - since > LAST_NANOS) {
+    if (since != null && clock.nanos() - since > EXPIRY_NANOS) {
       replicas.remove(replica, since);
       return false;
     }

@@ -6,41 +6,44 @@ import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Where a thread has read last, for one whose reads never go back in time: it stays there, or goes
- * where nothing is missing that it may have seen. Not thread-safe: one per thread.
+ * Records where a thread with monotonic reads read last. The thread stays on that node, or moves to
+ * a node that has everything the thread may have seen. Not thread-safe: each thread has its own.
  */
 @NullMarked
 final class LastRead {
-  private NodeAddress node; // null before the first read
+  private @Nullable NodeAddress node; // Null before the first read.
   private long endedNanos;
-  private Position position;
+  private @Nullable Position position;
 
   boolean isNone() {
     return node == null;
   }
 
-  /** The next read may see anything. */
+  /** Forgets the last read, so that the next one may use any node. */
   void leave() {
     node = null;
   }
 
   /**
-   * @param reached of a master, which is further than any replica; {@code null} of a replica
+   * Records a completed read.
+   *
+   * @param reached the position of a master, which is ahead of all replicas; null for a replica
    */
-  void move(NodeAddress to, long nowNanos, Position reached) {
+  void move(NodeAddress to, long nowNanos, @Nullable Position reached) {
     node = to;
     endedNanos = nowNanos;
     position = reached;
   }
 
-  /** Whether the read at the far end of this connection can see no less than the last one. */
+  /** Returns whether this connection leads to the server process that served the last read. */
   boolean isKept(NodeAddress other, NodeConnection connection) {
     return isNone() || isAt(other) && connection.wasOpenAt(endedNanos);
   }
 
-  /** Whether it may be worth asking another node. */
+  /** Returns whether an offset check on this node can succeed. */
   boolean mayMove(NodeAddress to, Proofs proofs) {
     return isNone() || isAt(to) || position != null || proofs.knowsMasterSince(endedNanos);
   }
@@ -50,13 +53,13 @@ final class LastRead {
   }
 
   /**
-   * Whether a node has all that may have been seen.
+   * Returns whether a node has everything that the last read may have seen.
    *
-   * @param proof what its own answer proves, {@code null} for nothing
+   * @param proof what the node's own {@code INFO} reply proves; null if it proves nothing
    */
-  boolean isIn(Progress said, Proofs.Standing proof) {
+  boolean isIn(Progress progress, Proofs.@Nullable Standing proof) {
     return position != null
-        ? said.contains(position)
+        ? progress.contains(position)
         : proof != null && proof.proven() && proof.provenNanos() - endedNanos >= 0;
   }
 }

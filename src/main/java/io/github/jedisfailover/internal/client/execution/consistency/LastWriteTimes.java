@@ -5,98 +5,95 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * When the clients of one group have last changed something, and when each thread has last been at
- * the master. What a read must see began no later than the moments that concern it. Keys and
- * threads that share a place make each other's reads ask for a little more than they need.
- * Thread-safe.
+ * Records when the clients of one master last changed each key, and when each thread last used the
+ * master. A read must observe all writes up to the times that apply to it. Keys and threads are
+ * hashed into slots, and a collision only makes a read stricter than necessary. Thread-safe.
  */
 @NullMarked
 public final class LastWriteTimes {
-  /** Of what has not happened; no moment is so. */
+  /** The time of an event that has not happened. No recorded time has this value. */
   public static final long NEVER = 0;
 
-  private static final int PLACE_BITS = 12;
-  private static final int PLACES = 1 << PLACE_BITS;
+  private static final int SLOT_BITS = 12;
+  private static final int SLOTS = 1 << SLOT_BITS;
 
-  /** The golden ratio of all numbers. */
+  /** The multiplier of Fibonacci hashing: 2^32 divided by the golden ratio. */
   private static final int SPREAD = 0x9E3779B9;
 
-  private final AtomicLongArray keys = new AtomicLongArray(PLACES);
-  private final AtomicLongArray threads = new AtomicLongArray(PLACES);
+  private final AtomicLongArray keys = new AtomicLongArray(SLOTS);
+  private final AtomicLongArray threads = new AtomicLongArray(SLOTS);
   private final AtomicLong anything = new AtomicLong();
-  private final AtomicLong news = new AtomicLong();
+  private final AtomicLong lastMessage = new AtomicLong();
 
-  /** The later of two. */
-  public static long later(long one, long other) {
+  /** Returns the later of two times. */
+  static long later(long one, long other) {
     if (one == NEVER || other == NEVER) {
       return one == NEVER ? other : one;
     }
     return one - other > 0 ? one : other;
   }
 
-  /** A command that may have changed this key has ended. */
-  public void changed(int key, long nanos) {
-    raise(keys, place(key), real(nanos));
+  /** Records the end of a command that may have changed the key with this hash. */
+  void changed(int key, long nanos) {
+    raise(keys, slot(key), recordable(nanos));
   }
 
-  /** A thread has had an answer of the master, or none. */
-  public void wasAtMaster(int thread, long nanos) {
-    raise(threads, place(thread), real(nanos));
+  /** Records that a thread's command at the master has ended, with or without a reply. */
+  void wasAtMaster(int thread, long nanos) {
+    raise(threads, slot(thread), recordable(nanos));
   }
 
-  /** A command that may have changed something has ended, and names no key. */
-  public void changedAnything(long nanos) {
-    anything.accumulateAndGet(real(nanos), LastWriteTimes::later);
+  /** Records the end of a command that declares no keys and may have changed any. */
+  void changedAnything(long nanos) {
+    anything.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
   }
 
-  /** Something was learned from Redis that any thread may act on. */
-  public void heardNews(long nanos) {
-    news.accumulateAndGet(real(nanos), LastWriteTimes::later);
+  /** Records that a job, a lock or a message has arrived, on which any thread may act. */
+  void messageReceived(long nanos) {
+    lastMessage.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
   }
 
-  public long lastChange(int key) {
-    return keys.get(place(key));
+  long lastChange(int key) {
+    return keys.get(slot(key));
   }
 
-  /** Of any key. Seldom asked, and each write would have to keep it. */
-  public long lastChange() {
+  /** Returns the last change of any key. It is computed on demand, because it is seldom needed. */
+  long lastChange() {
     long last = anything.get();
-    for (int i = 0; i < PLACES; i++) {
+    for (int i = 0; i < SLOTS; i++) {
       last = later(last, keys.get(i));
     }
     return last;
   }
 
-  /** What this thread must see whatever it reads. */
-  public long seenBy(int thread) {
-    return later(threads.get(place(thread)), news.get());
+  /** Returns the time that applies to all reads of this thread, whatever their keys. */
+  long seenBy(int thread) {
+    return later(threads.get(slot(thread)), lastMessage.get());
   }
 
-  /** What another memory of the same group knows. */
-  public void add(LastWriteTimes other) {
-    for (int i = 0; i < PLACES; i++) {
+  /** Merges in the times that another client of the same master has recorded. */
+  void add(LastWriteTimes other) {
+    for (int i = 0; i < SLOTS; i++) {
       raise(keys, i, other.keys.get(i));
       raise(threads, i, other.threads.get(i));
     }
     anything.accumulateAndGet(other.anything.get(), LastWriteTimes::later);
-    news.accumulateAndGet(other.news.get(), LastWriteTimes::later);
+    lastMessage.accumulateAndGet(other.lastMessage.get(), LastWriteTimes::later);
   }
 
-  private static void raise(AtomicLongArray all, int place, long next) {
-    long known = all.get(place);
-    while (later(known, next) != known && !all.compareAndSet(place, known, next)) {
-      known = all.get(place);
+  private static void raise(AtomicLongArray all, int slot, long next) {
+    long known = all.get(slot);
+    while (later(known, next) != known && !all.compareAndSet(slot, known, next)) {
+      known = all.get(slot);
     }
   }
 
-  private static long real(long nanos) {
+  private static long recordable(long nanos) {
     return nanos == NEVER ? 1 : nanos;
   }
 
-  /**
-   * Far apart for numbers that follow each other, as those of threads do: no cache line is shared.
-   */
-  private static int place(int hash) {
-    return hash * SPREAD >>> Integer.SIZE - PLACE_BITS;
+  /** Spreads consecutive hashes, so that they do not share a cache line. */
+  private static int slot(int hash) {
+    return hash * SPREAD >>> Integer.SIZE - SLOT_BITS;
   }
 }

@@ -9,31 +9,33 @@ import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the master of one client answers, and whether it may be asked for its offset: it is by
- * reads that go there, in the same packet, and not by all of them. Thread-safe.
+ * Tracks whether the master responds to one client's reads, and limits how often a read also
+ * queries the master's offset in its packet. Thread-safe.
  */
 @NullMarked
 public final class MasterSilence {
   /**
-   * How much longer than usual a read waits at most for a master that says nothing, if a replica
-   * could serve it.
+   * A read that a replica could serve waits for the master at most this much longer than the
+   * fastest round trip.
    */
   public static final int PATIENCE_MILLIS = 100;
 
-  /** The same before anything is known of how far it is away. */
-  private static final int FIRST_PATIENCE_MILLIS = 500;
+  /** The limit that applies until a round trip has been measured. */
+  private static final int FIRST_TIMEOUT_MILLIS = 500;
 
   /**
-   * One that loads its data answers now and then: it is tried again after this time, and longer.
+   * A master that is loading its data responds intermittently, so it is avoided for longer after
+   * each relapse.
    */
   private static final Backoff HOLD = new Backoff(1_000_000_000L, 8_000_000_000L);
 
-  private static final long PACE_NANOS = 250_000;
+  private static final long QUERY_INTERVAL_NANOS = 250_000;
 
-  /** People are told of what lasts. */
-  private static final long NEWS_NANOS = 3_000_000_000L;
+  /** Only an outage that lasts this long is logged. */
+  private static final long LOG_AFTER_NANOS = 3_000_000_000L;
 
   private static final Log log = Log.of(MasterSilence.class);
 
@@ -43,15 +45,15 @@ public final class MasterSilence {
   private final InfoRefusals refusals;
   private final AtomicLong lastAsked;
   private final AtomicInteger slowReads = new AtomicInteger();
-  private volatile Trip quickest; // null before the first
+  private volatile @Nullable Trip quickest; // Null before the first reply.
   private volatile boolean silent;
   private volatile long silentSince;
-  private volatile long holdNanos; // how long it counts as silent at least
-  private volatile long heardAt; // when that ended last
-  private volatile Proofs.Reign silentIn;
-  private volatile boolean told;
+  private volatile long holdNanos; // The master is avoided for at least this long.
+  private volatile long recoveredAt; // When the master last became responsive again.
+  private volatile Proofs.@Nullable Reign silentIn;
+  private volatile boolean logged;
 
-  /** The quickest answer under one master. */
+  /** The fastest round trip to one master. */
   private record Trip(Proofs.Reign reign, long nanos) {}
 
   public MasterSilence(
@@ -60,18 +62,22 @@ public final class MasterSilence {
     this.probes = probes;
     this.clock = clock;
     this.client = client;
-    this.lastAsked = new AtomicLong(clock.nanos() - PACE_NANOS);
+    this.lastAsked = new AtomicLong(clock.nanos() - QUERY_INTERVAL_NANOS);
     reads.watch(this::isSilent);
   }
 
-  /** Whether this read should bring the question along; one of several at once is told so. */
+  /**
+   * Returns whether this read should query the offset. Only one of several concurrent reads does.
+   */
   boolean isDue() {
     long now = clock.nanos();
     long last = lastAsked.get();
-    return !refusals.isByMaster() && now - last >= PACE_NANOS && lastAsked.compareAndSet(last, now);
+    return !refusals.isByMaster()
+        && now - last >= QUERY_INTERVAL_NANOS
+        && lastAsked.compareAndSet(last, now);
   }
 
-  /** Runs a read of this client that may keep the master from answering anybody. */
+  /** Runs a read that may keep the master from responding to any other client. */
   <T> T whileBusy(Exchange<T> read) {
     slowReads.incrementAndGet();
     try {
@@ -82,14 +88,15 @@ public final class MasterSilence {
   }
 
   /**
-   * It has left a read without an answer for too long.
+   * Records that the master has not responded to a read in time.
    *
-   * @return whether it counts as silent; it does not while it may be running a slow read
+   * @return whether it counts as unresponsive, which it does not while it may be running a slow
+   *     read
    */
   boolean wasSilent() {
     if (!silent && slowReads.get() == 0) {
       long now = clock.nanos();
-      boolean again = heardAt != 0 && now - heardAt < HOLD.firstNanos();
+      boolean again = recoveredAt != 0 && now - recoveredAt < HOLD.firstNanos();
       holdNanos = again ? HOLD.after(holdNanos) : 0;
       silentSince = now;
       silentIn = probes.proofs().reign();
@@ -99,9 +106,9 @@ public final class MasterSilence {
   }
 
   /**
-   * It has answered a read.
+   * Records the master's reply to a read.
    *
-   * @param nanos how long that took: one that is far away needs longer each time
+   * @param nanos the round-trip time, which raises the timeout for a distant master
    */
   void answered(long nanos) {
     Proofs.Reign reign = probes.proofs().reign();
@@ -110,29 +117,30 @@ public final class MasterSilence {
       quickest = new Trip(reign, nanos);
     }
     answered();
-    tellEnd(reign);
+    logRecovery(reign);
   }
 
-  /** Of a read that waits for it; 0 for the usual timeout. */
+  /** Returns how long a read waits for the master, or 0 for the socket timeout. */
   int patienceMillis() {
     if (slowReads.get() > 0 && !silent) {
       return 0;
     }
     Trip known = quickest;
-    boolean measured = known != null && known.reign().equals(probes.proofs().reign());
-    return measured ? PATIENCE_MILLIS + (int) (known.nanos() / 1_000_000) : FIRST_PATIENCE_MILLIS;
+    return known != null && known.reign().equals(probes.proofs().reign())
+        ? PATIENCE_MILLIS + (int) (known.nanos() / 1_000_000)
+        : FIRST_TIMEOUT_MILLIS;
   }
 
   private void answered() {
     if (silent) {
       silent = false;
-      heardAt = clock.nanos();
+      recoveredAt = clock.nanos();
     }
   }
 
-  private void tell(Proofs.Reign reign) {
-    if (!told && reign.master() != null && clock.nanos() - silentSince >= NEWS_NANOS) {
-      told = true;
+  private void logOutage(Proofs.Reign reign) {
+    if (!logged && reign.master() != null && clock.nanos() - silentSince >= LOG_AFTER_NANOS) {
+      logged = true;
       log.info(
           "[{}] master {} does not answer reads. Reads continue on replicas and may miss recent"
               + " writes",
@@ -141,10 +149,10 @@ public final class MasterSilence {
     }
   }
 
-  /** Mostly it is another one that answers. */
-  private void tellEnd(Proofs.Reign reign) {
-    if (told && reign.master() != null) {
-      told = false;
+  /** Logs the end of the outage. Usually a new master has responded. */
+  private void logRecovery(Proofs.Reign reign) {
+    if (logged && reign.master() != null) {
+      logged = false;
       log.info(
           "[{}] master {} answers reads. Read-your-writes consistency is restored",
           client,
@@ -152,23 +160,27 @@ public final class MasterSilence {
     }
   }
 
-  /** While it is, the probes ask it, and no read has to wait for it. */
+  /**
+   * Returns whether the master is unresponsive. Meanwhile the probes query it, so that no read has
+   * to wait for it.
+   */
   boolean isSilent() {
-    if (!silent && !told) {
+    if (!silent && !logged) {
       return false;
     }
     Proofs proofs = probes.proofs();
     boolean held = silent && clock.nanos() - silentSince < holdNanos;
     if (!held && proofs.knowsMasterSince(silentSince)) {
       answered();
-      tellEnd(proofs.reign());
+      logRecovery(proofs.reign());
       return false;
     }
-    if (!silent || !proofs.reign().equals(silentIn)) {
-      answered(); // there is another master, which has not said anything yet
+    Proofs.Reign affected = silent ? silentIn : null;
+    if (affected == null || !proofs.reign().equals(affected)) {
+      answered(); // A new master has not been queried yet.
       return false;
     }
-    tell(silentIn);
+    logOutage(affected);
     probes.demand(Probes.SESSION_PACE);
     return true;
   }

@@ -191,7 +191,7 @@ public final class ReadGuard {
       this.slow = slow;
       this.need = need;
       this.start = start;
-      this.footing = past instanceof CausalReads following ? following.footing() : null;
+      this.footing = past instanceof CausalReads following ? following.lastRead() : null;
     }
 
     /** Whether it goes to the master when no replica has what it needs, whatever the policy. */
@@ -371,7 +371,7 @@ public final class ReadGuard {
       Object answer;
       try {
         connection.ask(question);
-        answer = connection.questions().answerWithin(patienceMillis(lane));
+        answer = connection.questions().replyWithin(patienceMillis(lane));
       } catch (JedisConnectionException e) {
         failed(lane, e, null);
         throw new LeaseFailedException(
@@ -462,7 +462,7 @@ public final class ReadGuard {
           throw new TooStaleException(node); // it may lack what the next master has taken
         }
       } else if (asks) {
-        said.ifPresent(progress -> lost.told(reign, node, askedNanos, progress));
+        said.ifPresent(progress -> lost.replicaReported(reign, node, askedNanos, progress));
         Proofs proofs = probes.proofs();
         proof = said.map(progress -> proofs.proofOf(askedNanos, progress)).orElse(null);
         Proofs.Standing heir = said.map(progress -> proofs.heir(node, progress)).orElse(null);

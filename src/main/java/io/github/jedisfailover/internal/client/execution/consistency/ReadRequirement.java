@@ -4,17 +4,21 @@ import io.github.jedisfailover.internal.client.lag.Need;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 
-/** What has happened that a read must see. Thread-safe. */
+/** The writes that a read must observe. Thread-safe. */
 @NullMarked
 public interface ReadRequirement {
   /**
-   * @param bounds what is asked of a replica besides
+   * Returns what a replica must have to serve this read.
+   *
+   * @param bounds the lag limits that apply in addition
    */
   Need need(Need bounds, CommandArguments read);
 
-  /** Whether only the master will do for now. */
+  /**
+   * Returns whether a write may still be in progress, so that only the master may serve the read.
+   */
   boolean isOpen();
 
-  /** Whether a read fails rather than go where its past may be missing. */
+  /** Returns whether a read fails instead of using a node that may lack those writes. */
   boolean isStrict();
 }

@@ -7,15 +7,15 @@ import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What one read has found out of a master at whose address nobody listens: then no proof is to be
- * had of it, and none is needed of a replica that has lost it too and has as much as any other. Not
+ * Records, for one read, that the master refuses connections. Its offset is then unavailable, so a
+ * replica may serve the read if it has lost the master too and no other replica is ahead of it. Not
  * thread-safe.
  */
 @NullMarked
 final class RefusedMaster {
   private final Probes probes;
   private long goneNanos;
-  private int replicas; // 0 while the master is there
+  private int replicas; // 0 until the master has refused a connection.
   private boolean comparedOnce;
 
   RefusedMaster(Probes probes) {
@@ -23,29 +23,31 @@ final class RefusedMaster {
   }
 
   /**
-   * @param nanos before that was found out
-   * @param left how many replicas there are
+   * Records a refused connection.
+   *
+   * @param nanos a time before the connection attempt
+   * @param replicaCount how many replicas there are
    */
-  void isGone(long nanos, int left) {
+  void isGone(long nanos, int replicaCount) {
     goneNanos = nanos;
-    replicas = left;
+    replicas = replicaCount;
   }
 
   boolean isGone() {
     return replicas > 0;
   }
 
-  /** Whether all replicas were just asked for the first time: now it is known who has most. */
+  /** Returns true once, after the first round in which the offsets of all replicas were queried. */
   boolean areCompared() {
     boolean first = isGone() && !comparedOnce;
     comparedOnce |= first;
     return first;
   }
 
-  /** A replica has answered. */
-  void told(Proofs.Reign reign, NodeAddress node, long askedNanos, Progress said) {
+  /** Records a replica's {@code INFO} reply. */
+  void replicaReported(Proofs.Reign reign, NodeAddress node, long askedNanos, Progress progress) {
     if (isGone()) {
-      probes.orphaned(reign, node, askedNanos, said, goneNanos, replicas);
+      probes.orphaned(reign, node, askedNanos, progress, goneNanos, replicas);
     }
   }
 }

@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The memories of all clients of this JVM, by the master that they follow: what one has written the
- * others' reads see. Two groups that have had the same address one after the other may share one,
- * which only makes them a little more careful. Thread-safe.
+ * Shares the {@link LastWriteTimes} among all clients in this JVM that use the same master, so that
+ * each client reads the writes of the others. Two groups that use one address in succession may
+ * share an instance, which only makes their reads stricter. Thread-safe.
  */
 @NullMarked
 final class SharedWriteTimes {
@@ -19,7 +19,7 @@ final class SharedWriteTimes {
   private SharedWriteTimes() {}
 
   /**
-   * @param own used if nobody has followed this master yet
+   * @param own becomes the shared instance if this master has none yet
    */
   static LastWriteTimes of(NodeAddress master, LastWriteTimes own) {
     BY_MASTER.values().removeIf(known -> known.get() == null);

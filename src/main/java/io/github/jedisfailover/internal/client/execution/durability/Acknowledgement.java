@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -23,35 +24,36 @@ final class Acknowledgement {
   private final CallScope context;
   private final NodeConnection connection;
   private final int wanted;
-  private final WaitCommand.Patience patience;
-  private final WaitCommand.Question question;
+  private final WaitCommand.Timeouts timeouts;
+  private final WaitCommand.Pending pending;
   private long waitStart;
-  private Object count; // A number of replicas, or what went wrong; null before the answer.
+  private @Nullable Object count; // A number of replicas or an exception; null before the reply.
   private boolean onlyMaster;
 
-  /** Sends the question behind the writes. */
+  /** Sends {@code WAIT} behind the writes. */
   Acknowledgement(
       CallScope context, NodeConnection connection, boolean traced, int wanted, long leftNanos) {
     this.context = context;
     this.connection = connection;
     this.wanted = wanted;
     long copyMillis = context.config().copyTimeout().toMillis();
-    this.patience = WaitCommand.Patience.of(copyMillis, TimeUnit.NANOSECONDS.toMillis(leftNanos));
-    this.question = context.writes().copies().ask(connection, traced, wanted, patience);
+    this.timeouts = WaitCommand.Timeouts.of(copyMillis, TimeUnit.NANOSECONDS.toMillis(leftNanos));
+    this.pending = context.writes().waitCommand().ask(connection, traced, wanted, timeouts);
   }
 
   /**
-   * Reads the answer, and asks again where it proves too little. All of that shares one timeout.
+   * Reads the reply to {@code WAIT}, and repeats the command if the reply proves too little. All
+   * repetitions share one timeout.
    *
-   * @param needsTrace whether the writes may not be covered by the first question
+   * @param needsTrace whether the first {@code WAIT} may not cover the writes
    * @param leased whether the lease shows that this master has not been replaced
    */
   void await(boolean needsTrace, BooleanSupplier leased) {
     waitStart = context.clock().nanos();
     try {
-      count = question.answer(() -> rest(Long.MAX_VALUE));
+      count = pending.answer(() -> rest(Long.MAX_VALUE));
       if (needsTrace && reaches(wanted)) {
-        askAgain(false, wanted, Long.MAX_VALUE);
+        waitAgain(false, wanted, Long.MAX_VALUE);
       }
       onlyMaster = leased.getAsBoolean();
       int all = onlyMaster ? wanted : context.writes().replicasInsteadOfLease(context);
@@ -59,8 +61,8 @@ final class Acknowledgement {
       while (!onlyMaster
           && all != Integer.MAX_VALUE
           && reaches(wanted)
-          && spentMillis() < patience.serverMillis()) {
-        askAgain(true, all, LEASE_CHECK_MILLIS);
+          && spentMillis() < timeouts.serverMillis()) {
+        waitAgain(true, all, LEASE_CHECK_MILLIS);
         onlyMaster = leased.getAsBoolean() || reaches(all);
       }
     } catch (JedisConnectionException e) {
@@ -68,14 +70,13 @@ final class Acknowledgement {
     }
   }
 
-  private void askAgain(boolean traced, int replicas, long mostMillis) {
-    WaitCommand copies = context.writes().copies();
-    count =
-        copies.ask(connection, traced, replicas, rest(mostMillis)).answer(() -> rest(mostMillis));
+  private void waitAgain(boolean traced, int replicas, long mostMillis) {
+    WaitCommand wait = context.writes().waitCommand();
+    count = wait.ask(connection, traced, replicas, rest(mostMillis)).answer(() -> rest(mostMillis));
   }
 
-  private WaitCommand.Patience rest(long mostMillis) {
-    return patience.after(spentMillis(), mostMillis);
+  private WaitCommand.Timeouts rest(long mostMillis) {
+    return timeouts.after(spentMillis(), mostMillis);
   }
 
   private long spentMillis() {
@@ -83,17 +84,19 @@ final class Acknowledgement {
   }
 
   private boolean reaches(int replicas) {
-    return count instanceof Long copies && copies >= replicas;
+    return count instanceof Long acknowledged && acknowledged >= replicas;
   }
 
-  /** Why no number of replicas is known; {@code null} if one is, or before the answer. */
-  RuntimeException failure() {
+  /**
+   * Returns why {@code WAIT} gave no number of replicas; null if it did, or has not replied yet.
+   */
+  @Nullable RuntimeException failure() {
     return count instanceof RuntimeException failure ? failure : null;
   }
 
-  /** The master's position behind the writes; {@code null} if it is not known. */
-  Position position() {
-    return question.place();
+  /** Returns the master's position after the writes, or null if it is not known. */
+  @Nullable Position position() {
+    return pending.position();
   }
 
   /** Whether no other master can have been promoted before the replicas acknowledged. */
@@ -101,18 +104,20 @@ final class Acknowledgement {
     return onlyMaster;
   }
 
-  /** Why too few replicas may have the writes; {@code null} if enough do. */
-  UnconfirmedWrite doubt() {
-    if (!(count instanceof Long copies)) {
+  /** Returns why too few replicas may have the writes, or null if enough do. */
+  @Nullable UnconfirmedWrite unconfirmed() {
+    if (!(count instanceof Long acknowledged)) {
       return UnconfirmedWrite.unacknowledged(failure());
     }
-    if (copies < wanted) {
+    if (acknowledged < wanted) {
       String text = "applied, but only %d of %d replicas acknowledged it within %d ms";
       return new UnconfirmedWrite(
-          text.formatted(copies, wanted, patience.serverMillis()), copies.intValue(), null);
+          text.formatted(acknowledged, wanted, timeouts.serverMillis()),
+          acknowledged.intValue(),
+          null);
     }
     WritePromise now = context.writes().promise();
-    return now.holds() && now.copies() <= copies
+    return now.holds() && now.copies() <= acknowledged
         ? null
         : new UnconfirmedWrite(
             "applied, but it might not survive a failover because "

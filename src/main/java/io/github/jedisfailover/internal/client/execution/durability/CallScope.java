@@ -57,11 +57,14 @@ public interface CallScope {
   }
 
   /**
-   * The message for a call that a setting or the state of the monitors has kept from being sent.
+   * Returns the message for a call that a setting or the state of the monitors has kept from being
+   * sent.
    */
-  default String notSent(String what, String reason) {
+  default String notSent(String callName, String reason) {
     String subject =
-        what.equals(CallWatch.BORROW) ? "cannot borrow a connection" : what + " was not sent";
+        callName.equals(CallWatch.BORROW)
+            ? "cannot borrow a connection"
+            : callName + " was not sent";
     return messagePrefix() + subject + ": " + reason;
   }
 }

@@ -12,16 +12,17 @@ import java.time.Duration;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Knows whether what a master confirms now will last as its {@link Durability} says: whether nobody
- * else can be the master, and how many copies it takes. Thread-safe.
+ * Decides whether a write would meet its {@link Durability} now. It checks the monitors' lease,
+ * which rules out another master, and the number of replicas that must acknowledge. Thread-safe.
  */
 @NullMarked
 public final class DurabilityGuard {
-  /** What a write waits for may come without news of the topology. */
-  private static final Duration PACE = Duration.ofMillis(5);
+  /** The polling interval. A lease can return without a change of the topology. */
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
   private static final long NO_LEASE = MasterLease.NONE.leftNanos();
 
@@ -29,7 +30,7 @@ public final class DurabilityGuard {
       "durability must not be fenced without monitors or Sentinels: the client needs them to rule"
           + " out that another master has been promoted";
 
-  private static final String CUT_OFF =
+  private static final String LEASE_EXPIRED =
       "too few monitors have responded recently, so this client may be partitioned together with"
           + " a former master";
 
@@ -39,76 +40,77 @@ public final class DurabilityGuard {
 
   private final TopologySource source;
   private final MasterLease lease;
-  private final Supplier<Durability> asked;
-  private final WaitCommand copies;
+  private final Supplier<Durability> configured;
+  private final WaitCommand waitCommand;
 
   /**
-   * @param asked what is in force now
+   * @param configured supplies the current durability setting
    */
-  public DurabilityGuard(TopologySource source, Supplier<Durability> asked) {
-    this(source, asked, new WaitCommand());
+  public DurabilityGuard(TopologySource source, Supplier<Durability> configured) {
+    this(source, configured, new WaitCommand());
   }
 
-  private DurabilityGuard(TopologySource source, Supplier<Durability> asked, WaitCommand copies) {
+  private DurabilityGuard(
+      TopologySource source, Supplier<Durability> configured, WaitCommand waitCommand) {
     this.source = source;
     this.lease = source.lease();
-    this.asked = asked;
-    this.copies = copies;
+    this.configured = configured;
+    this.waitCommand = waitCommand;
   }
 
   /**
-   * For a client that starts.
+   * Validates the setting when a client starts.
    *
-   * @throws IllegalArgumentException if it asks for what its source can never tell
+   * @throws IllegalArgumentException if the topology source can never support it
    */
   public void refuseIfImpossible() {
-    if (asked.get() == Durability.FENCED && lease.leftNanos() == NO_LEASE) {
+    if (configured.get() == Durability.FENCED && lease.leftNanos() == NO_LEASE) {
       throw new IllegalArgumentException(NOT_FENCED);
     }
   }
 
-  /** For the calls of a view. */
+  /** Returns the guard for a view with its own durability. */
   public DurabilityGuard keeping(Durability own) {
-    return new DurabilityGuard(source, () -> own, copies);
+    return new DurabilityGuard(source, () -> own, waitCommand);
   }
 
-  /** Whether writes are promised anything. */
+  /** Returns whether writes must be fenced or replicated. */
   public boolean isAsked() {
-    return asked.get() != Durability.ASYNC;
+    return configured.get() != Durability.ASYNC;
   }
 
-  /** For one write, or for those that travel together. */
+  /** Creates the state for one write, or for several that are sent together. */
   public DurableWrite write(CallScope context, Deadline deadline) {
-    return new DurableWrite(this, context, asked.get(), deadline);
+    return new DurableWrite(this, context, configured.get(), deadline);
   }
 
-  public WaitCommand copies() {
-    return copies;
+  public WaitCommand waitCommand() {
+    return waitCommand;
   }
 
-  /** How many copies a write needs now. */
+  /** Returns how many replicas must acknowledge a write now. */
   WritePromise promise() {
     return source.writePromise();
   }
 
   /**
-   * Why what is written now might not last; {@code null} if it would.
+   * Returns why a write would not be durable now, or null if it would.
    *
-   * @throws IllegalStateException if that will never be known
+   * @throws IllegalStateException if the source has no leases, so that a write can never be fenced
    */
-  String obstacle(CallScope context, Durability promised) {
+  @Nullable String obstacle(CallScope context, Durability durability) {
     long left = lease.leftNanos();
-    if (left == NO_LEASE && promised == Durability.FENCED) {
+    if (left == NO_LEASE && durability == Durability.FENCED) {
       throw new IllegalStateException(NOT_FENCED);
     }
-    WritePromise now = promised == Durability.REPLICATED ? promise() : null;
+    WritePromise now = durability == Durability.REPLICATED ? promise() : null;
     if (now != null && !now.holds()) {
       return now.equals(WritePromise.NONE)
           ? NO_COPIES
           : "the write might not survive a failover because " + now.obstacle();
     }
     boolean leased = left > 0 || left == NO_LEASE;
-    return leased || now != null && mayDoWithoutLease(context) ? null : CUT_OFF;
+    return leased || now != null && mayDoWithoutLease(context) ? null : LEASE_EXPIRED;
   }
 
   /** Whether this {@link #obstacle} remains until the configuration is changed. */
@@ -132,7 +134,8 @@ public final class DurabilityGuard {
 
   /** Whether the lease holds for this master, or the source has no leases. */
   boolean isLeased(NodePool master) {
-    long left = lease.leftNanos(); // first: once it is the next master's, this one is retired
+    // Read it first: once it is the next master's, this pool is retired.
+    long left = lease.leftNanos();
     return left == NO_LEASE || left > 0 && !master.isRetired();
   }
 
@@ -144,29 +147,31 @@ public final class DurabilityGuard {
   }
 
   /**
-   * As {@link #obstacle}, once it is gone or the time is over.
+   * Waits until there is no {@link #obstacle} or the deadline has passed, and returns the remaining
+   * obstacle, if any.
    *
-   * @param what name of the call for people
+   * @param callName identifies the call among the waiting ones
    */
-  String lastingObstacle(CallScope context, Durability promised, Deadline deadline, String what) {
-    return awaitNone(context, () -> obstacle(context, promised), deadline, what);
+  @Nullable String lastingObstacle(
+      CallScope context, Durability durability, Deadline deadline, String callName) {
+    return awaitNone(context, () -> obstacle(context, durability), deadline, callName);
   }
 
-  private static String awaitNone(
-      CallScope context, Supplier<String> obstacles, Deadline deadline, String what) {
+  private static @Nullable String awaitNone(
+      CallScope context, Supplier<@Nullable String> obstacles, Deadline deadline, String callName) {
     String obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
     }
     long start = context.clock().nanos();
-    try (Parking.Visit parked = context.watch().parking().visit(what, start)) {
+    try (Parking.Visit parked = context.watch().parking().visit(callName, start)) {
       while (obstacle != null
           && !isPermanent(obstacle)
           && !deadline.hasPassed()
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
         parked.waits();
-        context.topology().awaitNewerThan(context.routes().table().version(), PACE);
+        context.topology().awaitNewerThan(context.routes().table().version(), POLL_INTERVAL);
         obstacle = obstacles.get();
       }
     }
@@ -174,25 +179,27 @@ public final class DurabilityGuard {
   }
 
   /**
-   * Whether the node that has just answered may be a master that was replaced. A switchover or a
-   * pause of this JVM ends the lease too, so a reply waits for the lease or for the next master.
-   * With another master it counts only if it came within the old lease.
+   * Checks that the node that has just replied was still the master. A switchover or a pause of
+   * this JVM ends the lease too, so the reply waits for the lease or for the next master. After a
+   * change of master it counts only if it arrived within the old lease.
    *
-   * @param inTime whether it did
+   * @param inTime whether the reply arrived within the old lease
+   * @return null if the reply counts
    */
-  UnconfirmedWrite doubtOf(CallScope context, NodePool master, boolean inTime, Deadline deadline) {
+  @Nullable UnconfirmedWrite checkLease(
+      CallScope context, NodePool master, boolean inTime, Deadline deadline) {
     if (isLeased(master)) {
       return null;
     }
     try {
-      Supplier<String> obstacle =
-          () -> lease.leftNanos() > 0 || master.isRetired() ? null : CUT_OFF;
+      Supplier<@Nullable String> obstacle =
+          () -> lease.leftNanos() > 0 || master.isRetired() ? null : LEASE_EXPIRED;
       boolean known = awaitNone(context, obstacle, deadline, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
-          : new UnconfirmedWrite("the master replied, but " + CUT_OFF, null);
+          : new UnconfirmedWrite("the master replied, but " + LEASE_EXPIRED, null);
     } catch (JedisException interrupted) {
-      return new UnconfirmedWrite("the master replied, but " + CUT_OFF, interrupted);
+      return new UnconfirmedWrite("the master replied, but " + LEASE_EXPIRED, interrupted);
     }
   }
 }

@@ -8,8 +8,12 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** The replicated writes of many callers, with one question for copies behind them. */
+/**
+ * Sends the replicated writes of many callers on a shared connection, followed by a single {@code
+ * WAIT}.
+ */
 @NullMarked
 public final class DurableBatch implements Batch {
   /** Each caller keeps its own deadline, so only {@code copyTimeout} limits the batch. */
@@ -18,7 +22,7 @@ public final class DurableBatch implements Batch {
   private final CallScope context;
   private final NodePool master;
   private final NodeConnection connection;
-  private DurableWrite all;
+  private @Nullable DurableWrite outcome;
 
   public DurableBatch(CallScope context, NodePool master, NodeConnection connection) {
     this.context = context;
@@ -28,26 +32,27 @@ public final class DurableBatch implements Batch {
 
   @Override
   public void run(List<SharedCall> calls) {
-    all =
+    DurableWrite all =
         new DurableWrite(
             context.writes(), context, Durability.REPLICATED, context.deadlineIn(UNLIMITED));
+    outcome = all;
     all.at(master);
     all.notePosition(connection);
     for (SharedCall call : calls) {
-      all.concerns(call.command());
+      all.register(call.command());
       connection.ask(call.command());
     }
-    all.ask(connection);
+    all.sendChecks(connection);
     for (SharedCall call : calls) {
-      Object reply = connection.questions().answerWithin(0);
+      Object reply = connection.questions().replyWithin(0);
       call.replied(reply);
       all.replied(reply);
     }
-    all.answered(connection);
+    all.receiveChecks(connection);
   }
 
-  /** What is known of all of them; {@code null} if it was never run. */
-  public DurableWrite outcome() {
-    return all;
+  /** Returns the outcome that all writes share, or null if the batch was never run. */
+  public @Nullable DurableWrite outcome() {
+    return outcome;
   }
 }

@@ -33,7 +33,7 @@ public final class DurableExchange {
 
   /** Adds a command to the output buffer. The writes of a transaction count with its EXEC. */
   public void send(CommandArguments command) {
-    boolean isWrite = write.concerns(command); // First, because a failed send may be partial.
+    boolean isWrite = write.register(command); // First, because a failed send may be partial.
     connection.sendCommand(command);
     outstanding++;
     flushed = false;
@@ -49,7 +49,7 @@ public final class DurableExchange {
   public @Nullable Object receive() {
     if (waitDue) {
       waitDue = false;
-      write.ask(connection);
+      write.sendChecks(connection);
       waitSent = true;
     }
     Object reply = read();
@@ -58,7 +58,7 @@ public final class DurableExchange {
       write.replied(reply);
       if (outstanding == 0) {
         waitSent = false;
-        write.answered(connection);
+        write.receiveChecks(connection);
       }
     }
     if (reply instanceof JedisDataException error) {

@@ -20,65 +20,69 @@ import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
-import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * One write, or several that travel together, with all attempts: its caller has the reply only if
- * that will last. Not thread-safe.
+ * Tracks a durable write, or several that are sent together, through all attempts. The caller gets
+ * the reply only if the write meets its {@link Durability}. Not thread-safe.
  */
 @NullMarked
 public final class DurableWrite implements WriteCheck {
   private final DurabilityGuard guard;
   private final CallScope context;
-  private final Durability promised;
+  private final Durability durability;
   private final Deadline deadline;
-  // Of the present attempt:
-  private NodePool master;
+  // The state of the current attempt:
+  private @Nullable NodePool master;
   private WriteSummary writes = new WriteSummary();
   private long leftAtStart;
   private OptionalLong leaseEnd = OptionalLong.empty();
-  private Position before; // of the master; null if not known
-  private final List<CommandArguments> sent = new ArrayList<>(1); // only kept with that position
-  private Acknowledgement acknowledgement; // null until it is asked for
-  private RuntimeException cut; // null unless a shared connection broke before its last reply
+  private @Nullable Position before; // The master's position before the write, if known.
+  // Only filled if that position is known.
+  private final List<CommandArguments> sent = new ArrayList<>(1);
+  private @Nullable Acknowledgement acknowledgement; // Null until WAIT is sent.
+  // Set if a shared connection broke before its last reply.
+  private @Nullable RuntimeException batchFailure;
 
-  DurableWrite(DurabilityGuard guard, CallScope context, Durability promised, Deadline deadline) {
+  DurableWrite(DurabilityGuard guard, CallScope context, Durability durability, Deadline deadline) {
     this.guard = guard;
     this.context = context;
-    this.promised = promised;
+    this.durability = durability;
     this.deadline = deadline;
   }
 
-  /** Why it should not begin now; {@code null} if it may. */
-  public String obstacle() {
-    return guard.obstacle(context, promised);
+  /** Returns why the write must not be sent now, or null if it may. */
+  public @Nullable String obstacle() {
+    return guard.obstacle(context, durability);
   }
 
   /**
-   * For those who look for no node by themselves: waits until it may begin.
+   * Waits until the write may be sent, for callers that already have their connection.
    *
-   * @param what name of the call for people
-   * @throws MasterUnavailableException if that takes longer than the call may
+   * @throws MasterUnavailableException if the deadline passes first
    */
-  public void await(String what) {
-    String obstacle = guard.lastingObstacle(context, promised, deadline, what);
+  public void await(String callName) {
+    String obstacle = guard.lastingObstacle(context, durability, deadline, callName);
     if (obstacle != null) {
-      String why = context.notSent(what, obstacle);
-      throw context.watch().refused(CallWatch.BORROW, new MasterUnavailableException(why, null));
+      String message = context.notSent(callName, obstacle);
+      throw context
+          .watch()
+          .refused(CallWatch.BORROW, new MasterUnavailableException(message, null));
     }
   }
 
   /**
-   * Runs a single command.
+   * Runs a single command on a borrowed connection.
    *
-   * @throws WaitReplyLostException if no word came of its copies
+   * @throws WaitReplyLostException if the master replied to the command but not to {@code WAIT}
    */
   public <T> T run(NodePool node, NodeConnection connection, CommandObject<T> command) {
     DurableExchange exchange = begin(node, connection);
@@ -93,10 +97,12 @@ public final class DurableWrite implements WriteCheck {
     return confirmed(reply);
   }
 
-  /** As {@link #run(NodePool, Connection, CommandObject)}, among the calls of others. */
+  /**
+   * Runs a single command on a shared connection, whose {@link DurableBatch} sends {@code WAIT}.
+   */
   public <T> T run(NodePool node, CommandArguments command, Supplier<T> exchange) {
     at(node);
-    concerns(command);
+    register(command);
     sent.add(command);
     T reply;
     try {
@@ -115,49 +121,52 @@ public final class DurableWrite implements WriteCheck {
     return reply;
   }
 
-  /** Whether it waits for copies. */
+  /** Returns whether replicas must acknowledge the write. */
   public boolean isReplicated() {
-    return promised == Durability.REPLICATED;
+    return durability == Durability.REPLICATED;
   }
 
   /**
-   * It went with others: what was found out for all of them holds for it.
+   * Adopts the offsets and the acknowledgement of the batch in which this write was sent.
    *
-   * @param cut {@code null} unless the connection broke before the last of their replies
+   * @param batchFailure null unless the connection broke before the batch's last reply
    */
-  public void wentWith(DurableWrite all, RuntimeException cut) {
-    before = all.before;
-    acknowledgement = all.acknowledgement;
-    this.cut = cut;
+  public void adoptOutcomeOf(DurableWrite batch, @Nullable RuntimeException batchFailure) {
+    before = batch.before;
+    acknowledgement = batch.acknowledgement;
+    this.batchFailure = batchFailure;
   }
 
-  private RuntimeException failure() {
-    return cut != null || acknowledgement == null ? cut : acknowledgement.failure();
+  private @Nullable RuntimeException failure() {
+    return batchFailure != null || acknowledgement == null
+        ? batchFailure
+        : acknowledgement.failure();
   }
 
-  /** Whether all was answered, but the question for its copies. */
+  /** Returns whether the master replied to the commands, but {@code WAIT} failed. */
   public boolean isCut() {
     return isReplicated() && failure() != null && writes.mayHaveRun();
   }
 
-  /** What the current attempt has sent, for comparing offsets with the next master. */
+  /** Returns what the current attempt has sent, for comparing offsets with the next master. */
   public SentWrite sent() {
     Position after = acknowledgement == null ? null : acknowledgement.position();
-    return new SentWrite(master.address(), before, sent, after);
+    return new SentWrite(master().address(), before, sent, after);
   }
 
-  /** How much of the call's time is left. */
+  /** Returns how much of the call's time is left. */
   public long leftNanos() {
     return deadline.leftNanos();
   }
 
-  /** The master has what was written to the last one: from here on its copies count. */
-  public void recount(NodePool node, NodeConnection connection) {
+  /** Waits for the replicas of a new master that is known to have the write. */
+  public void awaitReplicasOf(NodePool node, NodeConnection connection) {
     master = node;
-    guard.lastingObstacle(context, promised, deadline, "WAIT"); // its replicas may be on their way
+    // Its replicas may still be attaching.
+    guard.lastingObstacle(context, durability, deadline, "WAIT");
     renewLease();
 
-    cut = null;
+    batchFailure = null;
     acknowledgement = acknowledgement(connection, false, deadline.leftNanos());
     acknowledgement.await(false, this::isLeased);
   }
@@ -166,8 +175,12 @@ public final class DurableWrite implements WriteCheck {
     return new Acknowledgement(context, connection, traced, guard.promise().copies(), left);
   }
 
+  private NodePool master() {
+    return Objects.requireNonNull(master, "no attempt has begun");
+  }
+
   private boolean isLeased() {
-    return isInTime() || guard.isLeased(master);
+    return isInTime() || guard.isLeased(master());
   }
 
   private boolean isInTime() {
@@ -175,15 +188,16 @@ public final class DurableWrite implements WriteCheck {
   }
 
   /**
-   * An attempt on this connection begins.
+   * Begins an attempt on this connection.
    *
-   * @throws NotAppliedException if the user may not ask for copies
+   * @return the exchange through which the attempt sends its commands and reads their replies
+   * @throws NotAppliedException if the user lacks the permission for {@code WAIT}
    */
   public DurableExchange begin(NodePool node, NodeConnection connection) {
     at(node);
-    if (promised == Durability.REPLICATED && !guard.copies().isAnswered()) {
-      if (tried(connection) instanceof JedisDataException e
-          && !FailureClassifier.isRefusal(e.getMessage())) { // else the write will be refused too
+    if (durability == Durability.REPLICATED && !guard.waitCommand().isAnswered()) {
+      if (testWaitPermission(connection) instanceof JedisDataException e
+          && !FailureClassifier.isRefusal(e.getMessage())) { // Otherwise the write is refused too.
         String text =
             "The write was not sent because durability 'replicated' requires WAIT, which failed on "
                 + node.address()
@@ -200,11 +214,11 @@ public final class DurableWrite implements WriteCheck {
    * other threads then see offsets that include those commands.
    */
   void notePosition(NodeConnection connection) {
-    before = isReplicated() ? guard.copies().offsets().latest(connection) : null;
+    before = isReplicated() ? guard.waitCommand().offsets().latest(connection) : null;
   }
 
-  /** Asks for no replicas, to see whether the user may ask. */
-  private RuntimeException tried(NodeConnection connection) {
+  /** Sends {@code WAIT 0} to test the user's permission, and returns the error, if any. */
+  private @Nullable RuntimeException testWaitPermission(NodeConnection connection) {
 
     Acknowledgement none = new Acknowledgement(context, connection, false, 0, leftAtStart);
     none.await(false, () -> true);
@@ -215,7 +229,7 @@ public final class DurableWrite implements WriteCheck {
     return none.failure();
   }
 
-  /** The commands that follow go there. */
+  /** Resets the state for an attempt on this master. */
   public void at(NodePool node) {
     master = node;
     writes = new WriteSummary();
@@ -225,26 +239,26 @@ public final class DurableWrite implements WriteCheck {
     before = null;
     sent.clear();
     acknowledgement = null;
-    cut = null;
+    batchFailure = null;
   }
 
   /** Notes until when this master cannot be replaced. A switchover does not affect that. */
   public void renewLease() {
-    OptionalLong end = guard.leaseEnd(context, master);
+    OptionalLong end = guard.leaseEnd(context, master());
     leaseEnd = end.isPresent() ? end : leaseEnd;
   }
 
   @Override
-  public boolean concerns(CommandArguments command) {
+  public boolean register(CommandArguments command) {
     if (before != null) {
       sent.add(command);
     }
     return writes.add(command);
   }
 
-  /** The time that Jedis needs to send a long pipeline is not taken from that for replication. */
+  /** Sends {@code WAIT}. The time spent on sending a long pipeline does not shorten its timeout. */
   @Override
-  public void ask(NodeConnection connection) {
+  public void sendChecks(NodeConnection connection) {
     if (isReplicated()) {
       long left = context.isLimited() ? deadline.leftNanos() : leftAtStart;
       acknowledgement = acknowledgement(connection, writes.isTraced(), left);
@@ -252,30 +266,33 @@ public final class DurableWrite implements WriteCheck {
   }
 
   @Override
-  public void replied(Object reply) {
+  public void replied(@Nullable Object reply) {
     writes.replied(reply);
   }
 
   @Override
-  public void answered(NodeConnection connection) {
+  public void receiveChecks(NodeConnection connection) {
     if (isReplicated()) {
-      acknowledgement.await(writes.needsLateTrace(), this::isLeased);
-      if (acknowledgement.failure() instanceof JedisConnectionException) {
-        context.trouble().accept(master.address());
+      Acknowledgement pending = Objects.requireNonNull(acknowledgement, "WAIT was not sent");
+      pending.await(writes.needsLateTrace(), this::isLeased);
+      if (pending.failure() instanceof JedisConnectionException) {
+        context.trouble().accept(master().address());
       }
     }
   }
 
   @Override
-  public void confirm(Object reply) {
+  public void confirm(@Nullable Object reply) {
     if (!writes.wereRejected(reply)) {
       String category = CallWatch.category(SideEffects.of(writes.last()));
       confirm(reply, name(), category);
     }
   }
 
-  /** Whether the write was answered, and its connection broke before it was acknowledged. */
-  public boolean isCutAfter(Object reply) {
+  /**
+   * Returns whether the master ran the write, but the connection broke before the acknowledgement.
+   */
+  public boolean isCutAfter(@Nullable Object reply) {
     return isCut() && !writes.wereRejected(reply);
   }
 
@@ -289,48 +306,48 @@ public final class DurableWrite implements WriteCheck {
     for (Object reply : replies) {
       if (reply instanceof JedisDataException error && writes.isDemotion(error)) {
         String text =
-            "Pipeline on " + master.address() + ": the master was demoted and refused writes";
+            "Pipeline on " + master().address() + ": the master was demoted and refused writes";
         throw context.watch().unknown(CallWatch.PIPELINE, new OutcomeUnknownException(text, error));
       }
     }
   }
 
   /**
-   * @param what name of the call for people
-   * @param category for metrics
-   * @throws io.github.jedisfailover.exceptions.OutcomeUnknownException if the reply may not last
+   * Throws unless the write is known to be durable.
+   *
+   * @param category the call's category in metrics
+   * @throws io.github.jedisfailover.exceptions.OutcomeUnknownException if the write may be lost
    */
-  public void confirm(Object reply, String what, String category) {
-    UnconfirmedWrite doubt = doubt();
-    if (doubt != null) {
-      String where = what + " on " + master.address();
-      throw context.watch().unknown(category, doubt.about(where, reply));
+  public void confirm(@Nullable Object reply, String callName, String category) {
+    UnconfirmedWrite unconfirmed = unconfirmed();
+    if (unconfirmed != null) {
+      String where = callName + " on " + master().address();
+      throw context.watch().unknown(category, unconfirmed.about(where, reply));
     }
   }
 
-  /** Why what the present attempt was answered may not last; {@code null} if it will. */
-  public UnconfirmedWrite doubt() {
+  /** Returns why the writes of the current attempt may be lost, or null if they are durable. */
+  public @Nullable UnconfirmedWrite unconfirmed() {
     if (!writes.mayHaveRun()) {
       return null;
     }
     if (!isReplicated()) {
-      return doubtOfMaster();
+      return checkLease();
     }
-    UnconfirmedWrite ofCopies =
-        cut != null || acknowledgement == null
-            ? UnconfirmedWrite.unacknowledged(cut)
-            : acknowledgement.doubt();
-    return ofCopies != null || acknowledgement.provesOnlyMaster() ? ofCopies : doubtOfMaster();
+    if (batchFailure != null || acknowledgement == null) {
+      return UnconfirmedWrite.unacknowledged(batchFailure);
+    }
+    UnconfirmedWrite byReplicas = acknowledgement.unconfirmed();
+    return byReplicas != null || acknowledgement.provesOnlyMaster() ? byReplicas : checkLease();
   }
 
-  /**
-   * The time for which a command was blocked at the server is not taken from that for the lease.
-   */
-  private UnconfirmedWrite doubtOfMaster() {
+  /** Checks the lease. The time that a command was blocked does not shorten the wait for it. */
+  private @Nullable UnconfirmedWrite checkLease() {
     if (!writes.mayBlock()) {
-      return guard.doubtOf(context, master, isInTime(), deadline);
+      return guard.checkLease(context, master(), isInTime(), deadline);
     }
     long limit = Math.min(leftAtStart, context.config().copyTimeout().toNanos());
-    return guard.doubtOf(context, master, isInTime(), context.deadlineIn(Duration.ofNanos(limit)));
+    return guard.checkLease(
+        context, master(), isInTime(), context.deadlineIn(Duration.ofNanos(limit)));
   }
 }

@@ -7,115 +7,124 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * How far a master has come, asked in passing: by its offset the next master shows which writes it
- * has. The history is asked once per connection, since {@code ROLE} costs the server half of what
- * {@code INFO} does. Thread-safe.
+ * Queries the master's replication offset in the packet of each replicated write. After a failover,
+ * the offsets show which writes the next master has. The replication ID is queried once per
+ * connection, because {@code ROLE} costs the server half as much as {@code INFO}. Thread-safe.
  */
 @NullMarked
 final class MasterOffsets {
   private static final CommandArguments ROLE = new CommandArguments(Command.ROLE);
 
-  /** Instead of a history, if the user may not ask for it. */
-  private static final String NOT_TOLD = "";
+  /** Stands in for the replication ID if the user lacks the permission for {@code INFO}. */
+  private static final String DENIED = "";
 
-  private volatile Position latest; // null before the first answer
+  private volatile @Nullable Position latest; // Null before the first reply.
   private volatile boolean roleDenied;
 
   /**
-   * Sends the question, if it may be answered.
+   * Sends {@code ROLE} or {@code INFO}, unless the server has denied {@code INFO} on this
+   * connection.
    *
-   * @return what was sent, for {@link #answer}; {@code null} if nothing was
+   * @return the command, for {@link #reply}; null if none was sent
    */
-  CommandArguments ask(NodeConnection lent) {
-    if (NOT_TOLD.equals(lent.server().history())) {
+  @Nullable CommandArguments ask(NodeConnection connection) {
+    if (DENIED.equals(connection.server().replicationId())) {
       return null;
     }
     // A master can get a new replication ID while its connections stay open.
-    CommandArguments question =
-        roleDenied || latest(lent) == null ? ReplicationInfo.QUESTION : ROLE;
-    lent.ask(question);
-    return question;
+    CommandArguments query =
+        roleDenied || latest(connection) == null ? ReplicationInfo.QUESTION : ROLE;
+    connection.ask(query);
+    return query;
   }
 
   /**
-   * Where the master was when its turn came.
+   * Reads the reply to the command that {@link #ask} has sent.
    *
-   * @return {@code null} if it does not tell
+   * @return the master's position, or null if it did not report one
    */
-  Position answer(NodeConnection lent, CommandArguments asked) {
-    if (asked == null) {
+  @Nullable Position answer(NodeConnection connection, @Nullable CommandArguments sent) {
+    if (sent == null) {
       return null;
     }
-    Object answer = lent.questions().answerWithin(0);
-    if (answer instanceof JedisDataException error) {
+    Object reply = connection.questions().replyWithin(0);
+    if (reply instanceof JedisDataException error) {
       if (!FailureClassifier.isRefusal(error.getMessage())) {
-        denied(lent, asked);
+        denied(connection, sent);
       }
       return null;
     }
-    if (asked != ROLE) {
-      return ReplicationInfo.read(answer).map(said -> position(lent, said)).orElse(null);
+    if (sent != ROLE) {
+      return ReplicationInfo.read(reply)
+          .map(progress -> position(connection, progress))
+          .orElse(null);
     }
-    if (answer instanceof List<?> role && role.get(1) instanceof Long offset) {
-      Position told = new Position(lent.server().history(), offset);
-      hear(told);
-      return told;
+    if (reply instanceof List<?> role && role.get(1) instanceof Long offset) {
+      Position reported = new Position(connection.server().replicationId(), offset);
+      advance(reported);
+      return reported;
     }
     return null;
   }
 
-  private void denied(NodeConnection lent, CommandArguments asked) {
-    if (asked == ROLE) {
+  private void denied(NodeConnection connection, CommandArguments sent) {
+    if (sent == ROLE) {
       roleDenied = true;
     } else {
-      lent.server().history(NOT_TOLD);
-    }
-  }
-
-  /** Asks a node that was demoted where its own writes ended; {@code ROLE} does not tell that. */
-  Position askDemoted(NodeConnection lent) {
-    if (NOT_TOLD.equals(lent.server().history())) {
-      return null;
-    }
-    lent.ask(ReplicationInfo.QUESTION);
-    return answer(lent, ReplicationInfo.QUESTION);
-  }
-
-  private Position position(NodeConnection lent, Progress said) {
-    if (said.kind() == Progress.Kind.MASTER) {
-      lent.server().history(said.position().history());
-      hear(said.position());
-      return said.position();
-    }
-    if (said.kind() != Progress.Kind.IN_STEP) {
-      return said.position(); // It has received nothing from the next master yet.
-    }
-    // A full resynchronization has discarded its own history, and perhaps some of its writes.
-    return said.former().isEmpty() ? null : new Position(said.former(), said.formerUntil() - 1);
-  }
-
-  /** Two threads at once: the earlier one is true too. */
-  private void hear(Position told) {
-    Position known = latest;
-    boolean goesOn = known != null && known.history().equals(told.history());
-    if (!goesOn || told.offset() > known.offset()) {
-      latest = told;
+      connection.server().replicationId(DENIED);
     }
   }
 
   /**
-   * Behind which offset all will be that is sent from now on.
-   *
-   * @return {@code null} if that is not known of the server at the other end
+   * Queries a demoted master for the offset at which its own writes ended, which {@code ROLE} does
+   * not report.
    */
-  Position latest(NodeConnection lent) {
+  @Nullable Position askDemoted(NodeConnection connection) {
+    if (DENIED.equals(connection.server().replicationId())) {
+      return null;
+    }
+    connection.ask(ReplicationInfo.QUESTION);
+    return answer(connection, ReplicationInfo.QUESTION);
+  }
+
+  private @Nullable Position position(NodeConnection connection, Progress progress) {
+    if (progress.kind() == Progress.Kind.MASTER) {
+      connection.server().replicationId(progress.position().history());
+      advance(progress.position());
+      return progress.position();
+    }
+    if (progress.kind() != Progress.Kind.IN_STEP) {
+      return progress.position(); // It has received nothing from the next master yet.
+    }
+    // A full resynchronization has discarded its replication ID, and perhaps some of its writes.
+    return progress.former().isEmpty()
+        ? null
+        : new Position(progress.former(), progress.formerUntil() - 1);
+  }
+
+  /** Records a position. A race may keep an earlier one, which is still a valid lower bound. */
+  private void advance(Position reported) {
     Position known = latest;
-    boolean same = known != null && known.history().equals(lent.server().history());
+    if (known == null
+        || !known.history().equals(reported.history())
+        || reported.offset() > known.offset()) {
+      latest = reported;
+    }
+  }
+
+  /**
+   * Returns a position that precedes everything sent on this connection from now on, or null if
+   * none is known for its server.
+   */
+  @Nullable Position latest(NodeConnection connection) {
+    Position known = latest;
+    boolean same = known != null && known.history().equals(connection.server().replicationId());
     return same ? known : null;
   }
 }

@@ -10,6 +10,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
@@ -21,7 +22,10 @@ import redis.clients.jedis.CommandArguments;
  */
 @NullMarked
 public record SentWrite(
-    NodeAddress master, Position before, List<CommandArguments> commands, Position after) {
+    NodeAddress master,
+    @Nullable Position before,
+    List<CommandArguments> commands,
+    @Nullable Position after) {
   /** Whether an offset is known that the next master's can be compared with. */
   public boolean hasOffset() {
     return before != null || after != null;

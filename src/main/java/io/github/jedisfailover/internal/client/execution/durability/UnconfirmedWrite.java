@@ -3,45 +3,49 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Why what the master has answered may not last.
+ * Explains why a write that the master has replied to may still be lost.
  *
- * @param why for people
- * @param copies how many replicas have it; negative if that is not the reason
- * @param cause {@code null} if nothing broke
+ * @param why the reason, for the exception message
+ * @param acknowledged how many replicas have the write; negative if that is not the reason
+ * @param cause null if nothing failed
  */
 @NullMarked
-public record UnconfirmedWrite(String why, int copies, RuntimeException cause) {
-  public UnconfirmedWrite(String why, RuntimeException cause) {
+public record UnconfirmedWrite(String why, int acknowledged, @Nullable RuntimeException cause) {
+  public UnconfirmedWrite(String why, @Nullable RuntimeException cause) {
     this(why, -1, cause);
   }
 
-  /** The master has answered, but has not said how many replicas have the write. */
-  static UnconfirmedWrite unacknowledged(RuntimeException cause) {
+  /** Describes a write for which {@code WAIT} returned no number of replicas. */
+  static UnconfirmedWrite unacknowledged(@Nullable RuntimeException cause) {
     return new UnconfirmedWrite(
         "the master replied, but it is unknown whether any replica acknowledged the write", cause);
   }
 
   /**
-   * @param what command and node
-   * @param reply what its caller would have got; an error of the server is one too
+   * Creates the exception for one command.
+   *
+   * @param subject the command and its node
+   * @param reply the result or the server's error that the caller would have received
    */
-  public OutcomeUnknownException about(String what, Object reply) {
+  public OutcomeUnknownException about(String subject, @Nullable Object reply) {
     RuntimeException reason = reply instanceof JedisDataException error ? error : cause;
     Object value = reply instanceof JedisDataException ? null : reply;
-    return saying(what + ": " + why, reason, value);
+    return toException(subject + ": " + why, reason, value);
   }
 
-  /** The same of several, as one. */
-  public OutcomeUnknownException saying(String text) {
-    return saying(text, cause, null);
+  /** Creates one exception for several commands. */
+  public OutcomeUnknownException toException(String text) {
+    return toException(text, cause, null);
   }
 
-  private OutcomeUnknownException saying(String text, RuntimeException reason, Object value) {
-    return copies < 0
+  private OutcomeUnknownException toException(
+      String text, @Nullable RuntimeException reason, @Nullable Object value) {
+    return acknowledged < 0
         ? new OutcomeUnknownException(text, reason, value)
-        : new NotReplicatedException(text, reason, copies, value);
+        : new NotReplicatedException(text, reason, acknowledged, value);
   }
 }

@@ -7,21 +7,22 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Asks a master how many replicas have all that a connection has written, and seen there.
+ * Sends {@code WAIT} to learn how many replicas have everything that a connection has written or
+ * read on the master.
  *
- * <p>From Redis 7.2 on {@code WAIT} looks at what its own connection has told the replicas, and at
- * nothing if that is nothing. So a command of ours goes ahead of it unless the writes themselves
- * are sure to be told: one that changes no data and that the replicas are told of all the same.
- * Thread-safe.
+ * <p>Since Redis 7.2, {@code WAIT} only covers what its own connection has added to the replication
+ * stream. Unless the writes are certain to be replicated, a <em>trace</em> therefore precedes it: a
+ * command that changes no data but is replicated anyway. Thread-safe.
  */
 @NullMarked
 public final class WaitCommand {
-  private static final byte[] NO_FUNCTIONS = { // as FUNCTION DUMP of a server that has none
+  private static final byte[] NO_FUNCTIONS = { // The FUNCTION DUMP of a server without functions.
     0x0a, 0x00, 0x5d, (byte) 0x9b, 0x5c, 0x40, 0x0f, 0x7f, (byte) 0xa2, (byte) 0xda
   };
 
@@ -57,35 +58,34 @@ public final class WaitCommand {
     return offsets;
   }
 
-  /** Whether a server has ever told: then this user may ask. */
+  /** Returns whether {@code WAIT} has ever succeeded, which shows that the user may run it. */
   public boolean isAnswered() {
     return answered;
   }
 
   /**
-   * Asks behind what was sent, in the same packet.
+   * Appends {@code WAIT} to the packet of the commands that were just sent.
    *
-   * @param traced whether the writes are sure to be told to the replicas
-   * @param copies as soon as so many have all, the master answers
-   * @param patience how long it may take
+   * @param traced whether the writes are certain to be replicated
+   * @param replicas how many acknowledgements to wait for
    */
-  Question ask(NodeConnection lent, boolean traced, int copies, Patience patience) {
+  Pending ask(NodeConnection connection, boolean traced, int replicas, Timeouts timeouts) {
     int trace = traced ? NO_TRACE : permitted(0);
     if (!traced && trace == NO_TRACE) {
       denied.set(0); // An operator may have granted a permission since.
       trace = 0;
     }
-    return askBehind(lent, trace, copies, patience);
+    return askBehind(connection, trace, replicas, timeouts);
   }
 
-  private Question askBehind(NodeConnection lent, int trace, int copies, Patience patience) {
+  private Pending askBehind(NodeConnection connection, int trace, int replicas, Timeouts timeouts) {
     if (trace != NO_TRACE) {
-      lent.ask(TRACES.get(trace));
+      connection.ask(TRACES.get(trace));
     }
-    CommandArguments offset = offsets.ask(lent);
+    CommandArguments offset = offsets.ask(connection);
     CommandArguments wait = new CommandArguments(Command.WAIT);
-    lent.ask(wait.add(copies).add(patience.serverMillis()));
-    return new Question(lent, trace, offset, copies, patience);
+    connection.ask(wait.add(replicas).add(timeouts.serverMillis()));
+    return new Pending(connection, trace, offset, replicas, timeouts);
   }
 
   /** The first trace from this one on that the server has not denied; else {@link #NO_TRACE}. */
@@ -94,61 +94,71 @@ public final class WaitCommand {
   }
 
   /**
-   * How long an answer may take.
+   * The timeouts of one {@code WAIT}.
    *
-   * @param serverMillis the master waits for its replicas; 0 would be for ever
-   * @param millis we wait for the master, a little longer: its answer may be on its way
+   * @param serverMillis how long the master waits for its replicas; never 0, which would mean no
+   *     limit
+   * @param millis how long the client waits, which includes time for the reply to arrive
    */
-  public record Patience(long serverMillis, long millis) {
+  public record Timeouts(long serverMillis, long millis) {
     public static final long GRACE_MILLIS = 250;
 
-    /** For copies at most so long, and for all no longer than what is left. */
-    static Patience of(long copyMillis, long leftMillis) {
+    /**
+     * Limits the master's wait to {@code copyMillis}, and the client's wait to {@code leftMillis}.
+     */
+    static Timeouts of(long copyMillis, long leftMillis) {
       long left = Math.max(1, leftMillis);
       long grace = Math.min(GRACE_MILLIS, left / 5);
       long server = Math.min(copyMillis, left - grace);
-      return new Patience(server, server + grace);
-    }
-
-    /** What is left for a further {@code WAIT}, which takes at most {@code most} of it. */
-    Patience after(long spentMillis, long most) {
-      long server = Math.max(1, Math.min(most, serverMillis - spentMillis));
-      return new Patience(server, server + millis - serverMillis);
-    }
-  }
-
-  /** One that is under way. Not thread-safe. */
-  final class Question {
-    private final NodeConnection lent;
-    private final int trace;
-    private final CommandArguments offset;
-    private final int copies;
-    private final Patience patience;
-    private Position place;
-
-    private Question(
-        NodeConnection lent, int trace, CommandArguments offset, int copies, Patience patience) {
-      this.lent = lent;
-      this.trace = trace;
-      this.offset = offset;
-      this.copies = copies;
-      this.patience = patience;
+      return new Timeouts(server, server + grace);
     }
 
     /**
-     * Waits for it, and asks again with the next trace if the server rejects one. No other reply
-     * may be outstanding on the connection.
-     *
-     * @param rest how long a further question may take
-     * @return how many replicas, or an exception if the server does not tell
-     * @throws redis.clients.jedis.exceptions.JedisConnectionException if there is none
+     * Returns the timeouts of a further {@code WAIT}, which blocks for at most {@code most}
+     * milliseconds.
      */
-    Object answer(Supplier<Patience> rest) {
-      Object traced = trace == NO_TRACE ? null : lent.questions().answerWithin(0);
-      place = offsets.answer(lent, offset);
-      Object count = lent.questions().answerIn((int) patience.millis());
-      if (count instanceof JedisDataException && place == null) {
-        place = offsets.askDemoted(lent);
+    Timeouts after(long spentMillis, long most) {
+      long server = Math.max(1, Math.min(most, serverMillis - spentMillis));
+      return new Timeouts(server, server + millis - serverMillis);
+    }
+  }
+
+  /** A {@code WAIT} whose reply has not been read yet. Not thread-safe. */
+  final class Pending {
+    private final NodeConnection connection;
+    private final int trace;
+    private final @Nullable CommandArguments offset;
+    private final int replicas;
+    private final Timeouts timeouts;
+    private @Nullable Position position;
+
+    private Pending(
+        NodeConnection connection,
+        int trace,
+        @Nullable CommandArguments offset,
+        int replicas,
+        Timeouts timeouts) {
+      this.connection = connection;
+      this.trace = trace;
+      this.offset = offset;
+      this.replicas = replicas;
+      this.timeouts = timeouts;
+    }
+
+    /**
+     * Reads the replies, and repeats {@code WAIT} with the next trace if the server rejects one. No
+     * other reply may be outstanding on the connection.
+     *
+     * @param rest supplies the timeouts of a repetition
+     * @return the number of replicas, or the server's error
+     * @throws redis.clients.jedis.exceptions.JedisConnectionException if no reply arrives
+     */
+    @Nullable Object answer(Supplier<Timeouts> rest) {
+      Object traced = trace == NO_TRACE ? null : connection.questions().replyWithin(0);
+      position = offsets.answer(connection, offset);
+      Object count = connection.questions().blockingReplyWithin((int) timeouts.millis());
+      if (count instanceof JedisDataException && position == null) {
+        position = offsets.askDemoted(connection);
       }
       if (traced instanceof JedisDataException error) {
         return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error, rest);
@@ -157,17 +167,22 @@ public final class WaitCommand {
       return count;
     }
 
-    private Object withNextTrace(JedisDataException error, Supplier<Patience> rest) {
+    private @Nullable Object withNextTrace(JedisDataException error, Supplier<Timeouts> rest) {
       if (!FailureClassifier.isOutOfSpace(error)) {
         denied.accumulateAndGet(1 << trace, (known, bit) -> known | bit);
       }
       int next = permitted(trace + 1);
-      return next == NO_TRACE ? error : askBehind(lent, next, copies, rest.get()).answer(rest);
+      return next == NO_TRACE
+          ? error
+          : askBehind(connection, next, replicas, rest.get()).answer(rest);
     }
 
-    /** Where the master was before it waited, also if no more came; {@code null} if not known. */
-    Position place() {
-      return place;
+    /**
+     * Returns the master's position before {@code WAIT}, even if {@code WAIT} got no reply; null if
+     * it is not known.
+     */
+    @Nullable Position position() {
+      return position;
     }
   }
 }

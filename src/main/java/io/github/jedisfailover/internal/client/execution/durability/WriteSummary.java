@@ -5,7 +5,9 @@ import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.Pops;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -16,7 +18,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 @NullMarked
 final class WriteSummary {
-  private CommandArguments last;
+  private @Nullable CommandArguments last;
   private long writes;
   private long refused;
   private boolean traced = true;
@@ -47,7 +49,7 @@ final class WriteSummary {
   }
 
   /** Takes each reply, including errors. */
-  void replied(Object reply) {
+  void replied(@Nullable Object reply) {
     if (reply instanceof JedisDataException error) {
       refused += isDemotion(error) ? 1 : 0;
       traceMissing |= writes > 1 || !FailureClassifier.wasRejected(error, last);
@@ -83,7 +85,7 @@ final class WriteSummary {
   }
 
   /** Whether the master has rejected the writes, so that its reply needs no acknowledgement. */
-  boolean wereRejected(Object reply) {
+  boolean wereRejected(@Nullable Object reply) {
     if (!mayHaveRun()) {
       return true;
     }
@@ -94,6 +96,6 @@ final class WriteSummary {
 
   /** The last write; only valid if {@link #mayHaveRun}. */
   CommandArguments last() {
-    return last;
+    return Objects.requireNonNull(last);
   }
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.failure;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Extracts the text of a failure's root cause, which Jedis wraps several times. */
 @NullMarked
@@ -21,7 +22,7 @@ public final class Causes {
   }
 
   /** The root cause in parentheses, after a space; empty for {@code null}. */
-  public static String inParentheses(Throwable failure) {
+  public static String inParentheses(@Nullable Throwable failure) {
     return failure == null ? "" : " (" + root(failure) + ")";
   }
 }

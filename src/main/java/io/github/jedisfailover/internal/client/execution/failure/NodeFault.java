@@ -2,22 +2,22 @@ package io.github.jedisfailover.internal.client.execution.failure;
 
 import org.jspecify.annotations.NullMarked;
 
-/** Why an attempt failed, as far as the node is concerned: four failures, kept apart. */
+/** Classifies what a failed attempt says about its node. */
 @NullMarked
 public enum NodeFault {
-  /** The connection broke, none could be made, or the node has lost its role. */
+  /** The connection broke or could not be opened, or the node has lost its role. */
   GONE(true, true),
-  /** No answer in time, or one that there is no time: it runs something long, or loads its data. */
+  /** The node timed out, or replied that it is busy or loading its data. */
   SLOW(true, true),
-  /** All our own connections are in use; of the node that says nothing. */
+  /** The client's pool is exhausted, which says nothing about the node. */
   FULL(false, false),
-  /** The node has answered, or was not asked: what failed is the command, or the caller's code. */
+  /** The command or the caller's code failed. The node replied, or was not contacted. */
   OWN(false, false);
 
-  /** Whether reads are kept away from a replica for a while. */
+  /** Whether the failure counts for the circuit breaker of a replica. */
   public final boolean trips;
 
-  /** Whether the topology is to look at the node. */
+  /** Whether the topology source should check the node. */
   public final boolean hints;
 
   NodeFault(boolean trips, boolean hints) {

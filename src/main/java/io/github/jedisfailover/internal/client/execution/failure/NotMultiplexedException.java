@@ -3,8 +3,8 @@ package io.github.jedisfailover.internal.client.execution.failure;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A shared connection has handed the call back undone. That is no attempt, and says nothing of the
- * node.
+ * Reports that a shared connection has returned a call without running it. This does not count as
+ * an attempt, and says nothing about the node.
  */
 @NullMarked
 public final class NotMultiplexedException extends RuntimeException {

@@ -1,10 +1,11 @@
 package io.github.jedisfailover.internal.client.execution.failure;
 
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The reply has come, and the code that reads it has failed, which may be the caller's and do
- * anything. Whatever it throws is no failure of the node, and nothing is repeated for it.
+ * Wraps an exception from the builder that converts a reply, which may be the application's code.
+ * It is not a failure of the node, and never causes a retry.
  */
 @NullMarked
 public final class ReplyBuilderException extends RuntimeException {
@@ -14,8 +15,8 @@ public final class ReplyBuilderException extends RuntimeException {
     super(null, thrown, false, false);
   }
 
-  /** What the caller is to see. */
+  /** Returns the builder's exception, which the caller receives. */
   public RuntimeException thrown() {
-    return (RuntimeException) getCause();
+    return (RuntimeException) Objects.requireNonNull(getCause());
   }
 }

@@ -92,7 +92,7 @@ public final class CallWatch implements AutoCloseable {
   private void resumed(NodeAddress from, NodeAddress to, long gapNanos) {
     metrics.writesResumed(gapNanos);
     listener.resumed(from, to, gapNanos);
-    failures.tellRest();
+    failures.logRemaining();
   }
 
   /** {@code null} unless somebody observes. */
@@ -200,7 +200,7 @@ public final class CallWatch implements AutoCloseable {
   /** The last word: no call comes any more. */
   @Override
   public void close() {
-    failures.tellRest();
+    failures.logRemaining();
   }
 
   /** A replica has denied a read, which goes to the master instead. */

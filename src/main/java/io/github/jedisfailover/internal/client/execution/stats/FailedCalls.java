@@ -11,12 +11,12 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The calls of one client that failed last, and the log of all of them: the first one at once,
- * those that follow it soon together. Thread-safe.
+ * Keeps the most recent failed calls of one client, and logs failures: the first at once, and those
+ * that follow soon after it as a count. Thread-safe.
  */
 @NullMarked
 final class FailedCalls {
-  private static final int MOST = 20;
+  private static final int CAPACITY = 20;
   private static final Log log = Log.of(CallWatch.class);
 
   private final String client;
@@ -24,7 +24,7 @@ final class FailedCalls {
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<CallWatch.Failed> last = new ArrayDeque<>(); // under the lock
   private final WarnPace pace = new WarnPace(); // under the lock
-  private long untold; // under the lock
+  private long unlogged; // under the lock
 
   FailedCalls(String client, MonotonicClock clock) {
     this.client = client;
@@ -34,41 +34,41 @@ final class FailedCalls {
   void add(CallWatch.Failed failed) {
     lock.lock();
     try {
-      if (last.size() == MOST) {
+      if (last.size() == CAPACITY) {
         last.removeFirst();
       }
       last.addLast(failed);
-      untold++;
+      unlogged++;
       if (pace.due(clock.millis())) {
-        tell();
+        logFailures();
       }
     } finally {
       lock.unlock();
     }
   }
 
-  /** Once it is over, or nothing more will come. */
-  void tellRest() {
+  /** Logs the remaining count when an outage has ended or the client closes. */
+  void logRemaining() {
     lock.lock();
     try {
-      if (untold > 0) {
-        tell();
+      if (unlogged > 0) {
+        logFailures();
       }
     } finally {
       lock.unlock();
     }
   }
 
-  private void tell() {
+  private void logFailures() {
     log.warn(
         "[{}] failed calls since the last report: {}. Latest failure: {}",
         client,
-        untold,
+        unlogged,
         last.getLast().text());
-    untold = 0;
+    unlogged = 0;
   }
 
-  /** Oldest first. */
+  /** Returns the recent failures, oldest first. */
   List<CallWatch.Failed> last() {
     lock.lock();
     try {

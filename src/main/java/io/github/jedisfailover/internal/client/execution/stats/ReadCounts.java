@@ -7,7 +7,10 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 
-/** How many reads replicas might have served, and why the master served some. Thread-safe. */
+/**
+ * Counts the reads that replicas could have served, and why the master served some of them.
+ * Thread-safe.
+ */
 @NullMarked
 public final class ReadCounts {
   private final FailoverMetrics metrics;
@@ -16,19 +19,21 @@ public final class ReadCounts {
   private final LongAdder unproven = new LongAdder();
   private final LongAdder withoutReplica = new LongAdder();
 
-  private final RetryBudget again;
+  private final RetryBudget retries;
 
   ReadCounts(FailoverMetrics metrics, MonotonicClock clock) {
     this.metrics = metrics;
-    this.again = new RetryBudget(clock);
+    this.retries = new RetryBudget(clock);
   }
 
-  /** Whether a long read that got no answer in time may run at another node. */
+  /** Returns whether a slow read that has timed out may be retried on another node. */
   public boolean mayRunAgain() {
-    return again.take(all.sum());
+    return retries.take(all.sum());
   }
 
-  /** What reads may miss for now, for people; empty if nothing. */
+  /**
+   * Describes the current loss of read consistency for the health report; empty if there is none.
+   */
   public String shortfall() {
     return masterIsSilent.getAsBoolean()
         ? "The master does not answer reads. Replicas serve them and may miss recent writes."
@@ -44,7 +49,9 @@ public final class ReadCounts {
   }
 
   /**
-   * @param passedOver whether there was a replica that was not proven to have what was needed
+   * Counts a read that the master has served.
+   *
+   * @param passedOver whether a replica was skipped because it was not known to have caught up
    */
   public void atMaster(boolean passedOver) {
     (passedOver ? unproven : withoutReplica).increment();

@@ -5,18 +5,18 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * How many long reads may run once more after a time-out: a share of all calls. The first run goes
- * on at its node, so that many of them at once would leave no node free. Thread-safe.
+ * Limits the retries of slow reads after a timeout to a share of all calls. The first attempt keeps
+ * running on its node, so unlimited retries would occupy every node. Thread-safe.
  */
 @NullMarked
 final class RetryBudget {
   private static final double SHARE = 0.1;
-  private static final double MOST = 10;
+  private static final double CAPACITY = 10;
   private static final double PER_NANO = 1e-9;
 
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
-  private double left = MOST; // as the others under the lock
+  private double left = CAPACITY; // The lock guards this and the following fields.
   private long calls;
   private long nanos;
 
@@ -26,14 +26,16 @@ final class RetryBudget {
   }
 
   /**
-   * @param callsNow how many calls there were until now
-   * @return whether there was one left
+   * Takes one retry from the budget.
+   *
+   * @param callsNow the total number of calls so far
+   * @return whether a retry was available
    */
   boolean take(long callsNow) {
     lock.lock();
     try {
       long now = clock.nanos();
-      left = Math.min(MOST, left + (callsNow - calls) * SHARE + (now - nanos) * PER_NANO);
+      left = Math.min(CAPACITY, left + (callsNow - calls) * SHARE + (now - nanos) * PER_NANO);
       calls = callsNow;
       nanos = now;
       boolean enough = left >= 1;

@@ -5,79 +5,83 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Calls a {@link WriteCheck} at the right points among the commands and replies of a connection.
- * The writes of a transaction count with its {@code EXEC}.
+ * Calls a {@link WriteCheck} at the right points among the commands and replies of a connection
+ * that Jedis' own code drives. The writes of a transaction count with its {@code EXEC}.
  *
- * <p>The check's questions are always the last thing under way, so that their answers cannot be
- * mistaken for the borrower's replies. Only the borrower may use this class, except that another
- * thread may send commands to a subscription.
+ * <p>The check's commands are always the last ones in flight, so that their replies cannot be
+ * mistaken for the borrower's. Only the borrower may use this class, except that another thread may
+ * send commands to a subscription.
  */
 @NullMarked
 final class CheckedWrites {
   private final WriteCheck check;
-  private final boolean speaksUp;
+  private final boolean confirms;
   private final NodeConnection connection;
   private final Supplier<Object> socket;
 
-  /** Replies that are outstanding. A subscription gets more than it is owed. */
-  private final AtomicLong owed = new AtomicLong();
+  /**
+   * The number of outstanding replies. A subscription receives more replies than it sent commands.
+   */
+  private final AtomicLong outstanding = new AtomicLong();
 
   /** Replies that were read before the borrower asked for them; a reply may be null. */
-  private final Queue<Object> early = new LinkedList<>();
+  private final Queue<@Nullable Object> early = new LinkedList<>();
 
-  private boolean due;
+  private boolean checksDue;
   private boolean queued; // A write waits for its EXEC.
-  private boolean asked;
-  private boolean answered;
+  private boolean checksSent;
+  private boolean checksReceived;
   private boolean inWhole;
 
   /**
-   * @param speaksUp whether the holder does not ask the check himself
+   * @param confirms whether this class calls {@link WriteCheck#confirm}, because the borrower does
+   *     not
    * @param socket reads the next reply, and throws it if it is an error
    */
   CheckedWrites(
-      WriteCheck check, boolean speaksUp, NodeConnection connection, Supplier<Object> socket) {
+      WriteCheck check, boolean confirms, NodeConnection connection, Supplier<Object> socket) {
     this.check = check;
-    this.speaksUp = speaksUp;
+    this.confirms = confirms;
     this.connection = connection;
     this.socket = socket;
   }
 
   /**
-   * Takes a command before it is sent.
+   * Registers a command before it is sent.
    *
-   * @param inMulti whether it will only be queued
+   * @param inMulti whether the server will only queue it
    */
   void sends(CommandArguments command, boolean inMulti) {
-    while (asked) {
+    while (checksSent) {
       early.add(receive());
     }
-    boolean concerned = check.concerns(command);
+    boolean needsCheck = check.register(command);
     if (inMulti) {
-      queued |= concerned;
+      queued |= needsCheck;
     } else {
-      due |= concerned || queued && command.getCommand() == Command.EXEC;
+      checksDue |= needsCheck || queued && command.getCommand() == Command.EXEC;
       queued = false;
     }
-    owed.incrementAndGet();
+    outstanding.incrementAndGet();
   }
 
   /** Called before the output buffer is flushed. */
   void leaves() {
-    if (due) {
-      due = false;
-      check.ask(connection);
-      asked = true;
+    if (checksDue) {
+      checksDue = false;
+      check.sendChecks(connection);
+      checksSent = true;
     }
   }
 
   /** Returns the borrower's next reply, or throws it if it is an error. */
-  Object read() {
+  @Nullable Object read() {
     Object reply = early.isEmpty() ? receive() : early.remove();
     if (!inWhole) {
       confirm(reply);
@@ -88,26 +92,26 @@ final class CheckedWrites {
     return reply;
   }
 
-  private Object receive() {
+  private @Nullable Object receive() {
     Object reply;
     try {
       reply = socket.get();
     } catch (JedisDataException e) {
       reply = e;
     }
-    long left = owed.updateAndGet(count -> Math.max(0, count - 1));
-    if (asked) {
+    long left = outstanding.updateAndGet(count -> Math.max(0, count - 1));
+    if (checksSent) {
       check.replied(reply);
       if (left == 0) {
-        asked = false;
-        answered = true;
-        check.answered(connection);
+        checksSent = false;
+        checksReceived = true;
+        check.receiveChecks(connection);
       }
     }
     return reply;
   }
 
-  /** Runs a call of the holder that reads replies, and confirms its result as a whole. */
+  /** Runs a Jedis method that reads replies, and confirms its result as a whole. */
   <T> T whole(Supplier<T> call) {
     inWhole = true;
     T result;
@@ -123,9 +127,9 @@ final class CheckedWrites {
     return result;
   }
 
-  private void confirm(Object reply) {
-    if (speaksUp && answered && !asked && !due && early.isEmpty()) {
-      answered = false;
+  private void confirm(@Nullable Object reply) {
+    if (confirms && checksReceived && !checksSent && !checksDue && early.isEmpty()) {
+      checksReceived = false;
       check.confirm(reply);
     }
   }

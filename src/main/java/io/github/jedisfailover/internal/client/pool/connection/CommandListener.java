@@ -1,23 +1,29 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
-/** Told of each command that the master has run, in the thread that got the reply. Quick. */
+/**
+ * Is notified of each command that the master has run, in the thread that received the reply. It
+ * must not block.
+ */
 @FunctionalInterface
 @NullMarked
 public interface CommandListener {
-  /** Tells nobody. */
+  /** Ignores all commands. */
   CommandListener NOBODY = (command, reply) -> {};
 
   /**
-   * @param reply as the server sent it; {@code null} if there was none, or an error: the command
-   *     may have been run all the same
+   * Reports the end of a command.
+   *
+   * @param reply the raw reply; null after an error or without a reply, although the command may
+   *     have run
    */
-  void ended(CommandArguments command, Object reply);
+  void ended(CommandArguments command, @Nullable Object reply);
 
-  /** A message has come that no command asked for. */
-  default void heardNews() {}
+  /** Reports a Pub/Sub message or another reply without a command. */
+  default void messageReceived() {}
 
   /** This thread has received a reply of the master, and must not read older data afterwards. */
   default void visited() {}

@@ -7,20 +7,22 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
- * What the commands of a borrower leave on the connection for whoever has it next: replies to the
- * wrong caller, another user's rights, another database. Of the borrower.
+ * Tracks the state that a borrower's commands leave on a connection: a subscription, an open
+ * transaction, another user or another database. The pool uses it to reset or close a returned
+ * connection, so that the next borrower does not inherit that state. Only the borrower may use it.
  */
 @NullMarked
 public final class DirtyState {
   /** What a command does to the connection. */
   private enum Effect {
-    /** For good, or so that messages and replies may still be under way. */
+    /** Changes the connection permanently, or may leave messages and replies in flight. */
     LASTS,
     UNSUBSCRIBES,
     SELECTS,
@@ -33,10 +35,10 @@ public final class DirtyState {
 
   private static final Map<String, Effect> BY_NAME = new HashMap<>();
 
-  /** Those of Jedis, since each call asks; a version of Jedis may not know all. */
+  /** The effects by Jedis' enum, for a fast lookup. A Jedis version may lack some commands. */
   private static final Map<Command, Effect> KNOWN = new EnumMap<>(Command.class);
 
-  /** Of {@code CLIENT}; all others tell something, or are of no harm. */
+  /** The subcommands of {@code CLIENT} that change the connection. All others are harmless. */
   private static final Set<String> OPTIONS = Set.of("REPLY", "TRACKING", "NO-EVICT", "NO-TOUCH");
 
   private static final int LONGEST;
@@ -71,7 +73,7 @@ public final class DirtyState {
     }
   }
 
-  private static Effect effect(CommandArguments command) {
+  private static @Nullable Effect effect(CommandArguments command) {
     ProtocolCommand name = command.getCommand();
     if (name instanceof Command known) {
       return KNOWN.get(known);
@@ -84,7 +86,7 @@ public final class DirtyState {
     return new String(raw, StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
   }
 
-  /** Whether it only ends subscriptions, of which there are none on a closed connection. */
+  /** Returns whether the command only ends subscriptions, of which a closed connection has none. */
   static boolean unsubscribes(CommandArguments command) {
     return effect(command) == Effect.UNSUBSCRIBES;
   }
@@ -111,15 +113,15 @@ public final class DirtyState {
   private static boolean changesReplies(CommandArguments client) {
     int index = 0;
     for (Rawable argument : client) {
-      if (index++ == 1) { // the first is the name
+      if (index++ == 1) { // Index 0 is the command's name.
         return OPTIONS.contains(upper(argument.getRaw()));
       }
     }
     return false;
   }
 
-  /** Whether nobody else can use the connection. */
-  public boolean spoil() {
+  /** Returns whether the connection must be closed instead of being reused. */
+  public boolean isDirty() {
     return lasting || watching || queueing;
   }
 
@@ -132,7 +134,7 @@ public final class DirtyState {
     return selected;
   }
 
-  /** It is in the database of its pool again. */
+  /** Records that the pool's database has been selected again. */
   public void selectedBack() {
     selected = false;
   }

@@ -5,9 +5,8 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The scripts that the server at the other end of a connection was told of late. Anybody may make
- * it forget them, so that this is believed for a short time only. Of whoever has borrowed the
- * connection.
+ * Remembers the scripts that were recently sent on a connection. Any client may flush the server's
+ * script cache, so the entries are trusted only for a short time. Only the borrower may use it.
  */
 @NullMarked
 public final class KnownScripts {
@@ -15,9 +14,9 @@ public final class KnownScripts {
   private long since;
 
   /**
-   * Whether it was told this one.
+   * Returns whether the script with this digest was sent.
    *
-   * @param notBefore what was told earlier is forgotten
+   * @param notBefore all entries are dropped if the oldest was added before this time
    */
   public boolean has(String digest, long notBefore) {
     if (since - notBefore < 0) {
@@ -26,7 +25,7 @@ public final class KnownScripts {
     return digests.contains(digest);
   }
 
-  public void told(Set<String> more, long now) {
+  public void add(Set<String> more, long now) {
     if (digests.isEmpty()) {
       since = now;
     }

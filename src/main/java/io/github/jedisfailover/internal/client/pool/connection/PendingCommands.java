@@ -5,27 +5,29 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 
 /**
- * Which reply on a connection is to which command. What stands in a transaction is run by its
- * {@code EXEC}. Not thread-safe: of the borrower.
+ * Matches the replies on a connection to their commands, and reports each pair to a {@link
+ * CommandListener}. The commands of a transaction are reported with its {@code EXEC}. Only the
+ * borrower may use it.
  */
 @NullMarked
 final class PendingCommands {
-  private static final int MOST_WHOLE = 64;
+  private static final int MAX_WITH_VALUES = 64;
   private static final int SMALL_BYTES = 256;
 
-  private final CommandListener witness;
+  private final CommandListener listener;
   private final Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
   private boolean inMulti;
   private boolean held;
 
-  PendingCommands(CommandListener witness) {
-    this.witness = witness;
+  PendingCommands(CommandListener listener) {
+    this.listener = listener;
   }
 
   /** Whether the application holds the connection, so that routing has not chosen the master. */
@@ -34,10 +36,10 @@ final class PendingCommands {
   }
 
   void sent(CommandArguments command) {
-    sent.add(sent.size() < MOST_WHOLE || isSmall(command) ? command : withoutValues(command));
+    sent.add(sent.size() < MAX_WITH_VALUES || isSmall(command) ? command : withoutValues(command));
   }
 
-  /** A copy of its keys would be no smaller. */
+  /** For a small command, a copy of its keys would save no memory. */
   private static boolean isSmall(CommandArguments command) {
     long bytes = 0;
     for (Rawable argument : command) {
@@ -46,24 +48,24 @@ final class PendingCommands {
     return bytes <= SMALL_BYTES;
   }
 
-  /** A long pipeline must not keep all that it has sent. */
+  /** Keeps only the keys, so that a long pipeline does not retain all its values. */
   private static CommandArguments withoutValues(CommandArguments command) {
     if (command.getKeys().isEmpty()) {
-      return command; // each argument may be a key
+      return command; // Any argument may be a key.
     }
     CommandArguments keys = new CommandArguments(command.getCommand());
     command.getKeys().forEach(keys::key);
     return keys;
   }
 
-  /** The next reply has come, or an error. */
-  void answered(Object reply) {
+  /** Takes the next reply, which is null for an error. */
+  void answered(@Nullable Object reply) {
     CommandArguments command = sent.poll();
     if (held) {
-      witness.visited();
+      listener.visited();
     }
     if (command == null) {
-      witness.heardNews();
+      listener.messageReceived();
     } else if (command.getCommand() == Command.MULTI) {
       inMulti = reply != null;
     } else if (inMulti && command.getCommand() == Command.DISCARD) {
@@ -73,14 +75,14 @@ final class PendingCommands {
     } else if (inMulti) {
       queued.add(command);
     } else {
-      witness.ended(command, reply);
+      listener.ended(command, reply);
     }
   }
 
-  private void executed(Object reply) {
+  private void executed(@Nullable Object reply) {
     List<?> replies = reply instanceof List<?> all ? all : List.of();
     for (int i = 0; i < queued.size(); i++) {
-      witness.ended(queued.get(i), i < replies.size() ? replies.get(i) : null);
+      listener.ended(queued.get(i), i < replies.size() ? replies.get(i) : null);
     }
     endOfMulti();
   }
@@ -90,14 +92,14 @@ final class PendingCommands {
     queued.clear();
   }
 
-  /** Nothing more will come, and what was sent may have been run. */
+  /** Reports all pending commands after the connection broke. They may have run. */
   void broken() {
     for (CommandArguments command : queued) {
-      witness.ended(command, null);
+      listener.ended(command, null);
     }
     endOfMulti();
     while (!sent.isEmpty()) {
-      witness.ended(sent.poll(), null);
+      listener.ended(sent.poll(), null);
     }
   }
 }

@@ -7,69 +7,68 @@ import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Questions of ours that travel in the packet of a borrower's command, and their answers, which the
- * borrower never sees. Not thread-safe: one per connection.
+ * Sends the library's own commands in the packet of a borrower's command, and reads their replies,
+ * which the borrower never sees. Not thread-safe: each connection has its own.
  */
 @NullMarked
 public final class PiggybackCommands {
   private final NodeConnection connection;
-  private CommandArguments first;
-  private CommandArguments carrier; // null once it is sent
-  private CommandArguments last;
-  private int patienceMillis;
-  private Object firstAnswer;
-  private Object lastAnswer;
+  private @Nullable CommandArguments first;
+  private @Nullable CommandArguments borrowerCommand; // Null once it is sent.
+  private @Nullable CommandArguments last;
+  private int timeoutMillis;
+  private @Nullable Object replyBefore;
+  private @Nullable Object replyAfter;
 
   PiggybackCommands(NodeConnection connection) {
     this.connection = connection;
   }
 
   /**
-   * Sets the commands that the next {@link #execute} sends before and after the borrower's command.
+   * Runs the borrower's command between two optional commands, all in one packet.
    *
    * @param millis the longest wait for the reply to {@code before}, or 0 for the socket timeout. It
    *     does not apply to the borrower's command.
    */
-  public void surroundNext(
-      @Nullable CommandArguments before, int millis, @Nullable CommandArguments after) {
+  public <T> T executeBetween(
+      @Nullable CommandArguments before,
+      int millis,
+      CommandObject<T> command,
+      @Nullable CommandArguments after) {
     first = before;
     last = after;
-    patienceMillis = millis;
-    firstAnswer = null;
-    lastAnswer = null;
-  }
-
-  /** Runs the borrower's command in one packet with those of {@link #surroundNext}. */
-  public <T> T execute(CommandObject<T> command) {
-    carrier = command.getArguments();
+    timeoutMillis = millis;
+    borrowerCommand = command.getArguments();
+    replyBefore = null;
+    replyAfter = null;
     try {
       return connection.executeCommand(command);
     } finally {
       first = null;
       last = null;
-      carrier = null;
+      borrowerCommand = null;
     }
   }
 
-  /** {@code null} if none came, an exception if the question was refused. */
-  public Object firstAnswer() {
-    return firstAnswer;
+  /** Returns the reply to the first command: an exception for an error, or null if none arrived. */
+  public @Nullable Object replyBefore() {
+    return replyBefore;
   }
 
-  /** The same of the question after the command. */
-  public Object lastAnswer() {
-    return lastAnswer;
+  /** Returns the reply to the last command in the same form. */
+  public @Nullable Object replyAfter() {
+    return replyAfter;
   }
 
   void beforeSending(CommandArguments command) {
-    if (first != null && command == carrier) {
+    if (first != null && command == borrowerCommand) {
       connection.ask(first);
     }
   }
 
   void afterSending(CommandArguments command) {
-    if (command == carrier) {
-      carrier = null;
+    if (command == borrowerCommand) {
+      borrowerCommand = null;
       if (last != null) {
         connection.ask(last);
       }
@@ -77,46 +76,48 @@ public final class PiggybackCommands {
   }
 
   void beforeReply() {
-    if (first != null && carrier == null) {
+    if (first != null && borrowerCommand == null) {
       first = null;
-      firstAnswer = answerWithin(patienceMillis);
+      replyBefore = replyWithin(timeoutMillis);
     }
   }
 
-  /** Also after one that is an error. */
+  /** Called after each of the borrower's replies, including errors. */
   void afterReply() {
-    if (last != null && carrier == null) {
+    if (last != null && borrowerCommand == null) {
       last = null;
-      lastAnswer = connection.isBroken() ? null : answerWithin(0);
+      replyAfter = connection.isBroken() ? null : replyWithin(0);
     }
   }
 
   /**
-   * @param millis longest wait, 0 for the usual time-out
-   * @return an exception if it was refused
+   * Flushes the buffer and reads the next reply.
+   *
+   * @param millis shortens the socket timeout, unless it is 0
+   * @return the reply, or an exception for an error
    */
-  public Object answerWithin(int millis) {
+  public Object replyWithin(int millis) {
     connection.flush();
     int usual = connection.getSoTimeout();
     if (millis > 0 && (usual == 0 || millis < usual)) {
       connection.setSoTimeout(millis);
     }
-    return answer(usual);
+    return read(usual);
   }
 
   /**
-   * As {@link #answerWithin}, of a question that may take longer than others.
+   * Works like {@link #replyWithin} for a blocking command.
    *
-   * @param millis longest wait
+   * @param millis replaces the socket timeout, even if it is longer
    */
-  public Object answerIn(int millis) {
+  public Object blockingReplyWithin(int millis) {
     connection.flush();
     int usual = connection.getSoTimeout();
-    connection.setSoTimeout(millis); // it may wait for ever at present, and not say so
-    return answer(usual);
+    connection.setSoTimeout(millis); // An infinite timeout does not show in getSoTimeout().
+    return read(usual);
   }
 
-  private Object answer(int usualTimeout) {
+  private Object read(int usualTimeout) {
     try {
       return connection.received();
     } catch (JedisDataException e) {

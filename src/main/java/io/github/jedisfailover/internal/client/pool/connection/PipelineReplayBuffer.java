@@ -11,21 +11,23 @@ import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * What a pipeline of Jedis' own has sent on its connection and not asked the replies of. A master
- * that was demoted in the middle has refused the end of it, in replies that few programs look at:
+ * Keeps the commands of a Jedis pipeline until their replies are read. A master that is demoted
+ * during the pipeline refuses the remaining writes, and few applications inspect those replies, so
  * the next master runs that part. Not thread-safe.
  */
 @NullMarked
 final class PipelineReplayBuffer {
-  /** No more is kept than this: replies are fetched early then. */
-  private static final long MOST_BYTES = 8 << 20;
+  /** At these limits the replies are fetched early. */
+  private static final long MAX_BYTES = 8 << 20;
 
-  private static final int MOST = 10_000;
+  private static final int MAX_COMMANDS = 10_000;
 
-  /** The server's own: a script may say READONLY too, after it has written. */
+  /**
+   * The server's whole sentence, because a script may return READONLY too, after it has written.
+   */
   private static final String DEMOTED = "READONLY You can't write against a read only ";
 
-  /** What follows them belongs to this connection. */
+  /** The commands that follow one of these depend on this connection, and cannot be replayed. */
   private static final Set<Command> TIES =
       EnumSet.of(
           Command.MULTI,
@@ -52,24 +54,24 @@ final class PipelineReplayBuffer {
     List<Object> run(List<CommandArguments> commands, List<Object> repliesOfDemotedMaster);
   }
 
-  /** Reads so many replies from the connection. */
+  /** Reads the given number of replies from the connection. */
   interface Replies {
     List<Object> read(int count);
   }
 
   /** Whether so much is kept that the replies must be fetched before the next command. */
   boolean isFull() {
-    return !tied && (bytes >= MOST_BYTES || sent.size() >= MOST);
+    return !tied && (bytes >= MAX_BYTES || sent.size() >= MAX_COMMANDS);
   }
 
   /** Fetches the outstanding replies, and returns them. */
   List<Object> fetchEarly(Replies connection) {
-    List<Object> replies = answers(sent.size(), connection);
+    List<Object> replies = readAndReplay(sent.size(), connection);
     early.addAll(replies);
     return replies;
   }
 
-  /** Before it is sent. */
+  /** Records a command before it is sent. */
   void sends(CommandArguments command) {
     if (tied || command.getCommand() instanceof Command known && TIES.contains(known)) {
       tied = true;
@@ -82,23 +84,23 @@ final class PipelineReplayBuffer {
     }
   }
 
-  /** Somebody has asked for a single reply. */
+  /** Drops the oldest command, whose reply was read singly. */
   void answeredOne() {
     if (!sent.isEmpty()) {
       sent.remove(0);
     }
   }
 
-  /** The next replies, in order. */
+  /** Returns the next replies, in order. */
   List<Object> replies(int count, Replies connection) {
     int known = Math.min(count, early.size());
     List<Object> replies = new ArrayList<>(early.subList(0, known));
     early.subList(0, known).clear();
-    replies.addAll(answers(count - known, connection));
+    replies.addAll(readAndReplay(count - known, connection));
     return replies;
   }
 
-  private List<Object> answers(int count, Replies connection) {
+  private List<Object> readAndReplay(int count, Replies connection) {
     List<Object> replies = connection.read(count);
     int first = 0;
     while (first < count && !isDemotion(replies.get(first))) {

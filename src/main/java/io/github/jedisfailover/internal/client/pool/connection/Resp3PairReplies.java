@@ -7,9 +7,10 @@ import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandObject;
 
 /**
- * Scores and values stand beside their members in RESP3, and one after the other in RESP2. A {@code
- * Jedis} object over a given connection builds its commands for RESP2, whatever is spoken there:
- * the reply tells. All else that it reads has the same form, or is read by it already.
+ * Reads replies with pairs in both protocols: RESP3 nests each member with its score or value, and
+ * RESP2 sends a flat list. A {@code Jedis} object over a given connection always uses the RESP2
+ * builders, so the shape of the reply decides here. Its other builders already accept both
+ * protocols.
  */
 @NullMarked
 public final class Resp3PairReplies {
@@ -33,8 +34,8 @@ public final class Resp3PairReplies {
     };
   }
 
-  /** The command itself, unless it is one of these. */
-  @SuppressWarnings("unchecked") // both make the same
+  /** Returns the command with a builder for both protocols, or unchanged if it returns no pairs. */
+  @SuppressWarnings("unchecked") // Both builders return the same type.
   public static <T> CommandObject<T> of(CommandObject<T> command) {
     Builder<T> own = command.getBuilder();
     Builder<?> either = null;

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -12,96 +13,100 @@ import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Who is at the other end of a connection: which process, with which data. Asked together with what
- * Jedis sends after the login, where that saves a round trip. Not thread-safe: one per connection.
+ * Identifies the server of a connection by its run ID and replication ID. Where possible, the
+ * queries are pipelined with Jedis' handshake to save a round trip. Not thread-safe: each
+ * connection has its own.
  */
 @NullMarked
 public final class ServerIdentity {
   private final NodeConnection connection;
   private final UnreadRequestDetector request;
-  private String process;
-  private String history; // null until somebody has asked
-  private boolean asksProcess; // only while it connects
-  private boolean asksPath; // the same
+  private @Nullable String runId;
+  private @Nullable String replicationId; // Null until it has been queried.
+  private boolean queriesRunId; // Only set during the handshake.
+  private boolean queriesAddresses; // Only set during the handshake.
 
   ServerIdentity(NodeConnection connection, UnreadRequestDetector request) {
     this.connection = connection;
     this.request = request;
   }
 
-  /** Whether to ask for the process at the login. */
+  /** Sets whether the handshake queries the run ID. */
   public void askProcessAtOnce(boolean ask) {
-    asksProcess = ask;
+    queriesRunId = ask;
   }
 
-  /** Asks at the login how the server sees this connection. */
+  /** Makes the handshake query the addresses under which the server sees this connection. */
   public void askPathAtOnce() {
-    asksPath = true;
+    queriesAddresses = true;
   }
 
   boolean hasQuestions() {
-    return asksProcess || asksPath;
+    return queriesRunId || queriesAddresses;
   }
 
   /**
-   * Sends them behind the commands of the login.
+   * Sends the queries behind the commands of the handshake.
    *
-   * @param read gets so many replies
-   * @return the replies to these commands alone
+   * @param read reads the given number of replies
+   * @return the replies to the handshake's own commands
    */
   List<Object> askBehind(int commands, IntFunction<List<Object>> read) {
-    int questions = 0;
-    if (asksProcess) {
+    int queries = 0;
+    if (queriesRunId) {
       connection.sendCommand(Protocol.Command.INFO, "server");
-      questions++;
+      queries++;
     }
-    if (asksPath) {
+    if (queriesAddresses) {
       connection.sendCommand(Protocol.Command.CLIENT, "INFO");
-      questions++;
+      queries++;
     }
-    List<Object> replies = read.apply(commands + questions);
-    if (asksProcess && replies.get(commands) instanceof byte[] text) {
-      process = NodeInfo.parse(SafeEncoder.encode(text)).runId();
+    List<Object> replies = read.apply(commands + queries);
+    if (queriesRunId && replies.get(commands) instanceof byte[] text) {
+      runId = NodeInfo.parse(SafeEncoder.encode(text)).runId();
     }
-    if (asksPath && replies.get(replies.size() - 1) instanceof byte[] text) {
+    if (queriesAddresses && replies.get(replies.size() - 1) instanceof byte[] text) {
       connection.socket().plain().ifPresent(s -> request.seenAs(SafeEncoder.encode(text), s));
     }
-    asksProcess = false;
-    asksPath = false;
+    queriesRunId = false;
+    queriesAddresses = false;
     return replies.subList(0, commands);
   }
 
-  /** Its run id, asked once; {@code otherwise} if the user may not ask. */
+  /**
+   * Returns the run ID, which is queried once, or {@code otherwise} if the user may not run {@code
+   * INFO}.
+   */
   public String process(String otherwise) {
-    asksProcess = false;
-    if (process == null) {
+    queriesRunId = false;
+    if (runId == null) {
       try {
-        process = NodeInfo.parse(info("server")).runId();
+        runId = NodeInfo.parse(info("server")).runId();
       } catch (JedisDataException e) {
-        process = otherwise;
+        runId = otherwise;
       }
     }
-    return process;
+    return runId;
   }
 
-  /** Of its data, as the borrowers noted it. */
-  public String history() {
-    return history;
+  /** Returns the replication ID that a borrower has recorded, if any. */
+  public @Nullable String replicationId() {
+    return replicationId;
   }
 
-  public void history(String noted) {
-    history = noted;
+  public void replicationId(String noted) {
+    replicationId = noted;
   }
 
   /**
-   * Whether it has what a replica is read for, by its own word; {@code true} if the user may not
-   * ask.
+   * Returns whether {@code INFO} shows that the server has synchronized with a master; true if the
+   * user may not run {@code INFO}.
    *
-   * @param hadCopy whether this process is known to have had it
+   * @param hadSynchronized whether this process is known to have synchronized before
    */
-  public boolean hasCopy(boolean hadCopy) {
+  public boolean hasSynchronized(boolean hadSynchronized) {
     try {
-      return Replication.hasCopy(info("replication"), hadCopy);
+      return Replication.hasCopy(info("replication"), hadSynchronized);
     } catch (JedisDataException e) {
       return true;
     }
@@ -110,6 +115,6 @@ public final class ServerIdentity {
   private String info(String section) {
     CommandArguments ask = new CommandArguments(Protocol.Command.INFO).add(section);
     String text = connection.executeCommand(new CommandObject<>(ask, BuilderFactory.STRING));
-    return text == null ? "" : text; // a server that is not Redis
+    return text == null ? "" : text; // A server other than Redis may return nil.
   }
 }

@@ -6,7 +6,7 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import org.jspecify.annotations.NullMarked;
 
-/** A connection of a node's, for those who share it. */
+/** Presents a {@link NodeConnection} as the socket of a shared connection. */
 @NullMarked
 public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
     implements SharedSocket {

@@ -11,46 +11,48 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Whether a server that has ended ever read a request that it did not answer. Its system frees the
- * memory of a killed process before it closes the sockets, and for as long requests go out and
- * nobody reads them. Then a socket with something unread is closed by a reset, and one where all
- * was read in order (RFC 1122, 4.2.2.13). So a reset says that the request was not run, if
+ * Detects that a server exited without reading a request. The kernel frees the memory of a killed
+ * process before it closes the sockets, and requests that arrive meanwhile are never read. It then
+ * resets a socket with unread data, and closes the others in order (RFC 1122, 4.2.2.13). A reset
+ * therefore proves that the request did not run, if all of the following hold.
  *
  * <ul>
- *   <li>it was the only one under way;
- *   <li>nothing stands between that could send a reset of its own: client and server know the
- *       connection by the same addresses;
- *   <li>the server has ended: it has closed its silent connection too, and that in order, which no
- *       firewall does for it.
+ *   <li>It was the only request in flight.
+ *   <li>No proxy can have sent the reset: client and server know the connection by the same
+ *       addresses.
+ *   <li>The server has exited: it has also closed the idle connection that watches it, and has done
+ *       so in order, which a firewall does not do.
  * </ul>
  *
- * Not thread-safe: one per connection.
+ * <p>Not thread-safe: each connection has its own.
  */
 @NullMarked
 final class UnreadRequestDetector {
   private static final Pattern ADDRESSES = Pattern.compile(" addr=(\\S+) laddr=(\\S+) ");
 
   private final BooleanSupplier hasEnded;
-  private int underWay;
+  private int inFlight;
   private boolean direct;
 
   /**
-   * @param hasEnded asked after a reset; may wait for a moment
+   * @param hasEnded reports after a reset whether the server has exited; it may block briefly
    */
   UnreadRequestDetector(BooleanSupplier hasEnded) {
     this.hasEnded = hasEnded;
   }
 
   void sent() {
-    underWay++;
+    inFlight++;
   }
 
   void answered() {
-    underWay--;
+    inFlight--;
   }
 
   /**
-   * @param client what the server knows of this connection, in the words of {@code CLIENT INFO}
+   * Compares the server's view of the connection with the client's.
+   *
+   * @param client the reply to {@code CLIENT INFO}
    */
   void seenAs(String client, Socket own) {
     Matcher seen = ADDRESSES.matcher(client);
@@ -60,7 +62,7 @@ final class UnreadRequestDetector {
             && isSame(seen.group(2), own.getInetAddress(), own.getPort());
   }
 
-  /** Looks nothing up: what is in brackets is an address of IPv6, or nothing. */
+  /** Does no DNS lookup, because a name in brackets is only parsed as an IPv6 address. */
   private static boolean isSame(String text, InetAddress host, int port) {
     int colon = text.lastIndexOf(':');
     String name = text.substring(0, Math.max(0, colon));
@@ -74,13 +76,13 @@ final class UnreadRequestDetector {
     }
   }
 
-  /** No reply came. */
+  /** Returns the exception for a request that got no reply. */
   JedisConnectionException unanswered(JedisConnectionException failure) {
-    return underWay == 1 && leftUnread(failure) ? new UnreadRequestException(failure) : failure;
+    return inFlight == 1 && leftUnread(failure) ? new UnreadRequestException(failure) : failure;
   }
 
   /**
-   * Whether the last of the requests under way was not run; of those before it nothing is known.
+   * Returns whether the last request in flight did not run. Nothing is known about earlier ones.
    */
   boolean leftUnread(RuntimeException failure) {
     boolean reset =

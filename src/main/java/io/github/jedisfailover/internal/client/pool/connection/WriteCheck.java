@@ -1,39 +1,43 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Looks after the writes of whoever has borrowed a connection: what it asks travels in their
- * packet, and is answered before the replies to them count. Of the borrower.
+ * Checks the writes on a connection that Jedis' own code drives. The check's commands, such as
+ * {@code WAIT}, are sent in the packet of the writes, and their replies are read before the
+ * borrower gets its last reply. Only the borrower's thread calls it.
  */
 @NullMarked
 public interface WriteCheck {
   /**
-   * A command is about to be sent.
+   * Registers a command that is about to be sent.
    *
-   * @return whether its reply needs a word of this check
-   * @throws RuntimeException to keep it from being sent
+   * @return whether it is a write that must be checked
+   * @throws RuntimeException to keep the command from being sent
    */
-  boolean concerns(CommandArguments command);
-
-  /** What was sent is about to leave, with one of those commands in it: the place for questions. */
-  void ask(NodeConnection connection);
-
-  /** A reply to a command ahead of those questions has come. An error is a reply too. */
-  void replied(Object reply);
+  boolean register(CommandArguments command);
 
   /**
-   * The answers to those questions are next, and no other reply is outstanding. Throws nothing:
-   * what it finds out is asked for later.
+   * Appends the check's commands to a buffer that contains such a write and is about to be flushed.
    */
-  void answered(NodeConnection connection);
+  void sendChecks(NodeConnection connection);
+
+  /** Receives each reply that precedes those of the check's commands, including errors. */
+  void replied(@Nullable Object reply);
 
   /**
-   * For a holder that does not know of this check: whether he may have the reply.
-   *
-   * @param reply what the call returns, or an error of the server
-   * @throws RuntimeException if not
+   * Reads the replies to the check's commands, when no other reply is outstanding. It throws
+   * nothing, and keeps the result for {@link #confirm}.
    */
-  void confirm(Object reply);
+  void receiveChecks(NodeConnection connection);
+
+  /**
+   * Decides whether the borrower may have its result.
+   *
+   * @param reply what the Jedis method returns, or the server's error
+   * @throws RuntimeException if the write may be lost
+   */
+  void confirm(@Nullable Object reply);
 }

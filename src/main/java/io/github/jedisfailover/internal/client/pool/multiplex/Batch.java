@@ -3,11 +3,11 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** Runs calls together, with something of its own behind them. */
+/** Runs several calls together, followed by commands of its own such as {@code WAIT}. */
 @NullMarked
 public interface Batch {
   /**
-   * Sends all, and gives each its reply.
+   * Sends all calls, and stores each reply in its call.
    *
    * @throws redis.clients.jedis.exceptions.JedisConnectionException if the connection breaks
    */

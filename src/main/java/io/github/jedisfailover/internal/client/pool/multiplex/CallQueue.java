@@ -8,72 +8,76 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of one connection: those that wait, and those that are sent, in the order of their
- * replies. Anybody offers and ends; one thread at a time takes, and one at a time answers. Never
- * blocks.
+ * Holds the calls of one shared connection: those that wait to be sent, and those in flight in the
+ * order of their replies. Any thread may offer or end a call. One thread at a time takes calls, and
+ * one at a time completes them. Never blocks.
  */
 @NullMarked
 final class CallQueue {
   static final int MOST_CALLS = 65_536;
   static final int MOST_BYTES = 64 << 20;
 
-  /** Sent and not answered. The socket's buffer takes more, so that no write has to wait. */
+  /**
+   * The limit for bytes in flight. The socket's buffer is larger, so a write to it never blocks.
+   */
   static final int WINDOW_BYTES = 64 << 10;
 
   private static final long ONE_CALL = 1L << 32;
 
-  private final int mostWrites;
+  private final int maxWrites;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
-  private final Queue<SharedCall> writes =
-      new ConcurrentLinkedQueue<>(); // reads overtake those that are held
+  // Reads overtake writes that are held back.
+  private final Queue<SharedCall> writes = new ConcurrentLinkedQueue<>();
   private final Queue<SharedCall> sent = new ConcurrentLinkedQueue<>();
-  private final AtomicLong waiting =
-      new AtomicLong(); // calls in the upper half, bytes in the lower
-  private final AtomicLong underWay =
-      new AtomicLong(); // writes in the upper half, all bytes in the lower
+  // Calls in the upper half, bytes in the lower.
+  private final AtomicLong waiting = new AtomicLong();
+  // Writes in the upper half, all bytes in the lower.
+  private final AtomicLong inFlight = new AtomicLong();
   private final AtomicReference<RuntimeException> failure = new AtomicReference<>();
-  private volatile SharedCall lastSent;
-  private volatile SharedCall late; // whose reply further writes wait for
+  private volatile @Nullable SharedCall lastSent;
+  private volatile @Nullable SharedCall late; // Further writes wait for this call's reply.
   private volatile boolean sealed;
-  private boolean writesFirst; // of who takes
+  private boolean writesFirst; // Only used by the thread that takes calls.
 
   /**
-   * @param mostWrites that are sent and not answered: each is in doubt if the server dies
+   * @param maxWrites the limit for writes in flight, whose outcomes are unknown if the server
+   *     crashes
    */
-  CallQueue(int mostWrites) {
-    this.mostWrites = mostWrites;
+  CallQueue(int maxWrites) {
+    this.maxWrites = maxWrites;
   }
 
-  /** Afterwards it waits, or has ended. */
+  /** Queues the call, or ends it if the queue is full or sealed. */
   void offer(SharedCall call) {
     long all = waiting.addAndGet(ONE_CALL + call.bytes);
     if (all / ONE_CALL > MOST_CALLS || all % ONE_CALL > MOST_BYTES) {
-      leaves(call);
+      removeWaiting(call);
       call.change(State.QUEUED, State.REFUSED);
       return;
     }
     (call.writes ? writes : reads).add(call);
     if (sealed) {
-      seal(); // it may have come too late to be seen
+      seal(); // A concurrent seal() may have missed this call.
     }
   }
 
-  private void leaves(SharedCall call) {
+  private void removeWaiting(SharedCall call) {
     waiting.addAndGet(-ONE_CALL - call.bytes);
   }
 
-  /** The next one, which counts as sent from here on; {@code null} if none may go now. */
-  SharedCall take() {
+  /** Returns the next call, which counts as sent from now on, or null if none may be sent now. */
+  @Nullable SharedCall take() {
     for (SharedCall call = next(); call != null; call = next()) {
       boolean goes = call.change(State.QUEUED, State.SENT);
       if (goes) {
-        underWay.addAndGet(weight(call));
+        inFlight.addAndGet(weight(call));
         lastSent = call;
         sent.add(call);
       }
-      leaves(call); // last: it is counted somewhere all the time
+      removeWaiting(call); // This comes last, so that the call is always counted somewhere.
       if (failure.get() != null) {
         call.end(State.SENT, State.DIVERTED);
       } else if (goes) {
@@ -83,8 +87,8 @@ final class CallQueue {
     return null;
   }
 
-  private SharedCall next() {
-    long now = underWay.get();
+  private @Nullable SharedCall next() {
+    long now = inFlight.get();
     if (sealed || now % ONE_CALL >= WINDOW_BYTES) {
       return null;
     }
@@ -98,18 +102,18 @@ final class CallQueue {
 
   private boolean admitsWrite(long sentNow) {
     SharedCall awaited = late;
-    return sentNow / ONE_CALL < mostWrites && (awaited == null || awaited != sent.peek());
+    return sentNow / ONE_CALL < maxWrites && (awaited == null || awaited != sent.peek());
   }
 
   /**
-   * By who takes, before a batch. A server that is late may be dying: no write joins those under
-   * way until it has answered.
+   * Holds back further writes until an overdue reply arrives, because a late server may be
+   * crashing. The sending thread calls it before each batch.
    *
-   * @param due what was sent before this moment could have its reply
+   * @param due a call that was sent before this time is overdue
    */
   void holdWritesIfLate(long due) {
     SharedCall oldest = sent.peek();
-    late = oldest != null && writesUnderWay() > 0 && oldest.sentAt - due < 0 ? oldest : null;
+    late = oldest != null && writesInFlight() > 0 && oldest.sentAt - due < 0 ? oldest : null;
   }
 
   private static long weight(SharedCall call) {
@@ -118,31 +122,31 @@ final class CallQueue {
 
   /** Whether {@link #take} has something to do. */
   boolean hasNext() {
-    long now = underWay.get();
+    long now = inFlight.get();
     return !sealed
         && now % ONE_CALL < WINDOW_BYTES
         && (!reads.isEmpty() || !writes.isEmpty() && admitsWrite(now));
   }
 
-  /** Whose reply comes next; {@code null} if none will. */
-  SharedCall oldestSent() {
+  /** Returns the call whose reply comes next, or null if no reply is expected. */
+  @Nullable SharedCall oldestSent() {
     return failure.get() == null ? sent.peek() : null;
   }
 
-  /** Also if it has ended; {@code null} before the first. */
-  SharedCall lastSent() {
+  /** Returns the call that was sent last, even if it has ended; null before the first. */
+  @Nullable SharedCall lastSent() {
     return lastSent;
   }
 
-  /** The oldest one has its reply. */
+  /** Completes the oldest call in flight. */
   void answered() {
     SharedCall call = sent.element();
     call.end(State.SENT, State.ANSWERED);
     sent.remove();
-    underWay.addAndGet(-weight(call));
+    inFlight.addAndGet(-weight(call));
   }
 
-  /** Nothing more is sent. What is under way gets its reply. */
+  /** Stops sending. The calls in flight still get their replies. */
   void seal() {
     sealed = true;
     divert(reads);
@@ -151,12 +155,12 @@ final class CallQueue {
 
   private void divert(Queue<SharedCall> queue) {
     for (SharedCall call = queue.poll(); call != null; call = queue.poll()) {
-      leaves(call);
+      removeWaiting(call);
       call.end(State.QUEUED, State.DIVERTED);
     }
   }
 
-  /** Reads that are under way wait no longer: they can be run again. */
+  /** Releases the reads in flight, which can be retried elsewhere. */
   void divertReads() {
     sent.stream()
         .filter(call -> !call.writes)
@@ -164,7 +168,8 @@ final class CallQueue {
   }
 
   /**
-   * Ends all calls. They keep their places: a reply that is being read must not go to the next one.
+   * Ends all calls. They stay in the queue, so that a reply that is being read cannot go to the
+   * next call.
    */
   void fail(RuntimeException cause) {
     failure.compareAndSet(null, cause);
@@ -172,8 +177,8 @@ final class CallQueue {
     sent.forEach(call -> call.end(State.SENT, State.CUT));
   }
 
-  /** The first; {@code null} if there was none. */
-  RuntimeException failure() {
+  /** Returns the first failure, or null if there was none. */
+  @Nullable RuntimeException failure() {
     return failure.get();
   }
 
@@ -182,10 +187,10 @@ final class CallQueue {
   }
 
   boolean isEmpty() {
-    return waiting.get() == 0 && underWay.get() == 0;
+    return waiting.get() == 0 && inFlight.get() == 0;
   }
 
-  /** Whether nothing is left to do, for good. */
+  /** Returns whether the queue has failed, or is sealed and empty. */
   boolean isOver() {
     return failure.get() != null || sealed && isEmpty();
   }
@@ -194,12 +199,12 @@ final class CallQueue {
     return (int) (waiting.get() / ONE_CALL);
   }
 
-  int writesUnderWay() {
-    return (int) (underWay.get() / ONE_CALL);
+  int writesInFlight() {
+    return (int) (inFlight.get() / ONE_CALL);
   }
 
   boolean hasNextWrite() {
-    return !writes.isEmpty() && admitsWrite(underWay.get());
+    return !writes.isEmpty() && admitsWrite(inFlight.get());
   }
 
   void forEach(Consumer<SharedCall> action) {
@@ -208,7 +213,7 @@ final class CallQueue {
     sent.forEach(action);
   }
 
-  /** When the first of the writes began that are under way. */
+  /** Returns when the oldest write in flight began. */
   OptionalLong writingSince() {
     return sent.stream()
         .filter(call -> call.writes && call.isOpen())

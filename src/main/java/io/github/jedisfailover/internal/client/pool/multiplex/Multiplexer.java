@@ -8,6 +8,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -15,60 +16,66 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.RedisOutputStream;
 
 /**
- * The callers write and read for each other. Whoever finds nobody writing sends all that waits;
- * whoever finds nobody reading reads until its own reply is in.
+ * Multiplexes calls on one connection, with the callers doing the I/O. A caller that finds no
+ * writer sends all queued calls. A caller that finds no reader reads until its own reply has
+ * arrived.
  *
- * <p>No call is forgotten, since each who gives a role up looks again afterwards: a writer for more
- * calls and for somebody to read, a reader for calls that had no room and for the next reader.
+ * <p>No call is forgotten, because a thread checks again after it gives up a role. A writer checks
+ * for further calls and for a reader. A reader checks for calls that were held back and for the
+ * next reader.
  */
 @NullMarked
 final class Multiplexer implements Transport {
-  /** Calls wait for company no longer, while further ones come. */
+  /** The longest time that a call waits for others to join its batch. */
   private static final long GATHER_NANOS = 200_000;
 
-  /** On a busy machine, where yields gather nobody, they wait so long for those ahead of them. */
+  /**
+   * On a busy machine yielding gathers no calls, so a call waits this long for those ahead of it.
+   */
   private static final long HOLD_NANOS = 5_000_000;
 
-  /** A server that has answered so lately has not ended. */
+  /** A server that has replied within this time is assumed to be running. */
   private static final long JUST_NANOS = 10_000;
 
-  /** The same for reads, which lose no more than an attempt if it has. */
+  /** The same limit for reads, which lose only one attempt if the server has exited. */
   private static final long LATELY_NANOS = 1_000_000;
 
-  /** TCP does not divide so little, on a connection that has nothing else under way. */
+  /** TCP sends this many bytes in one segment if nothing else is in flight. */
   private static final int SEGMENT_BYTES = 480;
 
   private static final int YIELDS_BEFORE_SLEEP = 15;
 
-  /** That one caller writes in a row: it has a deadline of its own. */
-  private static final int MOST_BATCHES = 4;
+  /** The limit for consecutive batches that one caller writes, because it has its own deadline. */
+  private static final int MAX_BATCHES = 4;
 
   private final CallQueue queue;
-  private final SharedSocket link;
+  private final SharedSocket socket;
   private final MonotonicClock clock;
-  private final Thread own;
+  private final Thread connectionThread;
   private final RedisOutputStream out;
   private final ReplyReader replies;
   private final YieldPolicy yields;
   private final AtomicBoolean writing = new AtomicBoolean();
   private final AtomicBoolean reading = new AtomicBoolean();
-  private final AtomicLong gatheringSince = new AtomicLong(); // 0 unless a caller is about to write
-  private final AtomicInteger waking = new AtomicInteger(); // answered callers; the last one writes
-  private volatile long quickestNanos; // from a request to its reply; 0 before the first
-  private volatile SharedCall endOfSegment; // null unless all that is under way went in one
-  private volatile int crowd; // how many replies came together last
+  // 0 unless a caller is about to write.
+  private final AtomicLong gatheringSince = new AtomicLong();
+  // Callers with replies; the last one writes.
+  private final AtomicInteger waking = new AtomicInteger();
+  private volatile long quickestNanos; // The fastest round trip; 0 before the first.
+  private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
+  private volatile int lastBurstSize; // How many replies arrived together last.
 
   /**
-   * @param own the connection's thread
+   * @param connectionThread the connection's thread
    */
-  Multiplexer(CallQueue queue, SharedSocket link, MonotonicClock clock, Thread own)
+  Multiplexer(CallQueue queue, SharedSocket socket, MonotonicClock clock, Thread connectionThread)
       throws IOException {
     this.queue = queue;
-    this.link = link;
+    this.socket = socket;
     this.clock = clock;
-    this.own = own;
-    out = new RedisOutputStream(link.output(), CallQueue.WINDOW_BYTES);
-    replies = new ReplyReader(link.input(), clock, this::clogged);
+    this.connectionThread = connectionThread;
+    out = new RedisOutputStream(socket.output(), CallQueue.WINDOW_BYTES);
+    replies = new ReplyReader(socket.input(), clock, this::clogged);
     yields = new YieldPolicy(clock);
   }
 
@@ -77,7 +84,7 @@ final class Multiplexer implements Transport {
     if (call.mayRead
         && !yields.pay(call.queuedAt)
         && (queue.oldestSent() != null || waking.get() > 0)) {
-      sleep(call, HOLD_NANOS); // it goes with others, once those ahead of it are done
+      sleep(call, HOLD_NANOS); // It is sent with others once the calls ahead of it are done.
       if (call.state() == State.QUEUED) {
         write();
       }
@@ -87,24 +94,24 @@ final class Multiplexer implements Transport {
   }
 
   /**
-   * Those who were just answered are about to call again, and one packet for all costs as much as
-   * one for each.
+   * Yields briefly, because callers that just got their replies are about to call again, and one
+   * packet is much cheaper than one per call.
    *
-   * @return whether to write now; else another caller will
+   * @return whether this caller writes now; otherwise another one will
    */
   private boolean gather(long now) {
     long since = gatheringSince.get();
     if (since != 0) {
       return now - since > GATHER_NANOS && gatheringSince.compareAndSet(since, now | 1);
     }
-    if (crowd <= 1 && queue.oldestSent() == null || !yields.pay(now)) {
+    if (lastBurstSize <= 1 && queue.oldestSent() == null || !yields.pay(now)) {
       return true;
     }
     if (!queue.hasNext() || !gatheringSince.compareAndSet(0, now | 1)) {
       return false;
     }
     try {
-      yields.yieldAt(now, crowd);
+      yields.yieldAt(now, lastBurstSize);
     } finally {
       gatheringSince.set(0);
     }
@@ -122,8 +129,8 @@ final class Multiplexer implements Transport {
         writing.set(false);
       }
       findReader();
-      if (++batches >= MOST_BATCHES && queue.oldestSent() != null) {
-        return; // others keep coming: the next of them goes on, or the reader
+      if (++batches >= MAX_BATCHES && queue.oldestSent() != null) {
+        return; // The next caller or the reader continues.
       }
     }
   }
@@ -132,8 +139,8 @@ final class Multiplexer implements Transport {
     long now = clock.nanos();
     queue.holdWritesIfLate(now - quickestNanos);
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
-    if (now - replies.heardAt() > trusted && link.mayHaveEnded()) {
-      queue.seal(); // writes would be in doubt, although nobody is there to apply them
+    if (now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
+      queue.seal(); // Writes to an exited server would have unknown outcomes.
     }
     boolean alone = queue.oldestSent() == null;
     SharedCall first = queue.take();
@@ -158,7 +165,7 @@ final class Multiplexer implements Transport {
     out.flush();
   }
 
-  private void encode(CommandArguments command) {
+  private void encode(@Nullable CommandArguments command) {
     if (command != null) {
       Protocol.sendCommand(out, command);
     }
@@ -174,7 +181,7 @@ final class Multiplexer implements Transport {
       if (turn == YIELDS_BEFORE_SLEEP || !yields.pay(now)) {
         return;
       }
-      yields.yieldAt(now, crowd);
+      yields.yieldAt(now, lastBurstSize);
     }
   }
 
@@ -194,10 +201,12 @@ final class Multiplexer implements Transport {
   }
 
   /**
-   * @param mine {@code null} for the connection's own thread
-   * @return whether it was this thread's turn
+   * Reads replies unless another thread does.
+   *
+   * @param mine the caller's own call; null for the connection's thread
+   * @return whether this thread was the reader
    */
-  private boolean read(SharedCall mine) {
+  private boolean read(@Nullable SharedCall mine) {
     if (!reading.compareAndSet(false, true)) {
       return false;
     }
@@ -217,7 +226,7 @@ final class Multiplexer implements Transport {
     return true;
   }
 
-  /** Those that had no room, or waited for company; unless somebody else is about to. */
+  /** Sends the calls that were held back, unless another thread is about to. */
   private void writeHeld() {
     if (gatheringSince.get() == 0 && waking.get() <= 0) {
       write();
@@ -232,15 +241,19 @@ final class Multiplexer implements Transport {
     }
   }
 
-  /** Waits for a reply, and takes those that came with it; {@code false} if none is due. */
+  /**
+   * Waits for a reply, and also reads those that arrived with it. Returns false if none is
+   * expected.
+   */
   private boolean readBurst() {
-    SharedCall last = queue.lastSent(); // else a steady stream could keep this thread
+    // Without this limit, a steady stream could keep the thread.
+    SharedCall last = queue.lastSent();
     int count = 0;
     for (SharedCall call = queue.oldestSent();
         call != null;
         call = replies.hasMore() && call != last ? queue.oldestSent() : null) {
       replies.read(call);
-      noteTrip(replies.heardAt() - call.sentAt);
+      recordRoundTrip(replies.heardAt() - call.sentAt);
       call.waking = call.mayRead && !yields.pay(replies.heardAt());
       queue.answered();
       if (call.waking && call.state() == State.ANSWERED) {
@@ -248,26 +261,29 @@ final class Multiplexer implements Transport {
       }
       count++;
     }
-    crowd = count;
+    lastBurstSize = count;
     return count > 0;
   }
 
-  private void noteTrip(long nanos) {
+  private void recordRoundTrip(long nanos) {
     if (quickestNanos == 0 || nanos < quickestNanos) {
       quickestNanos = nanos;
     }
   }
 
-  /** The caller whose reply comes last has to wait for all others anyway. */
+  /**
+   * Wakes a reader, preferably the caller whose reply comes last, because it waits for all others
+   * anyway.
+   */
   private void findReader() {
     if (queue.isSealed()) {
-      LockSupport.unpark(own); // it sees to the end
+      LockSupport.unpark(connectionThread); // The connection's thread reads the remaining replies.
     } else if (!reading.get() && queue.oldestSent() != null) {
       SharedCall last = queue.lastSent();
-      if (last.mayRead && last.state() == State.SENT) {
+      if (last != null && last.mayRead && last.state() == State.SENT) {
         last.wake();
       } else {
-        LockSupport.unpark(own);
+        LockSupport.unpark(connectionThread);
       }
     }
   }
@@ -277,27 +293,31 @@ final class Multiplexer implements Transport {
     findReader();
   }
 
-  /** Large replies are in the way. Only writes that are sent have to wait for their end. */
+  /**
+   * Abandons the connection because large replies block it. Only writes in flight wait for their
+   * replies.
+   */
   private void clogged() {
     queue.seal();
-    boolean readsOnly = !writing.get() && queue.writesUnderWay() == 0;
+    boolean readsOnly = !writing.get() && queue.writesInFlight() == 0;
     queue.divertReads();
     if (readsOnly) {
       throw new JedisException("The shared connection was abandoned because of a large reply");
     }
   }
 
-  /** Half a command or half a reply may be left: the connection is of no further use. */
+  /** Closes the connection, which may hold a partial command or reply. */
   private void fail(Throwable cause) {
     queue.fail(cause instanceof JedisException known ? known : new JedisConnectionException(cause));
-    link.cut();
+    socket.cut();
   }
 
   /** A server reads a segment as a whole, and runs no command whose end it has not read. */
   @Override
   public boolean dependsOnLastByte(SharedCall call) {
     SharedCall last = queue.lastSent();
-    return call == last && call.after == null || last == endOfSegment && call.sentAt == last.sentAt;
+    return call == last && call.after == null
+        || last != null && last == endOfSegment && call.sentAt == last.sentAt;
   }
 
   @Override

@@ -5,17 +5,20 @@ import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.RedisInputStream;
 
-/** Reads replies with Jedis' parser, and notes how long they are. One thread at a time. */
+/**
+ * Reads replies with Jedis' parser, and measures their size. Only one thread at a time may use it.
+ */
 @NullMarked
 final class ReplyReader {
-  /** A longer reply is better off on a connection of its own. */
+  /** A longer reply should use a pooled connection. */
   static final int LARGE_BYTES = 16 << 10;
 
-  /** So much of large replies, one shortly after the other, is not waited for. */
+  /** This many bytes of large replies in quick succession count as blocking the connection. */
   static final int CLOG_BYTES = 256 << 10;
 
   private static final long SHORTLY_NANOS = 100_000_000;
@@ -25,16 +28,16 @@ final class ReplyReader {
   private final MonotonicClock clock;
   private final Runnable onClog;
   private final Buffer in;
-  private volatile long waitingSince; // 0 unless in a read of the socket
+  private volatile long waitingSince; // 0 unless a read of the socket is in progress.
   private volatile long heardAt;
   private long received;
-  private SharedCall present;
-  private long presentBegin;
+  private @Nullable SharedCall current;
+  private long currentBegin;
   private long largeBytes;
   private long largeSince;
 
   /**
-   * @param onClog told in the middle of a reply, before each further read; may throw
+   * @param onClog is called before each further read within a blocking reply; it may throw
    */
   ReplyReader(InputStream socket, MonotonicClock clock, Runnable onClog) {
     this.clock = clock;
@@ -43,22 +46,22 @@ final class ReplyReader {
     this.in = new Buffer(new Counted(socket));
   }
 
-  /** All replies of this call. */
+  /** Reads the replies to a call and to the checks around it. */
   void read(SharedCall call) {
-    present = call;
-    presentBegin = received - in.unread();
+    current = call;
+    currentBegin = received - in.unread();
     if (heardAt - largeSince > SHORTLY_NANOS) {
       largeBytes = 0;
       largeSince = heardAt;
     }
     if (call.before != null) {
-      call.answer = next();
+      call.replyBefore = next();
     }
     call.replied(next());
     if (call.after != null) {
-      call.lastAnswer = next();
+      call.replyAfter = next();
     }
-    long bytes = received - in.unread() - presentBegin;
+    long bytes = received - in.unread() - currentBegin;
     if (bytes > LARGE_BYTES) {
       call.large = true;
       largeBytes += bytes;
@@ -66,7 +69,7 @@ final class ReplyReader {
   }
 
   private Object next() {
-    while (in.peek(PUSH)) { // nobody has asked for it, and Jedis before 8 would take it for a reply
+    while (in.peek(PUSH)) { // Jedis before 8 would take a push message for a reply.
       in.readByte();
       for (int parts = in.readIntCrLf(); parts > 0; parts--) {
         value();
@@ -75,7 +78,7 @@ final class ReplyReader {
     return value();
   }
 
-  @SuppressWarnings("deprecation") // the one that all releases have
+  @SuppressWarnings("deprecation") // Only this overload exists in all Jedis versions.
   private Object value() {
     try {
       return Protocol.read(in);
@@ -89,13 +92,13 @@ final class ReplyReader {
     return in.unread() > 0;
   }
 
-  /** From any thread. */
+  /** Any thread may call this. */
   long silentNanos(long now) {
     long since = waitingSince;
     return since == 0 ? 0 : now - since;
   }
 
-  /** From any thread. */
+  /** Any thread may call this. */
   long heardAt() {
     return heardAt;
   }
@@ -117,9 +120,9 @@ final class ReplyReader {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      long bytes = received - presentBegin;
-      if (bytes > LARGE_BYTES) {
-        present.large = true;
+      long bytes = received - currentBegin;
+      if (bytes > LARGE_BYTES && current != null) {
+        current.large = true;
         if (largeBytes + bytes > CLOG_BYTES) {
           onClog.run();
         }

@@ -3,38 +3,41 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One batch at a time, by the connection's own thread: for batches that end with a command which
- * waits. Whatever was sent behind that would wait with it, and be in doubt for longer.
+ * Runs one batch at a time on the connection's own thread, for batches that end with a blocking
+ * command such as {@code WAIT}. A command that was sent behind it would be blocked too, and a crash
+ * meanwhile would leave its outcome unknown.
  */
 @NullMarked
 final class SerialBatchRunner implements Transport {
   private final CallQueue queue;
-  private final SharedSocket link;
+  private final SharedSocket socket;
   private final MonotonicClock clock;
-  private final Thread own;
+  private final Thread connectionThread;
   private volatile long heardAt;
 
-  SerialBatchRunner(CallQueue queue, SharedSocket link, MonotonicClock clock, Thread own) {
+  SerialBatchRunner(
+      CallQueue queue, SharedSocket socket, MonotonicClock clock, Thread connectionThread) {
     this.queue = queue;
-    this.link = link;
+    this.socket = socket;
     this.clock = clock;
-    this.own = own;
+    this.connectionThread = connectionThread;
     this.heardAt = clock.nanos();
   }
 
   @Override
   public void offered(SharedCall call) {
-    LockSupport.unpark(own);
+    LockSupport.unpark(connectionThread);
   }
 
   @Override
   public void work() {
     while (queue.hasNext()) {
-      if (link.mayHaveEnded()) {
+      if (socket.mayHaveEnded()) {
         queue.seal();
       }
       List<SharedCall> calls = new ArrayList<>();
@@ -51,13 +54,14 @@ final class SerialBatchRunner implements Transport {
     SharedCall first = calls.get(0);
     first.batchSize = calls.size();
     first.queuedNanos = clock.nanos() - first.queuedAt;
+    Batch batch = Objects.requireNonNull(first.batch);
     for (SharedCall call : calls) {
-      call.goesWith(first.batch);
+      call.goesWith(batch);
     }
-    first.batch.run(calls);
+    batch.run(calls);
     heardAt = clock.nanos();
-    if (link.connection().isBroken()) {
-      queue.seal(); // behind the last reply
+    if (socket.connection().isBroken()) {
+      queue.seal(); // The connection broke after the last call's reply.
     }
     for (int i = 0; i < calls.size(); i++) {
       queue.answered();

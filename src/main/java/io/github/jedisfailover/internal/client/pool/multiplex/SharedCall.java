@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
@@ -9,25 +10,28 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * One command on a shared connection, with the questions that travel beside it. Its caller prepares
- * it; what others write here they write before the change of state that hands it back.
+ * One command on a shared connection, with the checks that are sent around it. Its caller prepares
+ * it. Other threads write their fields before the change of state that returns the call.
  */
 @NullMarked
 public final class SharedCall {
-  /** Who changes it first decides what becomes of the call. */
+  /** The state of a call. The first thread that changes it decides the outcome. */
   public enum State {
     QUEUED,
     SENT,
     ANSWERED,
     /** There was no room in the queue. */
     REFUSED,
-    /** Its caller has taken it back before it was sent. */
+    /** The caller withdrew the call before it was sent. */
     WITHDRAWN,
-    /** It has to go another way: never sent, or a read whose reply nobody will get. */
+    /**
+     * The call must use another connection: it was never sent, or is a read whose reply is
+     * discarded.
+     */
     DIVERTED,
-    /** It was sent, and the connection broke. */
+    /** The call was sent, and the connection broke. */
     CUT,
-    /** It was sent, and its caller waits no longer. */
+    /** The call was sent, and its caller has stopped waiting. */
     LEFT
   }
 
@@ -37,33 +41,33 @@ public final class SharedCall {
   final long start;
   final Thread caller = Thread.currentThread();
   private final AtomicReference<State> state = new AtomicReference<>(State.QUEUED);
-  volatile boolean parked; // set before the last look at the state
+  volatile boolean parked; // It is set before the last check of the state.
 
-  CommandArguments before;
-  CommandArguments after;
+  @Nullable CommandArguments before;
+  @Nullable CommandArguments after;
   long sendBy;
   long answerBy;
-  long patienceNanos;
+  long timeoutNanos;
   boolean mayRead;
-  Batch batch;
+  @Nullable Batch batch;
   long queuedAt;
   volatile long sentAt;
   boolean interrupted;
-  private volatile CompletableFuture<Void> settled; // null unless its caller leaves
+  private volatile @Nullable CompletableFuture<Void> settled; // Null unless the caller has left.
 
-  Object answer;
-  Object lastAnswer;
-  private Object reply;
+  @Nullable Object replyBefore;
+  @Nullable Object replyAfter;
+  private @Nullable Object reply;
   private boolean replied;
-  boolean waking; // whether others wait until its caller has gone on
+  boolean waking; // Whether other calls wait until this caller has resumed.
   volatile boolean large;
-  int batchSize; // of the first call of a batch; else 0
-  long queuedNanos; // the same
+  int batchSize; // Only set in the first call of a batch.
+  long queuedNanos; // Only set in the first call of a batch.
 
   /**
-   * @param bytes about how many it has on the wire
-   * @param writes whether it may change anything
-   * @param start when the call began, of which this is an attempt
+   * @param bytes the approximate size on the wire
+   * @param writes whether the command may change data
+   * @param start when the call began of which this is an attempt
    */
   public SharedCall(CommandArguments command, int bytes, boolean writes, long start) {
     this.command = command;
@@ -73,9 +77,9 @@ public final class SharedCall {
   }
 
   /**
-   * Moments after which its caller waits no longer: for it to be sent, and for its reply.
+   * Sets the deadlines for sending the command and for its reply.
    *
-   * @param patient whether a silent server may keep the caller for the time-out of the socket
+   * @param patient whether an unresponsive server may block the caller for the whole socket timeout
    */
   public void limit(long sentNanos, long answeredNanos, boolean patient) {
     sendBy = sentNanos;
@@ -84,26 +88,26 @@ public final class SharedCall {
   }
 
   /**
-   * Questions ahead of the command and behind it; {@code null} for none.
+   * Sets the checks before and after the command.
    *
-   * @param patienceMillis its caller gives up a server that is silent for so long; 0 for never
+   * @param timeoutMillis the caller gives up if the server sends nothing for this long; 0 for no
+   *     limit
    */
-  public void between(CommandArguments first, int patienceMillis, CommandArguments last) {
+  public void between(
+      @Nullable CommandArguments first, int timeoutMillis, @Nullable CommandArguments last) {
     before = first;
     after = last;
-    patienceNanos = patienceMillis * 1_000_000L;
-    mayRead &= patienceMillis == 0;
+    timeoutNanos = timeoutMillis * 1_000_000L;
+    mayRead &= timeoutMillis == 0;
   }
 
-  /**
-   * For a connection of {@link SerialBatchRunner}: how to run the batch, if this call is its first.
-   */
+  /** Sets the batch that a {@link SerialBatchRunner} runs if this call is its first. */
   public void goesWith(Batch own) {
     batch = own;
   }
 
-  /** The one that it went with. */
-  public Batch batch() {
+  /** Returns the batch in which the call was sent. */
+  public @Nullable Batch batch() {
     return batch;
   }
 
@@ -112,9 +116,9 @@ public final class SharedCall {
   }
 
   /**
-   * @param value as Jedis reads it; an exception for an error of the server
+   * @param value the raw reply, or an exception for the server's error
    */
-  public void replied(Object value) {
+  public void replied(@Nullable Object value) {
     reply = value;
     replied = true;
   }
@@ -123,46 +127,51 @@ public final class SharedCall {
     return replied;
   }
 
-  public Object reply() {
+  public @Nullable Object reply() {
     return reply;
   }
 
   /** Returns the reply to the check before the command; null unless all replies have arrived. */
   public @Nullable Object replyBefore() {
-    return state() == State.ANSWERED ? answer : null;
+    return state() == State.ANSWERED ? replyBefore : null;
   }
 
   /** Returns the reply to the check after the command. Only valid for an answered call. */
   public @Nullable Object replyAfter() {
-    return lastAnswer;
+    return replyAfter;
   }
 
   public boolean writes() {
     return writes;
   }
 
-  /** While it waited; a flag that was set before does not count. */
+  /**
+   * Returns whether the caller was interrupted while it waited. An earlier interrupt does not
+   * count.
+   */
   public boolean wasInterrupted() {
     return interrupted;
   }
 
-  /** Whether the time is over in which it was to be sent. */
+  /** Returns whether the deadline for sending has passed. */
   public boolean isOverdue(long now) {
     return now - sendBy >= 0;
   }
 
-  /** Whether its reply has kept others waiting. */
+  /** Returns whether the reply was large enough to delay other calls. */
   public boolean wasLarge() {
     return large;
   }
 
-  /** After {@link State#LEFT}: when the reply has come after all, or the connection has ended. */
-  public void whenSettled(Runnable quick) {
-    settled.thenRun(quick);
+  /**
+   * After {@link State#LEFT}, runs a quick action when the reply arrives or the connection ends.
+   */
+  public void whenSettled(Runnable action) {
+    Objects.requireNonNull(settled).thenRun(action);
   }
 
   State state() {
-    return state.get();
+    return Objects.requireNonNull(state.get());
   }
 
   boolean isOpen() {
@@ -174,18 +183,18 @@ public final class SharedCall {
     return state.compareAndSet(from, to);
   }
 
-  /** By its caller; {@code false} if it has ended meanwhile. */
+  /** Lets the caller stop waiting. Returns false if the call has ended meanwhile. */
   boolean leave() {
     settled = new CompletableFuture<>();
     return change(State.SENT, State.LEFT);
   }
 
-  /** By anybody else. */
+  /** Ends the call from another thread, and wakes its caller. */
   void end(State from, State to) {
     if (change(from, to)) {
       wake();
     } else if (state.get() == State.LEFT) {
-      settled.complete(null);
+      Objects.requireNonNull(settled).complete(null);
     }
   }
 

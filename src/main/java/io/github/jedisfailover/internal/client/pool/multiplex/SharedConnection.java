@@ -6,65 +6,75 @@ import io.github.jedisfailover.internal.base.runtime.Pauses;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** One connection for the calls of many threads, from its first call to its end. Thread-safe. */
+/** A connection that carries the calls of many threads at once (multiplexing). Thread-safe. */
 @NullMarked
 public final class SharedConnection {
   private static final long UNUSED_NANOS = 60_000_000_000L;
-  private static final long LOOK_NANOS = 1_000_000_000;
+  private static final long CHECK_NANOS = 1_000_000_000;
   private static final long NEAR_NANOS = 1_000_000_000;
 
-  /** What an interrupted caller still gives a reply: mostly it comes, and nothing is in doubt. */
+  /**
+   * How long an interrupted caller still waits. The reply usually arrives, so the outcome is known.
+   */
   private static final long INTERRUPTED_NANOS = 100_000_000;
 
-  private final SharedSocket link;
+  private final SharedSocket socket;
   private final MonotonicClock clock;
   private final BatchListener batches;
   private final CallQueue queue;
-  private final Transport carrier;
-  private final Thread own = Thread.currentThread();
+  private final Transport transport;
+  private final Thread connectionThread = Thread.currentThread();
 
-  /** Told by a caller whose call has ended, so that it holds up nobody else. */
+  /**
+   * Is notified of each batch by a caller whose call has ended, so that it delays no other call.
+   */
   public interface BatchListener {
     /**
-     * @param queuedNanos how long the first of them had waited
+     * @param queuedNanos how long the batch's first call had waited
      */
     void sent(int calls, long queuedNanos);
   }
 
   /**
-   * By the thread that will {@link #serve} it.
+   * Must be called by the thread that will {@link #serve} the connection.
    *
-   * @param mostWrites that are sent and not answered
-   * @param whole whether each call comes with a {@link Batch}
+   * @param maxWrites the limit for writes in flight
+   * @param batched whether each call comes with a {@link Batch}
    */
   public SharedConnection(
-      SharedSocket link, int mostWrites, boolean whole, MonotonicClock clock, BatchListener batches)
+      SharedSocket socket,
+      int maxWrites,
+      boolean batched,
+      MonotonicClock clock,
+      BatchListener batches)
       throws IOException {
-    this.link = link;
+    this.socket = socket;
     this.clock = clock;
     this.batches = batches;
-    queue = new CallQueue(mostWrites);
-    carrier =
-        whole
-            ? new SerialBatchRunner(queue, link, clock, own)
-            : new Multiplexer(queue, link, clock, own);
+    queue = new CallQueue(maxWrites);
+    transport =
+        batched
+            ? new SerialBatchRunner(queue, socket, clock, connectionThread)
+            : new Multiplexer(queue, socket, clock, connectionThread);
   }
 
   /**
-   * Returns when it has ended: broken, sealed and answered, unused for a minute, or interrupted.
+   * Runs until the connection is broken, sealed and drained, or unused for a minute, or until the
+   * thread is interrupted.
    */
   public void serve() {
     RuntimeException end = new JedisException("The shared connection was closed");
     try {
-      while (!queue.isOver() && !own.isInterrupted()) {
-        LockSupport.parkNanos(this, LOOK_NANOS);
-        carrier.work();
+      while (!queue.isOver() && !connectionThread.isInterrupted()) {
+        LockSupport.parkNanos(this, CHECK_NANOS);
+        transport.work();
         if (idleNanos(clock.nanos()) > UNUSED_NANOS) {
           queue.seal();
         }
@@ -73,26 +83,26 @@ public final class SharedConnection {
       end = e;
     } finally {
       queue.fail(end);
-      link.cut();
+      socket.cut();
     }
   }
 
   /**
-   * Waits within the limits of the call. An interrupt takes it back if it is not sent yet; the flag
-   * stays.
+   * Runs a call and waits within its deadlines. An interrupt withdraws a call that has not been
+   * sent, and the flag stays set.
    *
-   * @return what became of it; neither {@code QUEUED} nor {@code SENT}
+   * @return the final state, which is neither {@code QUEUED} nor {@code SENT}
    */
   public State run(SharedCall call) {
     boolean interrupted = InterruptFlag.putAside();
     try {
       call.queuedAt = clock.nanos();
       queue.offer(call);
-      carrier.offered(call);
-      carrier.help(call);
+      transport.offered(call);
+      transport.help(call);
       await(call);
       if (call.state() == State.ANSWERED) {
-        carrier.answered(call);
+        transport.answered(call);
       }
     } finally {
       InterruptFlag.restore(interrupted || call.interrupted);
@@ -110,30 +120,34 @@ public final class SharedConnection {
     while (call.isOpen()) {
       long now = clock.nanos();
       if (InterruptFlag.putAside()) {
-        hurry(call, now);
+        interrupt(call, now);
       }
       State seen = call.state();
       long left = (seen == State.QUEUED ? call.sendBy : call.answerBy) - now;
-      if (call.patienceNanos > 0) {
+      if (call.timeoutNanos > 0) {
         left =
             Math.min(
-                left, call.patienceNanos - Math.min(now - call.queuedAt, carrier.silentNanos(now)));
+                left,
+                call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
       }
       if (left <= 0 && seen == State.SENT) {
         graceEnd = graceEnd == 0 ? now + Pauses.graceNanos(-left) : graceEnd;
         left = graceEnd - now;
       }
       if (left > 0) {
-        carrier.sleep(call, left > NEAR_NANOS && call.patienceNanos == 0 ? 0 : left);
-        carrier.help(call);
+        transport.sleep(call, left > NEAR_NANOS && call.timeoutNanos == 0 ? 0 : left);
+        transport.help(call);
       } else if (seen == State.QUEUED ? call.change(seen, State.WITHDRAWN) : call.leave()) {
-        carrier.left();
+        transport.left();
       }
     }
   }
 
-  /** As with a connection of its own, a platform thread waits for what it has sent. */
-  private static void hurry(SharedCall call, long now) {
+  /**
+   * Handles an interrupt. As on a pooled connection, a platform thread still waits for a command
+   * that was sent.
+   */
+  private static void interrupt(SharedCall call, long now) {
     call.interrupted = true;
     call.sendBy = now;
     if (VirtualThreads.is(call.caller) && call.answerBy - now > INTERRUPTED_NANOS) {
@@ -142,8 +156,9 @@ public final class SharedConnection {
   }
 
   /**
-   * To be called several times a second. Callers keep their own time only when it is nearly over: a
-   * timer for each would be a quarter of what the call of a virtual thread costs.
+   * Wakes the callers whose deadline is near, and must be called several times a second. Callers
+   * set a timer only then, because a timer for each call would be a quarter of its cost on a
+   * virtual thread.
    */
   public void remind() {
     long soon = clock.nanos() + NEAR_NANOS;
@@ -155,48 +170,48 @@ public final class SharedConnection {
         });
   }
 
-  /** Sends nothing more, and ends once all is answered. No I/O. */
+  /** Stops sending, and ends the connection once all replies have arrived. Does no I/O. */
   public void seal() {
     queue.seal();
-    LockSupport.unpark(own);
+    LockSupport.unpark(connectionThread);
   }
 
   public boolean isSealed() {
     return queue.isSealed();
   }
 
-  /** Why calls were {@code CUT}. */
+  /** Returns why calls were {@code CUT}. It must only be called after that has happened. */
   public RuntimeException failure() {
-    return queue.failure();
+    return Objects.requireNonNull(queue.failure());
   }
 
-  /** Whether a call that was {@code CUT} has certainly not been run; may wait for a moment. */
+  /** Returns whether a call that was {@code CUT} has certainly not run. It may block briefly. */
   public boolean wasUnread(SharedCall call) {
-    return carrier.dependsOnLastByte(call) && link.leftUnread(failure());
+    return transport.dependsOnLastByte(call) && socket.leftUnread(failure());
   }
 
-  /** To tell by, never for I/O. */
+  /** Returns the connection to identify it, never for I/O. */
   public Connection connection() {
-    return link.connection();
+    return socket.connection();
   }
 
-  /** For how long it has had nothing to do; 0 if it has. */
+  /** Returns how long the connection has been idle, or 0 if it has calls. */
   public long idleNanos(long now) {
-    return queue.isEmpty() ? now - carrier.heardAt() : 0;
+    return queue.isEmpty() ? now - transport.heardAt() : 0;
   }
 
-  /** Calls that are not sent yet. */
+  /** Returns the number of calls that have not been sent yet. */
   public int waiting() {
     return queue.waiting();
   }
 
-  /** When the first of the writes began that are under way. */
+  /** Returns when the oldest write in flight began. */
   public OptionalLong writingSince() {
     return queue.writingSince();
   }
 
   @Override
   public String toString() {
-    return queue.waiting() + " calls waiting, " + queue.writesUnderWay() + " writes in flight";
+    return queue.waiting() + " calls waiting, " + queue.writesInFlight() + " writes in flight";
   }
 }

@@ -6,24 +6,24 @@ import java.io.OutputStream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 
-/** A connection to a node, logged in, as those need it who share it. */
+/** The authenticated socket under a shared connection. */
 @NullMarked
 public interface SharedSocket {
-  /** Jedis' own object; not to be used for I/O beside the streams. */
+  /** Returns Jedis' connection, which must not be used for I/O together with the streams. */
   Connection connection();
 
-  /** A read fails, and ends the connection, after the time-out of the socket. */
+  /** Returns the input. A read that exceeds the socket timeout fails and closes the connection. */
   InputStream input() throws IOException;
 
-  /** So does a write. */
+  /** Returns the output. A write that times out fails and closes the connection. */
   OutputStream output() throws IOException;
 
-  /** Whether there are signs that the server has ended; costs a system call. */
+  /** Returns whether there are signs that the server has exited. This costs a system call. */
   boolean mayHaveEnded();
 
   /** Whether this failure proves that the server never read the last bytes that were sent. */
   boolean leftUnread(RuntimeException failure);
 
-  /** Closes the socket under whoever uses it. */
+  /** Closes the socket, even while other threads use it. */
   void cut();
 }

@@ -3,27 +3,27 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
 
-/** Who takes the calls of a queue to the server, and brings their replies. */
+/** Sends the calls of a queue to the server, and reads their replies. */
 @NullMarked
 sealed interface Transport permits Multiplexer, SerialBatchRunner {
-  /** By a caller, whose call is in the queue. */
+  /** Called by a caller after it has queued its call. */
   void offered(SharedCall call);
 
-  /** By the connection's own thread, each time it is woken. */
+  /** Called by the connection's own thread each time it wakes. */
   void work();
 
-  /** By a caller that would wait: it may do the work of all, until its own call has ended. */
+  /** Lets a waiting caller do the I/O for all, until its own call has ended. */
   default void help(SharedCall call) {}
 
-  /** Whether this caller is counted on to {@link #help}, and so must not sleep. */
+  /** Returns whether this caller must {@link #help}, and therefore must not sleep. */
   default boolean needs(SharedCall call) {
     return false;
   }
 
   /**
-   * Until the call has ended, or its caller is needed, or less.
+   * Parks the caller until its call has ended or its help is needed. It may return earlier.
    *
-   * @param nanos at most; 0 for no limit
+   * @param nanos the longest wait; 0 for no limit
    */
   default void sleep(SharedCall call, long nanos) {
     call.parked = true;
@@ -37,13 +37,13 @@ sealed interface Transport permits Multiplexer, SerialBatchRunner {
     call.parked = false;
   }
 
-  /** By a caller that goes with its reply. */
+  /** Called by a caller that returns with its reply. */
   default void answered(SharedCall call) {}
 
-  /** By a caller that goes without a reply. */
+  /** Called by a caller that stops waiting for its reply. */
   default void left() {}
 
-  /** For how long the server has been waited for without a byte; 0 if that is not known. */
+  /** Returns how long the reader has waited without receiving a byte; 0 if that is not known. */
   default long silentNanos(long now) {
     return 0;
   }
@@ -55,6 +55,6 @@ sealed interface Transport permits Multiplexer, SerialBatchRunner {
     return false;
   }
 
-  /** When the last reply came. */
+  /** Returns when the last reply arrived. */
   long heardAt();
 }

@@ -10,13 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Closes the sockets of one client whose time-out is over.
+ * Closes the sockets of one client whose timeout has expired.
  *
- * <p>A read that has a time-out costs Java three system calls: it tries, waits, and reads. Without
- * one it is a single call, and about a sixth of what a short command costs the client. So a thread
- * of ours knows the time, and wakes no more often than once per time-out.
+ * <p>A read with a socket timeout costs Java three system calls: it tries, polls and reads. Without
+ * one it takes a single call, which saves about a sixth of the client's cost for a short command.
+ * One thread therefore enforces all timeouts, and wakes at most once per timeout.
  */
 @NullMarked
 public final class TimeoutWatch {
@@ -26,13 +27,13 @@ public final class TimeoutWatch {
   private final Set<WatchedSocket> open = ConcurrentHashMap.newKeySet();
   private final Set<SharedConnection> shared = ConcurrentHashMap.newKeySet();
   private volatile boolean started;
-  private volatile Thread thread;
-  private volatile long nextLook;
+  private volatile @Nullable Thread thread;
+  private volatile long nextCheck;
   private volatile int callMillis;
-  private long remindedAt; // of the thread
+  private long remindedAt; // Only used by the watching thread.
 
   public void start(DaemonThreads threads) {
-    threads.startLasting("timeouts", this::look);
+    threads.startLasting("timeouts", this::run);
     started = true;
   }
 
@@ -45,22 +46,23 @@ public final class TimeoutWatch {
     callMillis = (int) timeout.toMillis();
   }
 
-  /** Without its thread the system keeps the time. */
+  /** Until the thread has started, sockets use their own timeouts. */
   boolean isStarted() {
     return started;
   }
 
-  private void look() {
+  private void run() {
     Thread own = Thread.currentThread();
     thread = own;
     while (!own.isInterrupted()) {
       long now = MonotonicClock.SYSTEM.nanos();
-      nextLook = now + LONGEST_NANOS; // first: what begins from here on and is due sooner wakes us
+      // Set it first, so that an earlier deadline wakes this thread.
+      nextCheck = now + LONGEST_NANOS;
       long pause = remindIfDue(now);
       for (WatchedSocket socket : open) {
         pause = Math.min(pause, socket.closeIfDue(now));
       }
-      nextLook = now + pause;
+      nextCheck = now + pause;
       LockSupport.parkNanos(this, pause);
       allowForPause(now + pause);
     }
@@ -78,7 +80,10 @@ public final class TimeoutWatch {
     }
   }
 
-  /** Returns in how many nanoseconds again. */
+  /**
+   * Wakes the callers of shared connections if that is due, and returns the nanoseconds until the
+   * next time.
+   */
   private long remindIfDue(long now) {
     if (remindedAt == 0 || now - remindedAt >= REMIND_NANOS) {
       remindedAt = now;
@@ -87,7 +92,10 @@ public final class TimeoutWatch {
     return shared.isEmpty() ? LONGEST_NANOS : remindedAt + REMIND_NANOS - now;
   }
 
-  /** Serves it on this thread, and has its callers reminded of their deadlines meanwhile. */
+  /**
+   * Serves a shared connection on this thread, and meanwhile wakes its callers near their
+   * deadlines.
+   */
   public void serve(SharedConnection connection) {
     shared.add(connection);
     try {
@@ -106,9 +114,9 @@ public final class TimeoutWatch {
     open.remove(socket);
   }
 
-  /** Something waits until then; said after the socket shows it. */
+  /** Announces a deadline, which the socket must already have stored. */
   void expect(long dueNanos) {
-    if (nextLook - dueNanos > 0) {
+    if (nextCheck - dueNanos > 0) {
       LockSupport.unpark(thread);
     }
   }

@@ -14,8 +14,9 @@ import redis.clients.jedis.SSLSocketWrapper;
 import redis.clients.jedis.SslOptions;
 
 /**
- * TLS by Jedis' settings and its defaults, over a socket that stays in sight. What waits for a TLS
- * socket, its own {@code close()} too, ends at once only if the socket below is closed.
+ * Adds TLS with Jedis' settings and defaults to a plain socket that stays accessible. An operation
+ * that is blocked on a TLS socket, including {@code close()}, only ends at once if the plain socket
+ * is closed.
  */
 @NullMarked
 public final class TlsLayer {
@@ -25,8 +26,8 @@ public final class TlsLayer {
     return config.isSsl() || config.getSslOptions() != null;
   }
 
-  /** Shakes hands within the time-out of the socket. */
-  @SuppressWarnings("deprecation") // the settings that SslOptions has replaced still count
+  /** Performs the handshake within the socket's timeout. */
+  @SuppressWarnings("deprecation") // The settings that SslOptions replaces still apply.
   public static Socket over(Socket plain, HostAndPort node, JedisClientConfig config)
       throws IOException, GeneralSecurityException {
     SslOptions options = config.getSslOptions();
@@ -45,10 +46,10 @@ public final class TlsLayer {
     SSLSocket tls = (SSLSocket) factory.createSocket(plain, node.getHost(), node.getPort(), true);
     tls.setSSLParameters(parameters);
     tls.startHandshake();
-    boolean known =
+    boolean verified =
         config.getHostnameVerifier() == null
             || config.getHostnameVerifier().verify(node.getHost(), tls.getSession());
-    if (!known) {
+    if (!verified) {
       throw new SSLPeerUnverifiedException("The certificate is not for " + node.getHost());
     }
     return new SSLSocketWrapper(tls, plain);

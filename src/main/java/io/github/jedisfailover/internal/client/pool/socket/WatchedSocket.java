@@ -12,10 +12,11 @@ import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A socket whose time-outs a {@link TimeoutWatch} keeps. It is closed when one is over, which ends
- * every connection to Redis anyway: the late reply would be taken for the next one.
+ * A socket whose timeouts a {@link TimeoutWatch} enforces by closing it. A timeout ends a Redis
+ * connection anyway, because the late reply would be taken for the next one.
  */
 @NullMarked
 public final class WatchedSocket extends Socket {
@@ -28,38 +29,41 @@ public final class WatchedSocket extends Socket {
   /** How long a reader gets to take a reply that has arrived. */
   private static final long PICK_UP_NANOS = 10_000_000;
 
-  /** When the present step must have ended, always an odd number, or one of the above. */
+  /**
+   * The deadline of the current connect or read, which is always odd, or {@code NOTHING} or {@code
+   * OVER}.
+   */
   private final AtomicLong due = new AtomicLong(NOTHING);
 
-  /** The same of a write, which another thread may do meanwhile. */
+  /** The deadline of the current write, which another thread may perform concurrently. */
   private final AtomicLong writeDue = new AtomicLong(NOTHING);
 
   private final TimeoutWatch watch;
   private volatile int millis;
-  private volatile int writeLimit; // 0 for the usual one
-  private volatile boolean bySystem; // who keeps the time
-  private volatile Runnable onSilence;
+  private volatile int writeLimit; // 0 for the usual limit.
+  private volatile boolean usesSocketTimeout; // Whether the socket's own timeout is used.
+  private volatile @Nullable Runnable onSilence;
 
   public WatchedSocket(TimeoutWatch watch) {
     this.watch = watch;
-    this.bySystem = !watch.isStarted();
+    this.usesSocketTimeout = !watch.isStarted();
     watch.add(this);
   }
 
   /**
-   * For a connection on which nobody asks: what to do, instead of closing it, when nothing came for
-   * the time-out. It throws to give the connection up.
+   * Sets an action that runs, instead of closing the socket, when a subscription receives nothing
+   * for the timeout. The action throws to abandon the connection.
    */
   public void onSilence(Runnable action) throws SocketException {
     onSilence = action;
-    bySystem = true;
+    usesSocketTimeout = true;
     super.setSoTimeout(millis);
   }
 
   @Override
   public void setSoTimeout(int timeout) throws SocketException {
     millis = timeout;
-    if (bySystem) {
+    if (usesSocketTimeout) {
       super.setSoTimeout(timeout);
     }
   }
@@ -69,10 +73,10 @@ public final class WatchedSocket extends Socket {
     return millis;
   }
 
-  /** Without a time-out of the system's, which would make each later read cost more. */
+  /** Connects without the socket's own timeout, which would make each later read more expensive. */
   @Override
   public void connect(SocketAddress node, int timeout) throws IOException {
-    if (bySystem) {
+    if (usesSocketTimeout) {
       super.connect(node, timeout);
       return;
     }
@@ -136,13 +140,15 @@ public final class WatchedSocket extends Socket {
     }
   }
 
-  /** Ends the present step: from here on it cannot time out. */
+  /** Ends the current operation, and returns whether it had timed out. */
   private static boolean isOver(AtomicLong step) {
     return step.get() != NOTHING && step.getAndSet(NOTHING) == OVER;
   }
 
   /**
-   * @return the nanoseconds that are left, very many if nobody waits
+   * Closes the socket if a deadline has passed.
+   *
+   * @return the nanoseconds until the next deadline; {@code Long.MAX_VALUE} if there is none
    */
   long closeIfDue(long now) {
     return Math.min(closeIfDue(due, now), closeIfDue(writeDue, now));
@@ -175,7 +181,7 @@ public final class WatchedSocket extends Socket {
     try {
       close();
     } catch (IOException e) {
-      // as good as closed
+      // The socket is unusable either way.
     }
   }
 
@@ -200,8 +206,8 @@ public final class WatchedSocket extends Socket {
 
     @Override
     public int read(byte[] into, int offset, int length) throws IOException {
-      if (bySystem) {
-        return readPatiently(into, offset, length);
+      if (usesSocketTimeout) {
+        return readWithSocketTimeout(into, offset, length);
       }
       begin(due, millis);
       int count;
@@ -216,21 +222,23 @@ public final class WatchedSocket extends Socket {
       return count;
     }
 
-    private int readPatiently(byte[] into, int offset, int length) throws IOException {
+    private int readWithSocketTimeout(byte[] into, int offset, int length) throws IOException {
       while (true) {
+        Runnable action;
         try {
           return in.read(into, offset, length);
         } catch (SocketTimeoutException e) {
-          if (onSilence == null) {
+          action = onSilence;
+          if (action == null) {
             throw e;
           }
         }
         try {
-          onSilence.run();
+          action.run();
         } catch (RuntimeException e) {
+          // TLS passes on only an IOException.
           throw new IOException(
-              "the connection was abandoned because the server did not respond",
-              e); // TLS lets only this pass
+              "the connection was abandoned because the server did not respond", e);
         }
       }
     }

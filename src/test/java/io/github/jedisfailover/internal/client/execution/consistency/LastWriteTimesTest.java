@@ -37,7 +37,7 @@ class LastWriteTimesTest {
     moments.wasAtMaster(THREAD, 10);
     assertThat(moments.seenBy(THREAD)).isEqualTo(10);
     assertThat(moments.seenBy(THREAD + 1)).isEqualTo(LastWriteTimes.NEVER);
-    moments.heardNews(20);
+    moments.messageReceived(20);
     assertThat(moments.seenBy(THREAD)).isEqualTo(20);
     assertThat(moments.seenBy(THREAD + 1)).isEqualTo(20);
   }

@@ -22,11 +22,11 @@ class FailedCallsTest {
   @Test
   void eachIsToldOfOnceTheOthersLater() {
     try (LogLines lines = LogLines.from(Level.WARN)) {
-      calls.tellRest();
+      calls.logRemaining();
       fail("INCR a", "INCR b", "INCR c", "INCR d");
       assertThat(lines.with(TOLD)).containsExactly(TOLD + "1. Latest failure: INCR a");
-      calls.tellRest();
-      calls.tellRest();
+      calls.logRemaining();
+      calls.logRemaining();
       assertThat(lines.with(TOLD))
           .containsExactly(TOLD + "1. Latest failure: INCR a", TOLD + "3. Latest failure: INCR d");
     }

@@ -23,12 +23,12 @@ class CheckedWritesTest {
     private boolean failed;
 
     @Override
-    public boolean concerns(CommandArguments command) {
+    public boolean register(CommandArguments command) {
       return command.getCommand() == Command.SET;
     }
 
     @Override
-    public void ask(NodeConnection connection) {
+    public void sendChecks(NodeConnection connection) {
       told.add("asked");
     }
 
@@ -38,7 +38,7 @@ class CheckedWritesTest {
     }
 
     @Override
-    public void answered(NodeConnection connection) {
+    public void receiveChecks(NodeConnection connection) {
       told.add(failed ? "answered after an error" : "answered");
       failed = false;
     }

@@ -19,7 +19,7 @@ class PendingCommandsTest {
             }
 
             @Override
-            public void heardNews() {
+            public void messageReceived() {
               ended.add("news");
             }
           });
