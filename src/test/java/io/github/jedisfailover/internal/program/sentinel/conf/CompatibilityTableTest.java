@@ -13,7 +13,7 @@ import io.github.jedisfailover.internal.monitor.listener.acl.CommandCatalog;
 import io.github.jedisfailover.internal.monitor.listener.acl.CommandSpec;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.OptionTable;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.PlainOption;
-import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
+import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
 import io.github.jedisfailover.testsupport.CompatibilityPage;
 import io.github.jedisfailover.testsupport.CompatibilityPage.Row;
 import io.github.jedisfailover.testsupport.ReportedEvents;
@@ -174,7 +174,7 @@ class CompatibilityTableTest {
         .values()
         .forEach(
             line ->
-                assertThatCode(() -> ConfReader.read(line, "", Surroundings.unchecked("/d")))
+                assertThatCode(() -> ConfReader.read(line, "", new UncheckedSurroundings("/d")))
                     .as(line)
                     .doesNotThrowAnyException());
   }
