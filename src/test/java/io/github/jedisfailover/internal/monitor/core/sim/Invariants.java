@@ -44,13 +44,15 @@ final class Invariants {
   /** A vote leaves the voter: on disk before, and only one candidate per epoch. */
   void voteTold(int voter, String group, String candidate, long epoch, PersistentState disk) {
     long stored = disk.group(group).map(PersistentState.Group::leaderEpoch).orElse(-1L);
-    check(stored >= epoch, "vote of " + voter + " in epoch " + epoch + " told before stored");
+    if (stored < epoch) {
+      throw new AssertionError("vote of " + voter + " in epoch " + epoch + " told before stored");
+    }
     String before = votes.put(new Vote(group, epoch, voter), candidate);
     // A vote for its own former self may be forgotten: that candidate is gone and cannot lead.
     boolean formerSelf = before != null && before.startsWith(SimMonitor.idPrefix(voter));
-    check(
-        before == null || before.equals(candidate) || formerSelf,
-        "voter " + voter + " voted for two candidates in epoch " + epoch);
+    if (before != null && !before.equals(candidate) && !formerSelf) {
+      throw new AssertionError("voter " + voter + " voted for two candidates in epoch " + epoch);
+    }
   }
 
   /** A replica is promoted: by the one leader of the epoch, with quorum and majority. */
@@ -80,9 +82,10 @@ final class Invariants {
     }
     NodeAddress before =
         masters.putIfAbsent(new Epoch(hello.masterName(), hello.configEpoch()), hello.master());
-    check(
-        before == null || before.equals(hello.master()),
-        "configuration epoch " + hello.configEpoch() + " names " + before + " and " + hello);
+    if (before != null && !before.equals(hello.master())) {
+      throw new AssertionError(
+          "configuration epoch " + hello.configEpoch() + " names " + before + " and " + hello);
+    }
   }
 
   void epochsGrow(CoreView before, CoreView after) {

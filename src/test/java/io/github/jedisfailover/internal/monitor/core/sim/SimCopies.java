@@ -91,17 +91,18 @@ final class SimCopies {
 
   private void check(SimRedis master, String what) {
     for (Written c : confirmed) {
-      w.invariants.check(
-          c.isIn(master.data),
-          master
-              + " "
-              + what
-              + " and lacks one that copies had confirmed: write "
-              + c.writes()
-              + " of "
-              + c.master()
-              + ", has "
-              + master.data);
+      if (!c.isIn(master.data)) {
+        throw new AssertionError(
+            master
+                + " "
+                + what
+                + " and lacks one that copies had confirmed: write "
+                + c.writes()
+                + " of "
+                + c.master()
+                + ", has "
+                + master.data);
+      }
     }
   }
 

@@ -22,6 +22,7 @@ class SimNet {
   private final Map<Pair, Long> refusals = new HashMap<>();
   private final Map<Pair, Long> arrivals = new HashMap<>();
   private long order;
+  private long lastCutEnds;
   long now = 1_000_000;
   boolean faults = true;
 
@@ -63,6 +64,7 @@ class SimNet {
   void cut(Object a, Object b, long millis) {
     cuts.put(new Pair(a, b), now + millis);
     cuts.put(new Pair(b, a), now + millis);
+    lastCutEnds = Math.max(lastCutEnds, now + millis);
   }
 
   /** A firewall on the way refuses connections, and resets those that stand. */
@@ -81,7 +83,7 @@ class SimNet {
   }
 
   boolean connectedSince(Object a, Object b, long since) {
-    return cuts.isEmpty() || cuts.getOrDefault(new Pair(a, b), 0L) <= since;
+    return since >= lastCutEnds || cuts.getOrDefault(new Pair(a, b), 0L) <= since;
   }
 
   /** Calls {@code arrive} at the far end after a while, unless the message is lost or cut off. */

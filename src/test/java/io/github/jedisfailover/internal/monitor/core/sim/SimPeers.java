@@ -32,15 +32,21 @@ final class SimPeers {
   }
 
   SimMonitor at(NodeAddress address) {
-    return w.monitors.stream().filter(m -> m.address.equals(address)).findFirst().orElse(null);
+    for (SimMonitor m : w.monitors) {
+      if (m.address.equals(address)) {
+        return m;
+      }
+    }
+    return null;
   }
 
   void ask(SimMonitor m, CoreAction.AskPeer a) {
     if (!a.candidate().equals("*")) {
       PersistentState disk = m.disk == null ? new PersistentState("", 0, List.of()) : m.disk;
       long own = disk.group(SimWorld.GROUP).map(PersistentState.Group::leaderEpoch).orElse(-1L);
-      w.invariants.check(
-          own >= m.epochOfTry, "candidate " + m.index + " asked before its vote was stored");
+      if (own < m.epochOfTry) {
+        throw new AssertionError("candidate " + m.index + " asked before its vote was stored");
+      }
       w.invariants.voteTold(m.index, SimWorld.GROUP, m.id, m.epochOfTry, disk);
     }
     SimMonitor to = at(a.peer().address());

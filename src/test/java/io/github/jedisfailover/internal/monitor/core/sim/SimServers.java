@@ -199,8 +199,8 @@ final class SimServers {
       if (!through.contains(n)) {
         continue;
       }
+      Target.Redis link = new Target.Redis(SimWorld.GROUP, n);
       for (SimMonitor to : w.monitors) {
-        Target.Redis link = new Target.Redis(SimWorld.GROUP, n);
         if (to.alive && Boolean.TRUE.equals(to.links.get(link))) {
           int toLife = to.life;
           w.send(
