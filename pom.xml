@@ -53,9 +53,12 @@
     <!-- Seeds of the deterministic simulation in the normal test run; a night run raises it. -->
     <simulation.seeds>2000</simulation.seeds>
     <simulation.first>1</simulation.first>
-    <!-- Tests on real servers that run at the same time, for two processors. -->
-    <it.forks>4</it.forks>
-    <it.apart>alone</it.apart>
+    <!-- A test JVM runs most code only a few times: the optimizing compiler would cost more than it saves. -->
+    <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+    <unit.jvm>${test.jvm}</unit.jvm>
+    <!-- Integration test classes that run at the same time, for two processors. One only waits for the simulations. -->
+    <it.forks>7</it.forks>
+    <it.apart>alone,heavy</it.apart>
     <it.named>false</it.named>
     <lint.skip>false</lint.skip>
     <jacoco.agent/>
@@ -541,37 +544,16 @@
         </configuration>
       </plugin>
       <plugin>
-        <groupId>org.jacoco</groupId>
-        <artifactId>jacoco-maven-plugin</artifactId>
-        <version>0.8.14</version>
-        <executions>
-          <execution>
-            <id>agent</id>
-            <goals>
-              <goal>prepare-agent</goal>
-            </goals>
-            <configuration>
-              <propertyName>jacoco.agent</propertyName>
-              <includes>
-                <include>io.github.jedisfailover.*</include>
-              </includes>
-            </configuration>
-          </execution>
-          <execution>
-            <id>report</id>
-            <phase>verify</phase>
-            <goals>
-              <goal>report</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.5.4</version>
         <configuration>
-          <argLine>@{jacoco.agent} -Xmx1g</argLine>
+          <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
+          <excludes>
+            <!-- SimulationsIT runs them while the integration tests wait. -Dtest overrides this. -->
+            <exclude>**/*SimulationTest.java</exclude>
+            <exclude>**/*$*</exclude>
+          </excludes>
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
@@ -595,7 +577,10 @@
             <!-- The words before the values keep them texts. -->
             <build.offline>offline=${session.offline}</build.offline>
             <build.settings>file=${session.request.userSettingsFile}</build.settings>
+            <build.started>${maven.build.timestamp}</build.started>
             <build.version>${project.version}</build.version>
+            <simulation.seeds>${simulation.seeds}</simulation.seeds>
+            <simulation.first>${simulation.first}</simulation.first>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -606,14 +591,27 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <!-- They live for minutes and wait: the second compiler would cost them a third of their CPU time. -->
-              <argLine>@{jacoco.agent} -Xmx1g -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
+              <argLine>@{jacoco.agent} -Xmx1g ${test.jvm}</argLine>
+              <!-- The simulations and the long classes start first, and the short ones in "acceptance" fill the end. -->
+              <runOrder>reversealphabetical</runOrder>
               <excludedGroups>${it.apart}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
             </configuration>
           </execution>
           <execution>
-            <!-- Those that need the machine for themselves, or would disturb the others. -->
+            <!-- Their load would disturb the others, but they tolerate each other. -->
+            <id>heavy</id>
+            <goals>
+              <goal>integration-test</goal>
+            </goals>
+            <configuration>
+              <skip>${it.named}</skip>
+              <groups>heavy</groups>
+              <forkCount>2</forkCount>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- They measure time, and need the machine for themselves. -->
             <id>alone</id>
             <goals>
               <goal>integration-test</goal>
@@ -788,6 +786,35 @@
             </configuration>
           </execution>
           <execution>
+            <id>slowest-tests</id>
+            <phase>post-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <loadresource property="slowest" quiet="true">
+                  <concat>
+                    <fileset dir="${project.build.directory}" includes="*-reports/*.txt">
+                      <date datetime="${maven.build.timestamp}" pattern="yyyy-MM-dd'T'HH:mm:ssX" when="after"/>
+                    </fileset>
+                  </concat>
+                  <filterchain>
+                    <tokenfilter>
+                      <containsregex pattern="^Tests run:.*Time elapsed: (\d+).* in io.github.jedisfailover.(\S+)" replace="     \1 s  \2"/>
+                      <!-- Seconds that are aligned to the right sort as text. -->
+                      <replaceregex pattern="^ *([ \d]{5} s)" replace="\1"/>
+                    </tokenfilter>
+                    <sortfilter reverse="true"/>
+                    <headfilter lines="20"/>
+                  </filterchain>
+                </loadresource>
+                <property name="slowest" value="No test has run."/>
+                <echo level="info" message="The slowest test classes:${line.separator}${slowest}"/>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
             <!-- Compiler warnings and PMD's findings fail the build, in all files but the older ones. -->
             <id>lint</id>
             <phase>process-test-classes</phase>
@@ -879,23 +906,6 @@
         </executions>
       </plugin>
       <plugin>
-        <groupId>org.cyclonedx</groupId>
-        <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
-        <configuration>
-          <includeTestScope>false</includeTestScope>
-        </configuration>
-        <executions>
-          <execution>
-            <id>bill-of-materials</id>
-            <phase>package</phase>
-            <goals>
-              <goal>makeBom</goal>
-            </goals>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-javadoc-plugin</artifactId>
         <version>3.12.0</version>
@@ -932,9 +942,6 @@
     <profile>
       <!-- mvn -q -Pquick: the check between two edits. -->
       <id>quick</id>
-      <properties>
-        <jacoco.skip>true</jacoco.skip>
-      </properties>
       <build>
         <defaultGoal>test</defaultGoal>
         <plugins>
@@ -982,6 +989,77 @@
       </properties>
     </profile>
     <profile>
+      <!-- -Dtest=... may name a long simulation, which needs the optimizing compiler. -->
+      <id>named-unit-tests</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <unit.jvm>-XX:+UseParallelGC</unit.jvm>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -Pcoverage verify: also writes the report target/site/jacoco. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>0.8.14</version>
+            <executions>
+              <execution>
+                <id>agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>jacoco.agent</propertyName>
+                  <includes>
+                    <include>io.github.jedisfailover.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+              <execution>
+                <id>report</id>
+                <phase>verify</phase>
+                <goals>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- mvn -Psbom package: also writes the bill of materials target/bom.json. -->
+      <id>sbom</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <configuration>
+              <includeTestScope>false</includeTestScope>
+            </configuration>
+            <executions>
+              <execution>
+                <id>bill-of-materials</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
       <!-- mvn -Pmatrix verify: the core of the tests on each server that people have, and a table of them. -->
       <id>matrix</id>
       <properties>
@@ -989,7 +1067,6 @@
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>MatrixIT</it.test>
         <it.named>true</it.named>
-        <jacoco.skip>true</jacoco.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
         <maven.site.skip>true</maven.site.skip>
       </properties>
@@ -1040,9 +1117,7 @@
         <lint.skip>true</lint.skip>
         <pmd.skip>true</pmd.skip>
         <mdep.skip>true</mdep.skip>
-        <cyclonedx.skip>true</cyclonedx.skip>
         <spotless.check.skip>true</spotless.check.skip>
-        <jacoco.skip>true</jacoco.skip>
       </properties>
     </profile>
     <profile>
@@ -1076,7 +1151,6 @@
         <demo.args/>
         <!-- What only the build needs would double the wait. -->
         <spotless.check.skip>true</spotless.check.skip>
-        <jacoco.skip>true</jacoco.skip>
         <mdep.skip>true</mdep.skip>
       </properties>
     </profile>
@@ -1117,7 +1191,6 @@
         <guestbook.args/>
         <!-- What only the build needs would double the wait. -->
         <spotless.check.skip>true</spotless.check.skip>
-        <jacoco.skip>true</jacoco.skip>
         <mdep.skip>true</mdep.skip>
       </properties>
     </profile>

@@ -96,9 +96,10 @@ class ExamplesIT {
     TinyProgram master = oneMachine ? serversOfThePage() : servers(block.text());
     List<TinyHost> hosts =
         block.text().contains("10.0.1.") ? APPLICATION : List.of(APPLICATION.get(0));
+    String main = mainClass(block);
     List<TinyProgram> applications = new ArrayList<>();
     for (TinyHost host : hosts) {
-      applications.add(application(block, host));
+      applications.add(application(block, main, host));
     }
     boolean plain = block.text().contains("JedisSentinelPool");
     int voters = plain ? 0 : oneMachine ? 1 : 3;
@@ -149,17 +150,27 @@ class ExamplesIT {
     return programs.get(0);
   }
 
+  /** Compiles a Java example once for all hosts. */
+  private String mainClass(Block block) throws IOException {
+    String writing = Writing.class.getName();
+    if (block.name().equals("yaml")) {
+      return writing;
+    }
+    Matcher variable = VARIABLE.matcher(block.text());
+    assertThat(variable.find()).isTrue();
+    return PageJava.program(block, writing + ".on(" + variable.group(1) + ");", classes());
+  }
+
+  private Path classes() throws IOException {
+    return Files.createDirectories(directory.resolve("classes"));
+  }
+
   /** With an empty {@code /var/lib} of its own. */
-  private TinyProgram application(Block block, TinyHost host) throws IOException {
+  private TinyProgram application(Block block, String main, TinyHost host) throws IOException {
     Path home = Files.createDirectories(directory.resolve(host.address()));
     host.mount(Files.createDirectories(home.resolve("lib")), "/var/lib");
-    String main = Writing.class.getName();
     if (block.name().equals("yaml")) {
       Files.writeString(home.resolve("application.yml"), block.text());
-    } else {
-      Matcher variable = VARIABLE.matcher(block.text());
-      assertThat(variable.find()).isTrue();
-      main = PageJava.program(block, main + ".on(" + variable.group(1) + ");", home);
     }
     String classPath =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
@@ -172,7 +183,7 @@ class ExamplesIT {
             + " -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dha.log=INFO -cp "
             + classPath
             + File.pathSeparator
-            + home
+            + classes()
             + " "
             + main);
   }

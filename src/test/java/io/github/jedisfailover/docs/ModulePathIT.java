@@ -132,6 +132,8 @@ class ModulePathIT {
   private static String run(String tool, String... arguments)
       throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(arguments));
+    String forJvm = tool.equals("java") ? "" : "-J";
+    command.addAll(0, List.of(forJvm + "-XX:TieredStopAtLevel=1", forJvm + "-XX:+UseSerialGC"));
     command.add(0, Path.of(System.getProperty("java.home"), "bin", tool).toString());
     Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);

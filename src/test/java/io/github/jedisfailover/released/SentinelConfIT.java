@@ -67,7 +67,15 @@ class SentinelConfIT {
     String classes = System.getProperty("java.class.path");
     Path log = file.resolveSibling("output.txt");
     monitor =
-        new ProcessBuilder(java, "-Xmx128m", "-cp", classes, Main.class.getName(), file.toString())
+        new ProcessBuilder(
+                java,
+                "-Xmx128m",
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                classes,
+                Main.class.getName(),
+                file.toString())
             .redirectErrorStream(true)
             .redirectOutput(log.toFile())
             .start();

@@ -137,7 +137,8 @@ public record TlsAccess(Path certificate, Path key, Path trusted) implements Acc
     Path keytool = Path.of(System.getProperty("java.home"), "bin", "keytool");
     String made = "-genkeypair -keyalg EC -groupname secp256r1 -storetype PKCS12 " + validity;
     try {
-      ProcessBuilder builder = new ProcessBuilder(keytool.toString());
+      ProcessBuilder builder =
+          new ProcessBuilder(keytool.toString(), "-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC");
       builder.command().addAll(List.of(made.split(" ")));
       builder.command().addAll(List.of("-alias", alias, "-dname", "CN=" + alias + " of a test"));
       builder.command().addAll(List.of("-ext", "BC:critical=ca:true", "-ext", "SAN=" + hosts));

@@ -31,7 +31,9 @@ import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
 
 /** A client that is cut off with the old master has no lease any more when the next one leads. */
 class MasterLeaseIT {
@@ -210,11 +212,15 @@ class MasterLeaseIT {
         MasterLease lease = client.awaitLease();
         ExecutorService writers = Executors.newFixedThreadPool(4);
         AtomicBoolean over = new AtomicBoolean();
+        NodeAddress address = group.master().address();
         for (int i = 0; i < 4; i++) {
           writers.execute(
               () -> {
-                while (!over.get()) {
-                  group.master().command("INCR", "n");
+                try (Jedis master = new Jedis(address.host(), address.port(), 10_000)) {
+                  while (!over.get()) {
+                    master.incr("n");
+                    LockSupport.parkNanos(1_000_000);
+                  }
                 }
               });
         }

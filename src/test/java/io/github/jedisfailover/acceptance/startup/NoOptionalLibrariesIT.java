@@ -31,7 +31,13 @@ class NoOptionalLibrariesIT {
       RedisGroup group = servers.group(1);
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(List.of("-Xmx128m", "-cp", classPath(servers.scratch("bare"))));
+      command.addAll(
+          List.of(
+              "-Xmx128m",
+              "-XX:TieredStopAtLevel=1",
+              "-XX:+UseSerialGC",
+              "-cp",
+              classPath(servers.scratch("bare"))));
       command.add(BareProgram.class.getName());
       command.add(RedisServers.LOOPBACK + ":" + servers.ports().any(RedisServers.LOOPBACK));
       Arrays.stream(group.addresses()).map(Object::toString).forEach(command::add);

@@ -73,7 +73,9 @@ class OpenTelemetryAgentIT {
     try (RedisServers servers = RedisServers.open()) {
       List<String> command = new ArrayList<>();
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.addAll(List.of("-javaagent:" + AGENT, "-XX:TieredStopAtLevel=1", "-Xmx256m"));
+      command.addAll(
+          List.of(
+              "-javaagent:" + AGENT, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"));
       command.addAll(List.of("-Dotel.traces.exporter=console", "-Dotel.metrics.exporter=none"));
       command.add("-Dotel.logs.exporter=none");
       command.addAll(List.of(settings));

@@ -3,10 +3,12 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,9 +36,28 @@ public final class SampleBuild {
         : "";
   }
 
-  /** The executable jar of the sample. */
+  /**
+   * Returns the executable jar of the sample. It is built once in each run of Maven: tests in other
+   * JVMs wait for the first one, and none deletes a jar that another one runs.
+   */
   public static Path jar() throws IOException, InterruptedException {
     Path sample = TARGET.resolve("boot-sample");
+    Path built = sample.resolve("built-" + System.getProperty("build.started").replace(':', '-'));
+    try (FileChannel lock =
+        FileChannel.open(
+            TARGET.resolve("boot-sample.lock"),
+            StandardOpenOption.CREATE,
+            StandardOpenOption.WRITE)) {
+      lock.lock(); // Closing the channel releases it.
+      if (Files.notExists(built)) {
+        build(sample);
+        Files.createFile(built);
+      }
+    }
+    return sample.resolve("target").resolve("spring-boot-sample.jar");
+  }
+
+  private static void build(Path sample) throws IOException, InterruptedException {
     delete(sample);
     copy(sample);
     Path repository = TARGET.resolve("boot-sample-repository");
@@ -62,11 +83,12 @@ public final class SampleBuild {
       command.addAll(List.of("-s", settings.toString()));
     }
     run(command);
-    return sample.resolve("target").resolve("spring-boot-sample.jar");
   }
 
   private static void run(List<String> command) throws IOException, InterruptedException {
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder maven = new ProcessBuilder(command).redirectErrorStream(true);
+    maven.environment().putIfAbsent("MAVEN_OPTS", "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC");
+    Process process = maven.start();
     try {
       String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       assertThat(process.waitFor(5, TimeUnit.MINUTES)).isTrue();

@@ -41,7 +41,7 @@ final class SampleProcess implements AutoCloseable {
             places,
             Map.of(
                 "JDK_JAVA_OPTIONS",
-                "-Xmx256m -XX:TieredStopAtLevel=1",
+                "-Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC",
                 "SERVER_PORT",
                 "" + port,
                 "MANAGEMENT_ENDPOINTS_WEB_EXPOSURE_INCLUDE",
