@@ -49,42 +49,4 @@ public interface Surroundings {
       super(reason);
     }
   }
-
-  /** Believes everything and knows no name; for texts that are looked at away from their host. */
-  static Surroundings unchecked(String directory) {
-    return new Surroundings() {
-      private String now = directory;
-
-      @Override
-      public Optional<String> enter(String next) {
-        now = next.startsWith("/") ? next : now + "/" + next;
-        return Optional.empty();
-      }
-
-      @Override
-      public String directory() {
-        return now;
-      }
-
-      @Override
-      public boolean executable(String path) {
-        return true;
-      }
-
-      @Override
-      public Optional<String> openLog(String path) {
-        return Optional.empty();
-      }
-
-      @Override
-      public Optional<String> resolve(String host) {
-        return Optional.empty();
-      }
-
-      @Override
-      public List<String> include(String pattern) {
-        return List.of();
-      }
-    };
-  }
 }
