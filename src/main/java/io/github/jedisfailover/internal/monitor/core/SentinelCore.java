@@ -183,6 +183,9 @@ public final class SentinelCore implements MonitorCore {
     } else if (s.diskFails && s.now - s.storedAt >= Times.DISK_RETRY) {
       s.persist(); // behind everything that would be dropped with it
     }
+    if (s.actions.isEmpty()) {
+      return List.of();
+    }
     s.actions.removeIf(aliases::isAboutItself);
     // Clients of this JVM hear of a master whatever the disk says, and so before it says anything.
     s.actions.sort(Comparator.comparing(a -> !(a instanceof CoreAction.PublishTopology)));

@@ -80,7 +80,10 @@ final class SnapshotRule {
     if (g.promotionSeen()) {
       return MasterDownReason.ofReplaced(s, g);
     }
-    boolean usable = snapshot.master().filter(NodeView::reachable).isPresent();
+    boolean usable = false;
+    for (NodeView node : snapshot.nodes()) {
+      usable |= node.role() == NodeRole.MASTER && node.reachable();
+    }
     return usable || g.term().switchedAt == s.now
         ? g.term().replacedFor
         : MasterDownReason.of(s, g);
@@ -143,8 +146,12 @@ final class SnapshotRule {
 
   /** Whether clients are told to read from this replica. */
   static boolean serves(Group g, NodeAddress node) {
-    return g.published.snapshot().replicas().stream()
-        .anyMatch(view -> view.address().equals(node) && view.fitForReads());
+    for (NodeView view : g.published.snapshot().nodes()) {
+      if (view.role() == NodeRole.REPLICA && view.address().equals(node) && view.fitForReads()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean reachable(WatchedNode n) {

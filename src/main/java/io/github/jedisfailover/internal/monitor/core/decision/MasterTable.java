@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -157,8 +158,11 @@ public record MasterTable(
     }
     List<ReplicationStatus> promoted =
         members(m -> m.isMaster() && record.has(m.info().runId(), GroupRecord.Role.REPLICA));
+    if (promoted.size() != 1) {
+      return Optional.empty();
+    }
     boolean dataElsewhere = isGuarded() || members.stream().anyMatch(m -> !m.isBlank());
-    if (promoted.size() != 1 || promoted.get(0).isBlank() && dataElsewhere) {
+    if (promoted.get(0).isBlank() && dataElsewhere) {
       return Optional.empty();
     }
     boolean hasReplicas = !promoted.get(0).info().replicas().isEmpty();
@@ -352,14 +356,21 @@ public record MasterTable(
   }
 
   private List<ReplicationStatus> members(Predicate<ReplicationStatus> condition) {
-    return members.stream().filter(condition).toList();
+    List<ReplicationStatus> matching = new ArrayList<>(members.size());
+    for (ReplicationStatus member : members) {
+      if (condition.test(member)) {
+        matching.add(member);
+      }
+    }
+    return matching;
   }
 
   private static Decision decision(
       Row row, Optional<ReplicationStatus> node, List<ReplicationStatus> detach) {
-    return new Decision(
-        row,
-        node.map(ReplicationStatus::address),
-        detach.stream().filter(n -> !n.isMaster()).map(ReplicationStatus::address).toList());
+    List<NodeAddress> replicas =
+        detach.isEmpty()
+            ? List.of()
+            : detach.stream().filter(n -> !n.isMaster()).map(ReplicationStatus::address).toList();
+    return new Decision(row, node.map(ReplicationStatus::address), replicas);
   }
 }

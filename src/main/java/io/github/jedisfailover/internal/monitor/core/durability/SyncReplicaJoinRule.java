@@ -48,6 +48,9 @@ public final class SyncReplicaJoinRule {
 
   /** After each input: holds back orders that nobody has agreed to. */
   public void holdBack() {
+    if (s.actions.isEmpty() && agreed.isEmpty()) {
+      return;
+    }
     List<CoreAction> orders = new ArrayList<>(0);
     for (CoreAction action : s.actions) {
       Target.Redis target = targetOf(action);

@@ -32,10 +32,13 @@ public final class EpochRenewalRule {
   /** With each tick, while no failover is going on here. */
   public void look(Group g) {
     long since = g.attachments().refusedSince;
+    if (g.settings.copies() == 0 || since == Times.NEVER || g.failingOver()) {
+      return;
+    }
     boolean may = s.remembers && !s.diskFails && !s.tilt && election.mayStand();
     boolean well =
         !g.master().sDown() && !g.isHeld(s.departures) && g.masterLooksSane(s.now, s.periods);
-    if (g.settings.copies() == 0 || since == Times.NEVER || g.failingOver() || !may || !well) {
+    if (!may || !well) {
       return;
     }
     long turn = s.turn(g, s.rank(g)) * Times.SPLIT_RETRY;

@@ -100,8 +100,10 @@ public final class FailoverFlow {
           default -> false;
         };
     boolean planned = g.failover().isForced() || g.failover().isRenewing();
-    boolean same = !g.countsCopies() || isTheSameProcess(g); // or it is as good as dead
-    return s.departures.livingMaster() && early && !planned && !g.master().sDown() && same;
+    if (!s.departures.livingMaster() || !early || planned || g.master().sDown()) {
+      return false;
+    }
+    return !g.countsCopies() || isTheSameProcess(g); // or it is as good as dead
   }
 
   private void startIfNeeded(Group g) {

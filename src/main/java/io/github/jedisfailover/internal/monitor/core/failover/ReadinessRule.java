@@ -136,6 +136,20 @@ public final class ReadinessRule {
     voters.awaitedVoters(g).ifPresent(limits::add);
     noCandidate(g).ifPresent(obstacles::add);
     DurabilityReadiness.addTo(obstacles, limits, s, g);
+    if (!allExecuteAll(g)) {
+      addRejections(obstacles, limits, besides, g);
+    }
+    boolean blocked = g.master().sDown() && !obstacles.isEmpty();
+    if (blocked && obstacles.stream().noneMatch(o -> o.startsWith(CLIENTS_WAIT))) {
+      String problem = "master " + shown(g.master()) + " is down and cannot be replaced";
+      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it, or " + SETTLE);
+    }
+    return new Readiness(obstacles, limits, besides);
+  }
+
+  /** Adds a remark for each command that nodes reject, and one for nodes that reject writes. */
+  private void addRejections(
+      List<String> obstacles, List<String> limits, List<String> besides, Group g) {
     boolean anyObeys = g.replicas.values().stream().anyMatch(r -> r.member() && r.obeys());
     for (RequiredCommand need : RequiredCommand.values()) {
       List<String> kind = need.vital() && !anyObeys ? obstacles : need.besides() ? besides : limits;
@@ -154,12 +168,6 @@ public final class ReadinessRule {
           "Writes are rejected by %s, which cannot save (MISCONF). Free disk space there, then run BGSAVE"
               .formatted(String.join(", ", full)));
     }
-    boolean blocked = g.master().sDown() && !obstacles.isEmpty();
-    if (blocked && obstacles.stream().noneMatch(o -> o.startsWith(CLIENTS_WAIT))) {
-      String problem = "master " + shown(g.master()) + " is down and cannot be replaced";
-      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it, or " + SETTLE);
-    }
-    return new Readiness(obstacles, limits, besides);
   }
 
   /** A shortcut for the usual case. It builds no table and no text. */
@@ -179,6 +187,14 @@ public final class ReadinessRule {
       }
     }
     return healthy && candidate;
+  }
+
+  private static boolean allExecuteAll(Group g) {
+    boolean all = executesAll(g.master());
+    for (WatchedNode r : g.replicas.values()) {
+      all &= executesAll(r);
+    }
+    return all;
   }
 
   private static boolean executesAll(WatchedNode n) {
@@ -203,16 +219,17 @@ public final class ReadinessRule {
   }
 
   private Optional<String> leftOut(Group g, WatchedNode n) {
+    String why = ReplicaRule.whyLeftAlone(s, g, n);
+    if (why.isEmpty() && !isSecondMaster(g, n)) {
+      return Optional.empty();
+    }
     NodeAddress master = s.names.shown(g.currentMaster());
     String command =
         "its data may be deleted, run REPLICAOF %s %d on it"
             .formatted(master.host(), master.port());
-    String why = ReplicaRule.whyLeftAlone(s, g, n);
     String leftAlone = "Node " + shown(n) + " is not made a replica because ";
     if (!why.isEmpty()) {
       return Optional.of(leftAlone + why + ". If " + command);
-    } else if (!isSecondMaster(g, n)) {
-      return Optional.empty();
     }
     long answering = 1 + g.opinions.values().stream().filter(o -> !o.sDown).count();
     return Optional.of(
@@ -243,17 +260,16 @@ public final class ReadinessRule {
 
   /** With {@code copies}, {@link DurabilityReadiness} decides whether the replicas suffice. */
   private Optional<String> noCandidate(Group g) {
-    List<WatchedNode> members = g.replicas.values().stream().filter(WatchedNode::member).toList();
     MasterTable.Decision decision = g.term().decision();
     boolean decided =
         g.failover().promoted() != null
             || decision.node().isPresent()
             || decision.row() == MasterTable.Row.GUARDED;
-    boolean infoAwaited =
-        g.nodes().stream().anyMatch(n -> n.usable() && n.obeys() && !n.hasFreshInfo());
-    if (decided || infoAwaited && !g.master().sDown()) {
+    if (decided || !g.master().sDown() && isInfoAwaited(g)) {
       return Optional.empty();
-    } else if (members.isEmpty()) {
+    }
+    List<WatchedNode> members = g.replicas.values().stream().filter(WatchedNode::member).toList();
+    if (members.isEmpty()) {
       // A standalone monitor may watch a single server on purpose, as Sentinel may.
       return Optional.of("No replica may be promoted. Start a replica of " + shown(g.master()))
           .filter(any -> !s.discovers || g.master().sDown());
@@ -267,6 +283,15 @@ public final class ReadinessRule {
         : Optional.of(
             "No replica may be promoted. "
                 + members.stream().map(r -> obstacle(g, r)).collect(Collectors.joining(". ")));
+  }
+
+  private static boolean isInfoAwaited(Group g) {
+    for (WatchedNode n : g.nodes()) {
+      if (n.usable() && !n.hasFreshInfo() && n.obeys()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private String obstacle(Group g, WatchedNode r) {

@@ -56,7 +56,11 @@ public final class VoterWatch {
 
   /** For reports only: unlike {@link #voting}, it leaves out a disconnected monitor at once. */
   public int available(Group g) {
-    return 1 + g.opinions.size() - absent(g).size();
+    int available = s.remembers && !s.diskFails ? 1 : 0;
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
+      available += !e.getValue().sDown && e.getKey().link.up() && e.getValue().votes ? 1 : 0;
+    }
+    return available;
   }
 
   private List<String> absent(Group g) {
@@ -80,8 +84,11 @@ public final class VoterWatch {
 
   /** A remark if too few voters can vote. A monitor that discovers its peers may not know all. */
   public Optional<String> shortage(Group g) {
+    if (available(g) >= needed(g)) {
+      return Optional.empty();
+    }
     List<String> absent = absent(g).stream().sorted().toList();
-    return absent.isEmpty() || available(g) >= needed(g)
+    return absent.isEmpty()
         ? Optional.empty()
         : Optional.of(
             "%d of %d monitors of %s can vote: no failover possible, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"

@@ -83,8 +83,11 @@ public final class AddressAliasRule {
 
   /** An address that a node told: by a loopback address it means its own host, not ours. */
   public NodeAddress heard(WatchedNode from, NodeAddress told) {
-    boolean itsOwn = isLoopback(told.host()) && !isLoopback(from.address().host());
-    return s.departures.aliases() && itsOwn && !told.equals(CoreAction.Detach.NOBODY)
+    boolean itsOwn =
+        !told.equals(CoreAction.Detach.NOBODY)
+            && isLoopback(told.host())
+            && !isLoopback(from.address().host());
+    return s.departures.aliases() && itsOwn
         ? new NodeAddress(from.address().host(), told.port())
         : told;
   }

@@ -127,8 +127,11 @@ public final class MasterRule {
     GroupRecord record = recordForTable(g);
     List<ReplicationStatus> members = new ArrayList<>();
     // With copies, a replica that may have acknowledged writes counts after SENTINEL RESET too.
-    boolean forgotten =
-        g.attachments().nodes.stream().map(g::node).anyMatch(n -> n == null || !n.member());
+    boolean forgotten = false;
+    for (NodeAddress address : g.attachments().nodes) {
+      WatchedNode n = g.node(address);
+      forgotten |= n == null || !n.member();
+    }
     MasterTable.Absent absent =
         forgotten ? MasterTable.Absent.UNREACHABLE : MasterTable.Absent.NONE;
     for (WatchedNode r : g.replicas.values()) {
@@ -181,20 +184,23 @@ public final class MasterRule {
     WatchedNode m = g.master();
     MasterTerm term = g.term();
     boolean elected = g.failingOver() && g.failover().phase() != Group.Phase.WAIT_START;
-    boolean seedsAnswer =
-        g.seeds.addresses().stream()
-            .map(a -> g.node(g.known(s.names, a)))
-            .allMatch(n -> n != null && n.hasFreshInfo());
+
     return new MasterTable.Reachability(
         m.hasFreshInfo() && !term.hasExited(),
         term.isDown() || g.hasForeignMaster(),
         term.hasExited(),
-        !g.seeds.isFormer(m.address()) || !seedsAnswer,
+        !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
         term.goneSince() == NEVER ? 0 : s.now - term.goneSince(),
         s.now - term.changedAt(),
         term.settledOffset());
+  }
+
+  private boolean allSeedsAnswer(Group g) {
+    return g.seeds.addresses().stream()
+        .map(a -> g.node(g.known(s.names, a)))
+        .allMatch(n -> n != null && n.hasFreshInfo());
   }
 
   /**

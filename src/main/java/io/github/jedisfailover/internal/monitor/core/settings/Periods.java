@@ -16,7 +16,8 @@ public final class Periods {
 
   /** Milliseconds. */
   public long get(Period period) {
-    return changed.getOrDefault(period, period.defaultMillis());
+    Long millis = changed.get(period);
+    return millis == null ? period.defaultMillis() : millis;
   }
 
   /**

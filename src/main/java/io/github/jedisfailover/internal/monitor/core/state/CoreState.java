@@ -158,7 +158,11 @@ public final class CoreState {
 
   /** How many groups share the link to a peer. */
   public long sharing(PeerNode peer) {
-    return groups.values().stream().filter(g -> g.opinions.containsKey(peer)).count();
+    long sharing = 0;
+    for (Group g : groups.values()) {
+      sharing += g.opinions.containsKey(peer) ? 1 : 0;
+    }
+    return sharing;
   }
 
   public void act(CoreAction action) {

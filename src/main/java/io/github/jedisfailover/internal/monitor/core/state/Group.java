@@ -165,10 +165,10 @@ public final class Group {
     if (copies == 0) {
       return false;
     }
-    long others =
-        opinions.values().stream()
-            .filter(o -> o.copies != null && o.copies.copies() != copies)
-            .count();
+    int others = 0;
+    for (PeerNode.Opinion o : opinions.values()) {
+      others += o.copies != null && o.copies.copies() != copies ? 1 : 0;
+    }
     return others <= opinions.size() / 2;
   }
 
@@ -204,7 +204,9 @@ public final class Group {
   public List<WatchedNode> nodes() {
     List<WatchedNode> all = new ArrayList<>(replicas.size() + 1);
     all.add(master);
-    all.addAll(replicas.values());
+    for (WatchedNode r : replicas.values()) {
+      all.add(r); // addAll would copy them to an array first.
+    }
     return all;
   }
 

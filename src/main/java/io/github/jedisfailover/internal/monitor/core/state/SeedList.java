@@ -69,6 +69,10 @@ public final class SeedList {
     return moved;
   }
 
+  public boolean hasFormer() {
+    return !former.isEmpty();
+  }
+
   /** Whether the address has left the list, so that another server may have taken it. */
   public boolean isFormer(NodeAddress address) {
     return former.contains(address);

@@ -53,6 +53,9 @@ public final class SeedRule {
       g.seeds.retire(g.master().address());
       g.seeds.addresses().forEach(a -> s.watch(g, g.known(s.names, a)).joinOnFirstInfo());
     }
+    if (!g.seeds.hasFormer()) {
+      return;
+    }
     for (WatchedNode n : List.copyOf(g.replicas.values())) {
       if (g.seeds.isFormer(n.address()) && (n.sDown() || g.isOutsideSeeds(n))) {
         g.forget(List.of(n.address()));
