@@ -8,34 +8,35 @@ import java.io.IOException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a monitor is part of: an application, or a process of its own. Called on the core's thread,
- * so it never waits for others.
+ * Connects a monitor to its environment, which is an application or a standalone process. Its
+ * methods run on the core's thread, so they must not wait for other threads.
  */
 @NullMarked
 public interface MonitorHost {
-  /** This monitor's identity. */
+  /** Returns this monitor's ID. */
   String myId();
 
-  /** How connections to this far end log in, and what it calls the commands. */
+  /** Returns the credentials and the renamed commands for connections to this target. */
   LinkAccess access(Target target);
 
-  /** The silence after which this far end counts as down. */
+  /** Returns how long this target may fail to respond before it counts as down. */
   long downAfterMillis(Target target);
 
   /** Returns when the state is on disk. */
   void store(PersistentState state) throws IOException;
 
-  /** Tells people, in Sentinel's words. */
+  /** Logs a Sentinel event. */
   void report(CoreAction.Report report);
 
-  /** Tells people. */
+  /** Logs a message for the operator. */
   void note(CoreAction.Note note);
 
-  /** Tells the clients in this JVM, if there are any. */
+  /** Notifies the clients in this JVM, if there are any. */
   void publish(CoreAction.PublishTopology topology);
 
   /**
-   * What only a process can do: scripts, names of hosts, settings changed by an operator, crash.
+   * Executes an action that depends on the environment: running a script, resolving a host name,
+   * applying changed settings, or simulating a crash.
    */
   void carryOut(CoreAction action);
 }

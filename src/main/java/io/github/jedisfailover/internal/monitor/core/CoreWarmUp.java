@@ -17,29 +17,31 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A failover that happens nowhere: three monitors and three nodes, all made up, and a master that
- * ends. A JVM is slow with code that it has never run, and the first real failover would be such a
- * moment. Nothing leaves this class, and time passes in its script only.
+ * Warms up the JVM by simulating a failover with three monitors and three nodes in memory.
+ * Otherwise the first real failover would be slow, because its code has never run. The simulation
+ * performs no I/O and uses its own clock.
  */
 @NullMarked
 public final class CoreWarmUp {
   private static final String GROUP = "rehearsal";
   private static final List<NodeAddress> VOTERS = addresses(26_379);
   private static final List<NodeAddress> NODES = addresses(6_379);
-  private static final long ACQUAINTANCE = 1_000;
-  private static final long LONGEST = 1_000;
+  private static final long SETTLE_MILLIS = 1_000;
+  private static final long FAILOVER_LIMIT_MILLIS = 1_000;
 
   private final Map<NodeAddress, SentinelCore> cores = new LinkedHashMap<>();
   private final Queue<Runnable> messages = new ArrayDeque<>();
-  private final Map<Long, Consumer<CoreAction.AnswerPeer>> questions = new HashMap<>();
+  private final Map<Long, Consumer<CoreAction.AnswerPeer>> voteRequests = new HashMap<>();
   private NodeAddress master = NODES.get(0);
-  private NodeAddress dead;
+  private @Nullable NodeAddress crashed;
   private long tickets;
   private long now;
 
@@ -57,10 +59,10 @@ public final class CoreWarmUp {
   }
 
   /**
-   * Plays it once.
+   * Runs the simulation once.
    *
-   * @param copies as in the groups that are to be served
-   * @return whether another node leads in the end, and all know it
+   * @param copies the setting of the groups that will be monitored
+   * @return whether all monitors agree on a new master at the end
    */
   public static boolean play(int copies) {
     return new CoreWarmUp().succeeds(copies);
@@ -69,83 +71,88 @@ public final class CoreWarmUp {
   private boolean succeeds(int copies) {
     NodeAddress first = master;
     MasterSettings settings = new MasterSettings(GROUP, 2).with(MasterOption.COPIES, copies);
-    tellAll(new CoreInput.Watch(settings, first, NODES));
-    pass(ACQUAINTANCE);
-    dead = first;
+    sendToAll(new CoreInput.Watch(settings, first, NODES));
+    pass(SETTLE_MILLIS);
+    crashed = first;
     Target.Redis target = new Target.Redis(GROUP, first);
     for (Sign sign : List.of(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED)) {
-      tellAll(new LinkDown(target, "", sign));
+      sendToAll(new LinkDown(target, "", sign));
     }
-    for (long end = now + LONGEST; now < end && master.equals(first); ) {
+    for (long end = now + FAILOVER_LIMIT_MILLIS; now < end && master.equals(first); ) {
       pass(SentinelCore.TICK_MILLIS);
     }
-    pass(ACQUAINTANCE);
+    pass(SETTLE_MILLIS);
     return !master.equals(first)
         && cores.values().stream()
             .allMatch(c -> c.view(now).master(GROUP).orElseThrow().current().equals(master));
   }
 
-  private void tellAll(CoreInput input) {
-    VOTERS.forEach(v -> tell(v, input));
+  private SentinelCore core(NodeAddress voter) {
+    return Objects.requireNonNull(cores.get(voter));
   }
 
-  private void tell(NodeAddress voter, CoreInput input) {
-    messages.add(() -> cores.get(voter).step(input, now).forEach(a -> obey(voter, a)));
+  private void sendToAll(CoreInput input) {
+    VOTERS.forEach(v -> send(v, input));
+  }
+
+  private void send(NodeAddress voter, CoreInput input) {
+    messages.add(() -> core(voter).step(input, now).forEach(a -> execute(voter, a)));
   }
 
   private void pass(long millis) {
     for (long end = now + millis; now < end; now += SentinelCore.TICK_MILLIS) {
-      tellAll(new CoreInput.Tick());
+      sendToAll(new CoreInput.Tick());
       while (!messages.isEmpty()) {
         messages.remove().run();
       }
     }
   }
 
-  private void obey(NodeAddress voter, CoreAction action) {
-    if (action instanceof CoreAction.OpenLink order) {
-      tell(voter, new CoreInput.LinkUp(order.target()));
-    } else if (action instanceof CoreAction.Ping order && isThere(order.target())) {
-      tell(voter, new CoreInput.PingSent(order.target()));
-      tell(voter, new CoreInput.Pong(order.target(), "PONG"));
-    } else if (action instanceof CoreAction.AskInfo order && isThere(order.target())) {
-      Target.Redis node = (Target.Redis) order.target();
-      tell(voter, new CoreInput.InfoRead(node, info(node, master), order.number()));
-    } else if (action instanceof CoreAction.SayHello order && isThere(order.target())) {
-      tell(voter, new CoreInput.HelloSaid(order.target()));
-      if (order.target() instanceof Target.Peer peer) {
-        tell(peer.address(), new CoreInput.HelloHeard(order.hello(), true));
+  private void execute(NodeAddress voter, CoreAction action) {
+    if (action instanceof CoreAction.OpenLink command) {
+      send(voter, new CoreInput.LinkUp(command.target()));
+    } else if (action instanceof CoreAction.Ping command && isAlive(command.target())) {
+      send(voter, new CoreInput.PingSent(command.target()));
+      send(voter, new CoreInput.Pong(command.target(), "PONG"));
+    } else if (action instanceof CoreAction.AskInfo command && isAlive(command.target())) {
+      Target.Redis node = (Target.Redis) command.target();
+      send(voter, new CoreInput.InfoRead(node, info(node, master), command.number()));
+    } else if (action instanceof CoreAction.SayHello command && isAlive(command.target())) {
+      send(voter, new CoreInput.HelloSaid(command.target()));
+      if (command.target() instanceof Target.Peer peer) {
+        send(peer.address(), new CoreInput.HelloHeard(command.hello(), true));
       }
-    } else if (action instanceof CoreAction.MakeMaster order) {
-      master = order.target().address();
-      tell(voter, new CoreInput.InfoRead(order.target(), info(order.target(), master)));
-    } else if (action instanceof CoreAction.MakeReplicaOf order) {
-      tell(voter, new CoreInput.InfoRead(order.target(), info(order.target(), master)));
-    } else if (action instanceof CoreAction.Detach order && isThere(order.target())) {
-      InfoReport alone = info(order.target(), CoreAction.Detach.NOBODY);
-      tell(voter, new CoreInput.Detached(order.target(), alone));
-      tell(voter, new CoreInput.InfoRead(order.target(), alone));
+    } else if (action instanceof CoreAction.MakeMaster command) {
+      master = command.target().address();
+      send(voter, new CoreInput.InfoRead(command.target(), info(command.target(), master)));
+    } else if (action instanceof CoreAction.MakeReplicaOf command) {
+      send(voter, new CoreInput.InfoRead(command.target(), info(command.target(), master)));
+    } else if (action instanceof CoreAction.Detach command && isAlive(command.target())) {
+      InfoReport detached = info(command.target(), CoreAction.Detach.NOBODY);
+      send(voter, new CoreInput.Detached(command.target(), detached));
+      send(voter, new CoreInput.InfoRead(command.target(), detached));
     } else {
-      converse(voter, action);
+      executeBetweenMonitors(voter, action);
     }
   }
 
-  private boolean isThere(Target target) {
-    return !target.address().equals(dead);
+  private boolean isAlive(Target target) {
+    return !target.address().equals(crashed);
   }
 
-  /** All have the same, whoever leads. */
-  private InfoReport info(Target.Redis node, NodeAddress copied) {
-    boolean leads = node.address().equals(copied);
-    boolean fed = dead == null && copied.equals(master);
+  /** All nodes report the same data, whichever of them is the master. */
+  private InfoReport info(Target.Redis node, NodeAddress upstream) {
+    boolean isMaster = node.address().equals(upstream);
+    boolean linkUp = crashed == null && upstream.equals(master);
     InfoReport.Data data =
-        new InfoReport.Data(GROUP, 1, false, 1, "", 0, new InfoReport.Startup(false, 1, LONGEST));
+        new InfoReport.Data(
+            GROUP, 1, false, 1, "", 0, new InfoReport.Startup(false, 1, FAILOVER_LIMIT_MILLIS));
     return new InfoReport(
         node.address().host(),
-        leads,
-        leads ? NODES.stream().filter(n -> !n.equals(copied)).toList() : List.of(),
-        leads ? null : copied,
-        !leads && fed,
+        isMaster,
+        isMaster ? NODES.stream().filter(n -> !n.equals(upstream)).toList() : List.of(),
+        isMaster ? null : upstream,
+        !isMaster && linkUp,
         false,
         0,
         100,
@@ -156,31 +163,30 @@ public final class CoreWarmUp {
         data);
   }
 
-  private void converse(NodeAddress voter, CoreAction action) {
+  private void executeBetweenMonitors(NodeAddress voter, CoreAction action) {
     if (action instanceof CoreAction.AskPeer ask) {
       long ticket = tickets++;
-      questions.put(
+      voteRequests.put(
           ticket,
           a ->
-              tell(
+              send(
                   voter,
                   new CoreInput.PeerAnswered(
                       ask.peer(), GROUP, a.down(), a.leader(), a.leaderEpoch())));
-      tell(
+      send(
           ask.peer().address(),
           new CoreInput.PeerAsked(ticket, ask.master(), ask.epoch(), ask.candidate()));
     } else if (action instanceof CoreAction.AnswerPeer answer) {
-      questions.remove(answer.ticket()).accept(answer);
+      Objects.requireNonNull(voteRequests.remove(answer.ticket())).accept(answer);
     } else if (action instanceof CoreAction.AskCopies ask) {
-      cores
-          .get(ask.peer().address())
+      core(ask.peer().address())
           .view(now)
           .master(GROUP)
-          .ifPresent(g -> tell(voter, new CoreInput.CopiesTold(ask.peer(), GROUP, g.copies())));
+          .ifPresent(g -> send(voter, new CoreInput.CopiesTold(ask.peer(), GROUP, g.copies())));
     } else if (action instanceof CoreAction.AskAttach ask) {
-      tell(voter, new CoreInput.AttachAnswered(ask.peer(), GROUP, ask.epoch(), ask.node(), true));
+      send(voter, new CoreInput.AttachAnswered(ask.peer(), GROUP, ask.epoch(), ask.node(), true));
     } else if (action instanceof CoreAction.AskDoubts ask) {
-      tell(voter, new CoreInput.DoubtsTold(ask.peer(), GROUP, RecordReply.NONE));
+      send(voter, new CoreInput.DoubtsTold(ask.peer(), GROUP, RecordReply.NONE));
     }
   }
 }

@@ -186,7 +186,7 @@ public final class SentinelCore implements MonitorCore {
     if (s.actions.isEmpty()) {
       return List.of();
     }
-    s.actions.removeIf(aliases::isAboutItself);
+    s.actions.removeIf(aliases::replicatesFromItself);
     // Clients of this JVM hear of a master whatever the disk says, and so before it says anything.
     s.actions.sort(Comparator.comparing(a -> !(a instanceof CoreAction.PublishTopology)));
     List<CoreAction> actions = List.copyOf(s.actions);
@@ -250,17 +250,17 @@ public final class SentinelCore implements MonitorCore {
     } else if (input instanceof CoreInput.MembersTold in) {
       members.told(g, in);
     } else if (input instanceof CoreInput.DoubtsTold in) {
-      records.told(g, in);
+      records.onReply(g, in);
     } else if (input instanceof CoreInput.CopiesTold in) {
-      witnesses.told(g, in);
+      witnesses.onReply(g, in);
     } else if (input instanceof CoreInput.AttachAnswered in) {
-      attaching.told(g, in);
+      attaching.onReply(g, in);
     } else if (input instanceof CoreInput.Detached in) {
       witnesses.detached(g, in);
     } else if (input instanceof CoreInput.WritesPaused in) {
       handovers.paused(g, in);
     } else if (input instanceof CoreInput.OrdersTried in) {
-      readiness.told(g, in);
+      readiness.onReply(g, in);
     } else if (input instanceof CoreInput.Hint in) {
       links.hint(g, in);
     }
@@ -270,13 +270,13 @@ public final class SentinelCore implements MonitorCore {
   private void advance(Group g) {
     boolean wasFailed = g.term().hasFailed();
     if (!s.tilt) {
-      evidence.look(g);
+      evidence.afterInput(g);
       if (g.term().isSilent() && g.master().link.answers()) {
         judge(g);
       }
     }
     masters.review(g);
-    confirmations.look(g);
+    confirmations.afterInput(g);
     if (!s.tilt) {
       if (g.term().hasFailed() != wasFailed) {
         judge(g);
@@ -320,18 +320,18 @@ public final class SentinelCore implements MonitorCore {
     infos.askIfDue(g);
     members.askIfDue(g);
     records.askIfDue(g);
-    readiness.look(g);
+    readiness.onTick(g);
     witnesses.askIfDue(g);
-    attaching.look(g);
-    renewals.look(g);
-    preferences.look(g);
+    attaching.onTick(g);
+    renewals.onTick(g);
+    preferences.onTick(g);
     handovers.dismissIfDue(g);
-    seeds.look(g);
+    seeds.onTick(g);
     links.pingNodes(g);
     if (!s.tilt) {
       links.cutHalfOpen(g);
       detection.checkPeers(g);
-      watch.look(g);
+      watch.onTick(g);
       judge(g);
     }
   }

@@ -75,7 +75,7 @@ final class ViewMaker {
     int copies = g.settings.copies();
     return copies == 0
         ? SyncReplicaReport.NONE
-        : new SyncReplicaReport(copies, a.epoch, a.history, a.nodes, a.level);
+        : new SyncReplicaReport(copies, a.epoch, a.replicationId, a.nodes, a.caughtUp);
   }
 
   private CoreView.Replica replica(Group g, WatchedNode r) {

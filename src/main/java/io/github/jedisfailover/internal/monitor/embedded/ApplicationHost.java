@@ -37,6 +37,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,8 +45,8 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The application as the host of its monitor: its address, state directory, groups and listeners.
- * Opened in one go and closed in one go, by one thread each.
+ * Hosts a monitor inside an application, and owns its address, state directory, groups and
+ * listeners. One thread opens all of them, and one thread closes all of them.
  */
 @NullMarked
 final class ApplicationHost implements MonitorHost, AutoCloseable {
@@ -79,7 +80,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     this.groups = groups;
     this.store = store;
     this.disk = disk;
-    // Not stored before the core says so: a file that exists is taken for the memory of all votes.
+    // Only the core triggers a save, because an existing file is assumed to hold all earlier votes.
     stored = loaded.orElseGet(FirstState::make);
     threads = new DaemonThreads(setup.owner());
     reports = new EventReports(setup.owner(), setup.events(), setup.clock());
@@ -92,8 +93,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   }
 
   /**
-   * Takes the address and the state of its voter, or of the first one at this host that nobody else
-   * runs; starts no thread yet. Leaves nothing open if it fails.
+   * Binds the address and locks the state of the configured monitor, or of the first monitor of
+   * this host that is not in use. It starts no thread, and leaves nothing open if it fails.
    *
    * @throws IllegalStateException if the address or the state directory cannot be used
    */
@@ -119,7 +120,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
         taken);
   }
 
-  /** Taking is one step of the system, so of two JVMs that start together one goes on. */
+  /** Binding and locking are atomic, so exactly one of two JVMs that start together succeeds. */
   private static boolean isTaken(IllegalStateException e) {
     return e.getCause() instanceof BindException
         || e.getCause() instanceof OverlappingFileLockException;
@@ -132,7 +133,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     ListenerSockets bound =
         ListenerSockets.bind(voter.listenOn(setup.config(), HostNames.SYSTEM), me.port(), listener);
     VoteStore store = null;
-    ApplicationHost made = null;
+    ApplicationHost host = null;
     try {
       store =
           voter
@@ -143,10 +144,10 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
       ListenerFacts facts = ListenerFacts.ofApplication(disk::trouble);
       ListenerSetup port =
           new ListenerSetup(me, listener, bound, access, facts, KEEP_ALIVE_SECONDS);
-      made = new ApplicationHost(setup, voter, groups, port, store, disk, store.load());
-      return made;
+      host = new ApplicationHost(setup, voter, groups, port, store, disk, store.load());
+      return host;
     } finally {
-      if (made == null) {
+      if (host == null) {
         bound.close();
         if (store != null) {
           store.close();
@@ -165,7 +166,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     threads.startLasting("names", seeds);
   }
 
-  /** Where this voter listens. */
+  /** The address at which this monitor listens. */
   NodeAddress me() {
     return voter.address();
   }
@@ -175,12 +176,12 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     return stored.myId();
   }
 
-  /** Empty before the first turn of the loop. */
+  /** The core's latest view; empty before the first iteration of its loop. */
   Optional<CoreView> glimpse() {
     return monitor.glimpse();
   }
 
-  /** Why it could not store a vote; empty if it could. */
+  /** Why the monitor cannot store a vote; empty if it can. */
   Optional<String> diskTrouble() {
     return disk.trouble();
   }
@@ -193,7 +194,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     monitor.core().feed(input);
   }
 
-  /** Returns why the order was not carried out; empty if it was. */
+  /** Executes an operator's command. Returns the error, or empty if the command succeeded. */
   Optional<String> order(Order order, Duration limit) {
     try {
       OrderResult result = monitor.core().order(order, limit);
@@ -208,10 +209,12 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     }
   }
 
-  /** The master is known from the last run, or searched among the seeds. */
+  /**
+   * Starts monitoring a group. Its master comes from the saved state, or from a scan of the seeds.
+   */
   void watch(FailoverConfig group, MonitorConfig settings) {
     String name = group.masterName();
-    MasterSettings asSentinel =
+    MasterSettings masterSettings =
         new MasterSettings(
                 name,
                 settings.quorum(),
@@ -228,8 +231,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     SeedNames names = new SeedNames(group);
     SeedScan.Found found =
         (master, addresses, certain) -> {
-          seeds.tellNames(names);
-          feed(new CoreInput.Watch(asSentinel, master, addresses, certain, names.resolved()));
+          seeds.reportResolved(names);
+          feed(new CoreInput.Watch(masterSettings, master, addresses, certain, names.resolved()));
           seeds.add(name, names);
         };
     groups.named(name, names);
@@ -249,7 +252,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     return target instanceof Target.Redis node
         ? LinkAccess.ofApplication(
             groups.clientConfig(node.master()),
-            (command, any) -> masters.get(node.master()).commandName(command))
+            (command, any) ->
+                Objects.requireNonNull(masters.get(node.master())).commandName(command))
         : LinkAccess.ofApplication(VoterLogin.of(setup.config()).build());
   }
 
@@ -278,7 +282,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     groups.publish(topology);
   }
 
-  /** An application runs no scripts and is not ended. */
+  /** An embedded monitor runs no scripts and never ends the process. */
   @Override
   public void carryOut(CoreAction action) {
     if (action instanceof CoreAction.UseSettings use) {
@@ -299,7 +303,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     }
   }
 
-  /** The state directory last: until its thread has ended the core may still store. */
+  /** Closes the store last, because the core may save its state until its thread has ended. */
   @Override
   public void close() {
     monitor.close();

@@ -7,10 +7,11 @@ import io.github.jedisfailover.internal.monitor.store.VoteStore;
 import java.io.IOException;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Whether the state can be stored. It may not change for weeks, and a disk that has become full
- * must not be noticed only when votes are needed: a thread tries now and then. Thread-safe.
+ * Checks with periodic test writes whether the monitor's state can be stored. The state may not
+ * change for weeks, and a full disk must be noticed before a vote is needed. Thread-safe.
  */
 @NullMarked
 final class DiskWatch {
@@ -19,8 +20,8 @@ final class DiskWatch {
 
   private final String owner;
   private final VoteStore store;
-  private volatile String refusedState; // null if the last one was stored
-  private volatile String refusedTrial; // null if the last one succeeded
+  private volatile @Nullable String saveFailure; // null if the last save succeeded
+  private volatile @Nullable String testWriteFailure; // null if the last test succeeded
 
   DiskWatch(String owner, VoteStore store) {
     this.owner = owner;
@@ -28,25 +29,25 @@ final class DiskWatch {
   }
 
   void start(DaemonThreads threads) {
-    threads.startLasting("disk", this::tryNowAndThen);
+    threads.startLasting("disk", this::testPeriodically);
   }
 
-  private void tryNowAndThen() {
+  private void testPeriodically() {
     do {
       String failure = null;
       try {
         store.tryOut();
       } catch (IOException e) {
         failure = e.getMessage();
-        if (refusedTrial == null && !Thread.currentThread().isInterrupted()) {
+        if (testWriteFailure == null && !Thread.currentThread().isInterrupted()) {
           log.warn(
               "[{}] The monitor cannot vote, because a test write failed: {}. Check disk"
                   + " space and permissions",
               owner,
-              failure);
+              String.valueOf(failure));
         }
       }
-      refusedTrial = failure;
+      testWriteFailure = failure;
     } while (DaemonThreads.pause(PERIOD_MILLIS));
   }
 
@@ -54,16 +55,16 @@ final class DiskWatch {
   void save(PersistentState state) throws IOException {
     try {
       store.save(state);
-      refusedState = null;
+      saveFailure = null;
     } catch (IOException e) {
-      refusedState = e.getMessage();
+      saveFailure = e.getMessage();
       throw e;
     }
   }
 
-  /** What is wrong, for people; empty if nothing is. */
+  /** Describes the current failure for the operator; empty if there is none. */
   Optional<String> trouble() {
-    String state = refusedState;
-    return Optional.ofNullable(state == null ? refusedTrial : state);
+    String state = saveFailure;
+    return Optional.ofNullable(state == null ? testWriteFailure : state);
   }
 }

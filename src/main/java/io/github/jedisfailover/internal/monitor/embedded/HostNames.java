@@ -8,7 +8,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** What this host calls itself and others; a seam for tests. */
+/** Resolves host names and lists the addresses of this host. Tests replace it. */
 @NullMarked
 interface HostNames {
   HostNames SYSTEM =
@@ -34,18 +34,18 @@ interface HostNames {
         }
       };
 
-  /** The addresses of all its interfaces. */
+  /** Returns the addresses of all network interfaces. */
   List<InetAddress> own();
 
-  /** Empty if nobody knows the name. */
+  /** Returns the addresses of a host; empty if its name does not resolve. */
   List<InetAddress> lookUp(String host);
 
-  /** Whether this host itself is behind the address. */
+  /** Whether the address belongs to this host. */
   default boolean isOwn(InetAddress address) {
     return address.isLoopbackAddress() || own().contains(address);
   }
 
-  /** Whether the name leads to this host alone, wherever it is asked: false if it is unknown. */
+  /** Whether the name resolves only to loopback addresses; {@code false} if it does not resolve. */
   default boolean isLoopback(String host) {
     List<InetAddress> found = lookUp(host);
     return !found.isEmpty() && found.stream().allMatch(InetAddress::isLoopbackAddress);

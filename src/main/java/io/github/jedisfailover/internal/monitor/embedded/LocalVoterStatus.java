@@ -12,9 +12,9 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Where a voter in this JVM stands on a group, by its core's own word of this moment.
+ * The current view that a monitor in this JVM has of a group, read directly from its core.
  *
- * @param votedEpoch of its last vote there; 0 if it knows of none
+ * @param votedEpoch the epoch of its last vote in that group; 0 if it knows of none
  */
 @NullMarked
 public record LocalVoterStatus(CoreView.Master group, long votedEpoch) {

@@ -18,11 +18,11 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 final class OtherVoters implements AutoCloseable {
   private final List<NodeAddress> voters;
-  private final BriefTalks talks;
+  private final BriefTalks connections;
 
   OtherVoters(MonitorConfig config, NodeAddress me, String myId) {
     this.voters = config.voters().stream().filter(voter -> !voter.equals(me)).toList();
-    this.talks = new BriefTalks(SeedScan.connection(VoterLogin.of(config).build(), myId));
+    this.connections = new BriefTalks(SeedScan.connection(VoterLogin.of(config).build(), myId));
   }
 
   /** The master that the voters agree on, or else the given decision. */
@@ -33,7 +33,7 @@ final class OtherVoters implements AutoCloseable {
 
   private Optional<NodeAddress> ask(NodeAddress voter, String masterName) {
     try {
-      return talks.ask(voter, connection -> master(connection, masterName));
+      return connections.ask(voter, connection -> master(connection, masterName));
     } catch (JedisException e) {
       return Optional.empty(); // The scan asks again, and logs that it has found no master.
     }
@@ -48,6 +48,6 @@ final class OtherVoters implements AutoCloseable {
 
   @Override
   public void close() {
-    talks.close();
+    connections.close();
   }
 }

@@ -14,18 +14,19 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * A voter that this JVM may run.
+ * Identifies a configured monitor that this JVM may run.
  *
- * @param address as the list of voters has it
- * @param stateDirectory of this voter alone; empty: it remembers nothing
+ * @param address its address as written in the list of monitors
+ * @param stateDirectory the directory of this monitor alone; empty if it saves no state
  */
 @NullMarked
 record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
   private static final Log log = Log.of(OwnVoter.class);
-  private static final List<String> EVERYWHERE = List.of("0.0.0.0"); // IPv6 too, in Java
+  private static final List<String> ALL_INTERFACES = List.of("0.0.0.0"); // IPv6 too, in Java
 
   /**
-   * The configured one, or those at this host, in the order of the list.
+   * Returns the monitor that {@code listen} names or, with {@code auto}, the monitors of this host
+   * in the order of the list.
    *
    * @throws IllegalArgumentException if there is none
    */
@@ -35,13 +36,15 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
     }
     Map<NodeAddress, List<InetAddress>> found = new LinkedHashMap<>();
     config.voters().forEach(v -> found.put(v, names.lookUp(v.host())));
-    List<NodeAddress> here =
-        config.voters().stream().filter(v -> found.get(v).stream().anyMatch(names::isOwn)).toList();
-    if (here.isEmpty()) {
-      throw new IllegalArgumentException(noneHere(found, names));
+    List<NodeAddress> local =
+        config.voters().stream()
+            .filter(v -> found.getOrDefault(v, List.of()).stream().anyMatch(names::isOwn))
+            .toList();
+    if (local.isEmpty()) {
+      throw new IllegalArgumentException(noLocalMonitorMessage(found, names));
     }
-    return here.stream()
-        .map(v -> new OwnVoter(v, config.stateDirectory().map(d -> own(d, v, here.size()))))
+    return local.stream()
+        .map(v -> new OwnVoter(v, config.stateDirectory().map(d -> own(d, v, local.size()))))
         .toList();
   }
 
@@ -54,17 +57,20 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
                     "listen must be set to auto or to one of the monitors " + config.voters()));
   }
 
-  /** Several voters of one host have one configuration, but never one memory. */
+  /**
+   * Several monitors of one host share their configuration, but each needs its own state directory.
+   */
   private static Path own(Path directory, NodeAddress voter, int voters) {
     return voters == 1
         ? directory
         : directory.resolve(voter.host().replace(':', '_') + "-" + voter.port());
   }
 
-  private static String noneHere(Map<NodeAddress, List<InetAddress>> found, HostNames names) {
+  private static String noLocalMonitorMessage(
+      Map<NodeAddress, List<InetAddress>> found, HostNames names) {
     String voters =
         found.entrySet().stream()
-            .map(e -> e.getKey() + seen(e.getKey(), e.getValue()))
+            .map(e -> e.getKey() + describeResolved(e.getKey(), e.getValue()))
             .collect(Collectors.joining(", "));
     String own =
         names.own().stream()
@@ -82,7 +88,7 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
         + " 'stateDirectory'.";
   }
 
-  private static String seen(NodeAddress voter, List<InetAddress> addresses) {
+  private static String describeResolved(NodeAddress voter, List<InetAddress> addresses) {
     if (IpText.isIp(voter.host())) {
       return "";
     }
@@ -94,8 +100,8 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
   }
 
   /**
-   * The hosts to listen on. Debian and others give a host's own name the address 127.0.1.1 in
-   * {@code /etc/hosts}: there no other voter could ever connect.
+   * Returns the hosts to bind. Debian and other systems map a host's own name to 127.0.1.1 in
+   * {@code /etc/hosts}, where no other monitor could connect.
    */
   List<String> listenOn(MonitorConfig config, HostNames names) {
     if (!config.listener().bind().isEmpty()) {
@@ -115,6 +121,6 @@ record OwnVoter(NodeAddress address, Optional<Path> stateDirectory) {
             + " address that other monitors cannot reach. Set 'listener.bind' to choose an"
             + " interface",
         host);
-    return EVERYWHERE;
+    return ALL_INTERFACES;
   }
 }

@@ -8,9 +8,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Looks the seeds' names up as long as the monitor lives, and tells the core where they lead now.
- * On a thread of its own, since a name server may be slow. Java itself remembers an address for a
- * while, 30 s by default.
+ * Resolves the host names of the seeds periodically, and reports changes to the core. It has its
+ * own thread, because a DNS server may be slow. The JVM caches addresses, by default for 30 s.
  */
 @NullMarked
 final class SeedWatch implements Runnable {
@@ -18,14 +17,14 @@ final class SeedWatch implements Runnable {
 
   private final Consumer<CoreInput> core;
   private final Map<String, SeedNames> groups = new ConcurrentHashMap<>();
-  private final Map<String, CoreInput.Seeds> told = new ConcurrentHashMap<>();
-  private final Map<String, String> toldNames = new ConcurrentHashMap<>();
+  private final Map<String, CoreInput.Seeds> reportedSeeds = new ConcurrentHashMap<>();
+  private final Map<String, String> reportedAddresses = new ConcurrentHashMap<>();
 
   SeedWatch(Consumer<CoreInput> core) {
     this.core = core;
   }
 
-  /** From now on; the core knows the group already. */
+  /** Starts resolving a group's seeds. The core must already know the group. */
   void add(String masterName, SeedNames names) {
     groups.put(masterName, names);
   }
@@ -33,25 +32,28 @@ final class SeedWatch implements Runnable {
   @Override
   public void run() {
     do {
-      groups.forEach(this::look);
+      groups.forEach(this::resolve);
     } while (DaemonThreads.pause(PERIOD_MILLIS));
   }
 
-  void look(String masterName, SeedNames names) {
+  void resolve(String masterName, SeedNames names) {
     CoreInput.Seeds seeds = new CoreInput.Seeds(masterName, names.lookUp(), names.resolved());
-    tellNames(names);
-    if (!seeds.equals(told.put(masterName, seeds))) {
+    reportResolved(names);
+    if (!seeds.equals(reportedSeeds.put(masterName, seeds))) {
       core.accept(seeds);
     }
   }
 
-  /** What was found last; before a node is named by its address and not by its name. */
-  void tellNames(SeedNames names) {
+  /**
+   * Reports the latest address of each host name. The core needs it before a node is referred to by
+   * its IP address.
+   */
+  void reportResolved(SeedNames names) {
     names
         .found()
         .forEach(
             (host, ip) -> {
-              if (!ip.equals(toldNames.put(host, ip))) {
+              if (!ip.equals(reportedAddresses.put(host, ip))) {
                 core.accept(new CoreInput.HostResolved(host, ip));
               }
             });

@@ -13,90 +13,96 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
- * Finds out which orders of a failover a node would refuse, without one that is carried out.
+ * Determines which commands of a failover a node would reject, without executing any of them.
  *
- * <p>A server looks at name and rights of a command when it is queued in a transaction. This
- * transaction begins with a wrong command, so that the server drops all of it. <b>Why</b> not by
- * {@code COMMAND INFO}, which says nothing of rights, or {@code ACL DRYRUN}, which needs Redis 7
- * and a right of its own.
+ * <p>Redis checks the name and the ACL permissions of a command when it is queued in a transaction.
+ * This transaction begins with an invalid command, so the server discards all of it. {@code COMMAND
+ * INFO} would not show permissions, and {@code ACL DRYRUN} needs Redis 7 and a permission of its
+ * own.
  */
 @NullMarked
 final class CommandPermissionCheck {
-  /** No server takes it as an argument: what has it does nothing, in a transaction or outside. */
-  private static final String WRONG = "?";
+  /**
+   * No server accepts this argument, so a command with it has no effect even outside a transaction.
+   */
+  private static final String INVALID = "?";
 
-  private static final List<Question> QUESTIONS =
+  private static final List<Probe> PROBES =
       List.of(
-          new Question(RequiredCommand.STATE, Command.INFO, "replication"),
-          new Question(RequiredCommand.ROLE, Command.SLAVEOF, WRONG, WRONG),
-          new Question(RequiredCommand.KEPT, Command.CONFIG, "REWRITE"),
-          new Question(RequiredCommand.CLIENTS, Command.CLIENT, "KILL", "TYPE", WRONG),
-          new Question(RequiredCommand.PAUSE, Command.CLIENT, "PAUSE", WRONG),
-          new Question(RequiredCommand.SCRIPTS, Command.SCRIPT, "KILL"));
+          new Probe(RequiredCommand.STATE, Command.INFO, "replication"),
+          new Probe(RequiredCommand.ROLE, Command.SLAVEOF, INVALID, INVALID),
+          new Probe(RequiredCommand.KEPT, Command.CONFIG, "REWRITE"),
+          new Probe(RequiredCommand.CLIENTS, Command.CLIENT, "KILL", "TYPE", INVALID),
+          new Probe(RequiredCommand.PAUSE, Command.CLIENT, "PAUSE", INVALID),
+          new Probe(RequiredCommand.SCRIPTS, Command.SCRIPT, "KILL"));
 
-  private final Function<Command, ProtocolCommand> called;
+  private final Function<Command, ProtocolCommand> renamed;
 
-  /** Users made for Sentinels have no right to it, and each refusal is a line in the ACL log. */
-  private boolean discards = true;
+  /**
+   * ACL users for Sentinel may not run DISCARD, and each rejection adds an entry to the ACL log.
+   */
+  private boolean mayDiscard = true;
 
-  private record Question(RequiredCommand need, Command command, List<String> words) {
-    Question(RequiredCommand need, Command command, String... words) {
-      this(need, command, List.of(words));
+  private record Probe(RequiredCommand required, Command command, List<String> arguments) {
+    Probe(RequiredCommand required, Command command, String... arguments) {
+      this(required, command, List.of(arguments));
     }
 
     boolean needsTransaction() {
-      return need == RequiredCommand.KEPT || need == RequiredCommand.SCRIPTS;
+      return required == RequiredCommand.KEPT || required == RequiredCommand.SCRIPTS;
     }
   }
 
   /**
-   * @param called the command as the node calls it
+   * @param renamed maps a command to its name on the node
    */
-  CommandPermissionCheck(Function<Command, ProtocolCommand> called) {
-    this.called = called;
+  CommandPermissionCheck(Function<Command, ProtocolCommand> renamed) {
+    this.renamed = renamed;
   }
 
-  /** Empty if the node cannot tell now. */
+  /** Returns the rejected commands; empty if the node cannot check them now. */
   Optional<Map<RequiredCommand, Refusal>> ask(Connection connection) {
     boolean transaction = beginsTransaction(connection);
     Map<RequiredCommand, Refusal> refusals = new EnumMap<>(RequiredCommand.class);
-    boolean putOff = false;
-    for (Question q : QUESTIONS) {
-      if (transaction || !q.needsTransaction()) {
-        Object answer = answer(connection, q.command(), q.words().toArray(String[]::new));
-        CommandRejections.of(answer).ifPresent(why -> refusals.put(q.need(), why));
-        putOff |= CommandRejections.isPutOff(answer);
+    boolean temporary = false;
+    for (Probe probe : PROBES) {
+      if (transaction || !probe.needsTransaction()) {
+        Object reply = send(connection, probe.command(), probe.arguments().toArray(String[]::new));
+        CommandRejections.of(reply).ifPresent(why -> refusals.put(probe.required(), why));
+        temporary |= CommandRejections.isTemporary(reply);
       }
     }
     if (transaction) {
       endTransaction(connection);
     }
     if (refusals.containsKey(RequiredCommand.ROLE)
-        && CommandRejections.of(answer(connection, Command.REPLICAOF, WRONG, WRONG)).isEmpty()) {
+        && CommandRejections.of(send(connection, Command.REPLICAOF, INVALID, INVALID)).isEmpty()) {
       refusals.remove(RequiredCommand.ROLE);
     }
-    return putOff ? Optional.empty() : Optional.of(refusals);
+    return temporary ? Optional.empty() : Optional.of(refusals);
   }
 
   private boolean beginsTransaction(Connection connection) {
-    if (!MultiSupport.mayEnd(called, connection)
-        || answer(connection, Command.MULTI) instanceof Exception) {
+    if (!MultiSupport.mayEnd(renamed, connection)
+        || send(connection, Command.MULTI) instanceof Exception) {
       return false;
     }
-    answer(connection, Command.SLAVEOF); // wrong: it has no arguments
+    send(connection, Command.SLAVEOF); // It is invalid without arguments.
     return true;
   }
 
-  /** Nothing of it is run either way; the servers count the second as one more error. */
+  /**
+   * Neither DISCARD nor EXEC runs any queued command, but the server counts EXEC as another error.
+   */
   private void endTransaction(Connection connection) {
-    discards = discards && !(answer(connection, Command.DISCARD) instanceof Exception);
-    if (!discards) {
-      answer(connection, Command.EXEC);
+    mayDiscard = mayDiscard && !(send(connection, Command.DISCARD) instanceof Exception);
+    if (!mayDiscard) {
+      send(connection, Command.EXEC);
     }
   }
 
-  private Object answer(Connection connection, Command command, String... words) {
-    connection.sendCommand(called.apply(command), words);
+  private Object send(Connection connection, Command command, String... arguments) {
+    connection.sendCommand(renamed.apply(command), arguments);
     return connection.getMany(1).get(0);
   }
 }

@@ -5,25 +5,27 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
-/** Why a server refuses a command for good, by its words. */
+/** Classifies the error replies with which a server permanently rejects a command. */
 @NullMarked
 final class CommandRejections {
   private CommandRejections() {}
 
-  /** Empty if it is no refusal, or one only for now, as while it loads its data. */
-  static Optional<Refusal> of(Object answer) {
-    String words = answer instanceof Exception e ? String.valueOf(e.getMessage()) : "";
-    if (words.startsWith("NOPERM")) {
+  /** Empty if the reply is no rejection, or only a temporary one such as {@code LOADING}. */
+  static Optional<Refusal> of(Object reply) {
+    String message = reply instanceof Exception e ? String.valueOf(e.getMessage()) : "";
+    if (message.startsWith("NOPERM")) {
       return Optional.of(Refusal.FORBIDDEN);
     }
-    return words.toLowerCase(Locale.ROOT).startsWith("err unknown command")
+    return message.toLowerCase(Locale.ROOT).startsWith("err unknown command")
         ? Optional.of(Refusal.UNKNOWN)
         : Optional.empty();
   }
 
-  /** The server did not even look at the command: LOADING, BUSY and the like. */
-  static boolean isPutOff(Object answer) {
-    return answer instanceof Exception e
+  /**
+   * Whether the server did not examine the command at all, as with {@code LOADING} or {@code BUSY}.
+   */
+  static boolean isTemporary(Object reply) {
+    return reply instanceof Exception e
         && of(e).isEmpty()
         && !String.valueOf(e.getMessage()).startsWith("ERR");
   }

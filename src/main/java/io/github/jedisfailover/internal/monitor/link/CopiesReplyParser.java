@@ -8,19 +8,23 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Reads a voter's answer to {@code SENTINEL COPIES}. */
+/** Parses a monitor's reply to {@code SENTINEL COPIES}. */
 @NullMarked
 final class CopiesReplyParser {
   private CopiesReplyParser() {}
 
   /**
-   * @return {@link SyncReplicaReport#NONE} if it is not that of a voter of ours
+   * @return {@link SyncReplicaReport#NONE} if the reply has another format, for example from a
+   *     Redis Sentinel
    */
-  static SyncReplicaReport news(Object reply) {
+  static SyncReplicaReport parse(@Nullable Object reply) {
+    if (!(reply instanceof List<?> parts)) {
+      return SyncReplicaReport.NONE;
+    }
     boolean wellFormed =
-        reply instanceof List<?> parts
-            && parts.size() == 5
+        parts.size() == 5
             && parts.get(0) instanceof Long
             && parts.get(1) instanceof Long
             && parts.get(2) instanceof byte[]
@@ -29,17 +33,17 @@ final class CopiesReplyParser {
     if (!wellFormed) {
       return SyncReplicaReport.NONE;
     }
-    List<?> parts = (List<?>) reply;
+
     List<?> nodes = (List<?>) parts.get(3);
     Set<NodeAddress> attached = new HashSet<>();
     for (int i = 0; i + 1 < nodes.size(); i += 2) {
       Parsed.address(Connections.text(nodes.get(i)), Connections.text(nodes.get(i + 1)))
           .ifPresent(attached::add);
     }
-    Set<String> level = new HashSet<>();
-    ((List<?>) parts.get(4)).forEach(runId -> level.add(Connections.text(runId)));
+    Set<String> caughtUp = new HashSet<>();
+    ((List<?>) parts.get(4)).forEach(runId -> caughtUp.add(Connections.text(runId)));
     int copies = (int) Math.min(Integer.MAX_VALUE, (Long) parts.get(0));
-    String history = Connections.text(parts.get(2));
-    return new SyncReplicaReport(copies, (Long) parts.get(1), history, attached, level);
+    String replicationId = Connections.text(parts.get(2));
+    return new SyncReplicaReport(copies, (Long) parts.get(1), replicationId, attached, caughtUp);
   }
 }

@@ -10,36 +10,37 @@ import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** What the failure of a connection tells of its far end. */
+/** Classifies a connection failure as evidence that the remote process has exited. */
 @NullMarked
 final class DisconnectCause {
   private DisconnectCause() {}
 
-  /** Of an attempt to connect. */
+  /** Classifies a failed attempt to connect. */
   static Sign ofAttempt(JedisException failure) {
     return all(failure, DisconnectCause::isRefusal) ? Sign.REFUSED : Sign.NONE;
   }
 
   /**
-   * Of a connection that stood, and that we have not cut ourselves: its end was told, by the stream
-   * or by a reset.
+   * Classifies the loss of an established connection that this monitor did not close. Only an end
+   * of stream or a reset counts as closed.
    */
   static Sign ofLoss(JedisException failure) {
-    boolean told = failure instanceof JedisConnectionException;
-    boolean silent = !all(failure, cause -> !(cause instanceof SocketTimeoutException));
-    return told && !silent ? Sign.CLOSED : Sign.NONE;
+    boolean closed = failure instanceof JedisConnectionException;
+    boolean timedOut = !all(failure, cause -> !(cause instanceof SocketTimeoutException));
+    return closed && !timedOut ? Sign.CLOSED : Sign.NONE;
   }
 
   /**
-   * The host's own word that nobody listens, or its firewall's. The message is in the language of
-   * the system, so that only a time-out can be told by it, which the system has in this class too.
+   * Whether the host or its firewall refused the connection. The operating system reports its own
+   * timeout with the same exception class. Its messages may be localized, so only the timeout is
+   * recognized by its text.
    */
   private static boolean isRefusal(Throwable cause) {
     String message = String.valueOf(cause.getMessage());
     return cause instanceof ConnectException && !message.contains("timed out");
   }
 
-  /** Jedis wraps the causes, one for each address that the name has. */
+  /** Tests all root causes. Jedis wraps one cause for each address of the host name. */
   private static boolean all(Throwable failure, Predicate<Throwable> test) {
     Optional<Throwable> cause = Optional.ofNullable(failure.getCause());
     if (cause.isPresent()) {

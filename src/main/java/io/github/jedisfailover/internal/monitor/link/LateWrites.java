@@ -9,53 +9,57 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Writes to a master that has just become a replica, by clients that waited in its pause or have
- * not heard of the switch. With {@code replica-read-only no} the node would take them, and throw
- * them away with its next copy: it is read-only until those clients have left.
+ * Makes a master that has just been demoted reject writes until its clients are disconnected. These
+ * clients were blocked by the pause, or do not know of the switchover yet. With {@code
+ * replica-read-only no}, the node would accept their writes and lose them at its next
+ * resynchronization.
  */
 @NullMarked
 final class LateWrites {
   private static final String OPTION = "replica-read-only";
-  private static final String WOULD_BE_TAKEN = "slave_read_only:0";
+  private static final String WRITABLE = "slave_read_only:0";
 
-  private final Function<Command, ProtocolCommand> called;
+  private final Function<Command, ProtocolCommand> renamed;
 
-  /** Read by whoever closes the link, too. */
+  /** The thread that closes the link reads this too. */
   private volatile boolean refused;
 
-  LateWrites(Function<Command, ProtocolCommand> called) {
-    this.called = called;
+  LateWrites(Function<Command, ProtocolCommand> renamed) {
+    this.renamed = renamed;
   }
 
-  /** Returns whether the node refuses them from now on. */
+  /** Returns whether the node rejects writes from now on. */
   boolean refuse(Connection replica) {
-    String info = Connections.ask(replica, called.apply(Command.INFO), "replication");
-    if (!info.contains(WOULD_BE_TAKEN)) {
+    String info = Connections.ask(replica, renamed.apply(Command.INFO), "replication");
+    if (!info.contains(WRITABLE)) {
       return true;
     }
-    refused = obeys(replica, "SET", OPTION, "yes");
+    refused = config(replica, "SET", OPTION, "yes");
     return refused;
   }
 
-  /** Whether the node still has to get its own setting back. */
+  /** Whether the node's original setting still has to be restored. */
   boolean areRefused() {
     return refused;
   }
 
-  /** Whoever changed its role since has kept the setting too, over a restart. */
+  /**
+   * Restores the setting, and rewrites the configuration file because a role change since then may
+   * have saved the temporary value.
+   */
   void endRefusal(Connection node) {
-    if (refused && obeys(node, "SET", OPTION, "no")) {
+    if (refused && config(node, "SET", OPTION, "no")) {
       refused = false;
-      obeys(node, "REWRITE");
+      config(node, "REWRITE");
     }
   }
 
-  private boolean obeys(Connection node, String... configuration) {
+  private boolean config(Connection node, String... arguments) {
     try {
-      Connections.ask(node, called.apply(Command.CONFIG), configuration);
+      Connections.ask(node, renamed.apply(Command.CONFIG), arguments);
       return true;
     } catch (JedisDataException e) {
-      return false; // the monitors' user may lack this right: Sentinels do without it
+      return false; // The monitors' user may lack this permission, which Sentinel does not need.
     }
   }
 }

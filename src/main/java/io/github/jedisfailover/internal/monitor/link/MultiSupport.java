@@ -6,15 +6,18 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.commands.ProtocolCommand;
 
-/** Whether a node lets this monitor use transactions. */
+/** Checks whether a node lets this monitor use transactions. */
 @NullMarked
 final class MultiSupport {
   private MultiSupport() {}
 
-  /** One that the node would not end would swallow all that follows, PING too. */
-  static boolean mayEnd(Function<Command, ProtocolCommand> called, Connection connection) {
-    connection.sendCommand(called.apply(Command.EXEC));
-    Object answer = connection.getMany(1).get(0);
-    return answer instanceof Exception && CommandRejections.of(answer).isEmpty();
+  /**
+   * Whether the node accepts EXEC. A transaction that cannot end would queue all later commands,
+   * including PING.
+   */
+  static boolean mayEnd(Function<Command, ProtocolCommand> renamed, Connection connection) {
+    connection.sendCommand(renamed.apply(Command.EXEC));
+    Object reply = connection.getMany(1).get(0);
+    return reply instanceof Exception && CommandRejections.of(reply).isEmpty();
   }
 }

@@ -178,7 +178,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
       then.accept(change);
     }
     tell(taken, change.refused());
-    change.forGood().ifPresent(why -> wouldRefuse(Map.of(RequiredCommand.ROLE, why)));
+    change.permanentRejection().ifPresent(why -> wouldRefuse(Map.of(RequiredCommand.ROLE, why)));
     readInfo(connection);
     return taken;
   }

@@ -93,7 +93,7 @@ public final class PeerLink implements CommandLink.Dialogue {
     try {
       connection.sendCommand(
           access.command(Command.SENTINEL, ask.masterName()), "COPIES", ask.masterName());
-      return Optional.of(CopiesReplyParser.news(connection.getOne()));
+      return Optional.of(CopiesReplyParser.parse(connection.getOne()));
     } catch (JedisDataException e) {
       log.debug(
           "[{}] Monitor {} rejected SENTINEL COPIES: {}", owner, target.address(), e.getMessage());

@@ -13,25 +13,25 @@ import redis.clients.jedis.commands.ProtocolCommand;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * A new role for a node, and what belongs to it as far as the node obeys: in a transaction, as
- * Sentinel's, so that no client comes in between. A server that does not know one of the commands,
- * or forbids it, drops all of them, and gets them one by one.
+ * Changes the role of a node, and sends the accompanying commands that the node accepts. As in
+ * Sentinel, they run in one transaction, so that no client command comes in between. If the server
+ * discards the transaction because a command is unknown or forbidden, they are sent one by one.
  */
 @NullMarked
 final class RoleChange {
-  /** A restart must not bring the old role back. */
+  /** Saves the new role, so that a restart does not restore the old one. */
   static final List<Order> KEPT = List.of(new Order(Command.CONFIG, "REWRITE"));
 
-  /** None may go on with the old role. */
+  /** Disconnects the clients, so that none continues to rely on the old role. */
   static final List<Order> WITHOUT_CLIENTS =
       List.of(
           new Order(Command.CLIENT, "KILL", "TYPE", "normal"),
           new Order(Command.CLIENT, "KILL", "TYPE", "pubsub"));
 
-  private final Function<Command, ProtocolCommand> called;
+  private final Function<Command, ProtocolCommand> renamed;
   private final Connection connection;
   private final List<String> refused = new ArrayList<>();
-  private Optional<Refusal> forGood = Optional.empty();
+  private Optional<Refusal> permanentRejection = Optional.empty();
 
   /** One command with its arguments. */
   record Order(Command command, List<String> words) {
@@ -50,67 +50,71 @@ final class RoleChange {
   }
 
   /**
-   * @param called the command as the node calls it
+   * @param renamed maps a command to its name on the node
    */
-  RoleChange(Function<Command, ProtocolCommand> called, Connection connection) {
-    this.called = called;
+  RoleChange(Function<Command, ProtocolCommand> renamed, Connection connection) {
+    this.renamed = renamed;
     this.connection = connection;
   }
 
   /**
-   * By the old name first, which all versions know and users made for Sentinels may say.
+   * Tries {@code SLAVEOF} before {@code REPLICAOF}, because all versions know it and ACL users for
+   * Sentinel may run it.
    *
-   * @param host of the new master, with its port; {@code NO ONE} to make the node one
-   * @param rest what belongs to it, if the node takes the role
-   * @return whether it did
+   * @param host the host of the new master; {@code NO}, with the port {@code ONE}, promotes the
+   *     node
+   * @param followUps the commands to run if the node accepts the role
+   * @return whether the node accepted the role
    */
-  boolean to(String host, String port, List<Order> rest) {
+  boolean to(String host, String port, List<Order> followUps) {
     Order role = new Order(Command.SLAVEOF, host, port);
-    if (!rest.isEmpty() && MultiSupport.mayEnd(called, connection)) {
-      Optional<Boolean> taken = atOnce(role, rest);
-      if (taken.isPresent()) {
-        return taken.get();
+    if (!followUps.isEmpty() && MultiSupport.mayEnd(renamed, connection)) {
+      Optional<Boolean> accepted = inTransaction(role, followUps);
+      if (accepted.isPresent()) {
+        return accepted.get();
       }
     }
-    return oneByOne(role, rest);
+    return oneByOne(role, followUps);
   }
 
-  /** Empty if the node has dropped all of it. */
-  private Optional<Boolean> atOnce(Order role, List<Order> rest) {
+  /** Returns whether the node accepted the role; empty if it discarded the transaction. */
+  private Optional<Boolean> inTransaction(Order role, List<Order> followUps) {
     List<Order> all = new ArrayList<>();
     all.add(role);
-    all.addAll(rest);
-    connection.sendCommand(called.apply(Command.MULTI));
-    all.forEach(o -> connection.sendCommand(called.apply(o.command()), o.arguments()));
-    connection.sendCommand(called.apply(Command.EXEC));
+    all.addAll(followUps);
+    connection.sendCommand(renamed.apply(Command.MULTI));
+    all.forEach(o -> connection.sendCommand(renamed.apply(o.command()), o.arguments()));
+    connection.sendCommand(renamed.apply(Command.EXEC));
     List<Object> replies = connection.getMany(all.size() + 2);
     if (!(replies.get(replies.size() - 1) instanceof List<?> results)) {
       return Optional.empty();
     }
     for (int i = 0; i < results.size(); i++) {
-      if (results.get(i) instanceof JedisDataException no) {
-        refused.add(all.get(i) + ": " + no.getMessage());
+      if (results.get(i) instanceof JedisDataException error) {
+        refused.add(all.get(i) + ": " + error.getMessage());
       }
     }
     return Optional.of(!(results.get(0) instanceof Exception));
   }
 
-  private boolean oneByOne(Order role, List<Order> rest) {
-    Optional<JedisDataException> no = order(role);
-    if (no.flatMap(CommandRejections::of).isPresent()) {
+  private boolean oneByOne(Order role, List<Order> followUps) {
+    Optional<JedisDataException> error = order(role);
+    if (error.flatMap(CommandRejections::of).isPresent()) {
       refused.clear();
-      no = order(new Order(Command.REPLICAOF, role.arguments()));
+      error = order(new Order(Command.REPLICAOF, role.arguments()));
     }
-    forGood = no.flatMap(CommandRejections::of);
-    if (no.isEmpty()) {
-      rest.forEach(this::order);
+    permanentRejection = error.flatMap(CommandRejections::of);
+    if (error.isEmpty()) {
+      followUps.forEach(this::order);
     }
-    return no.isEmpty();
+    return error.isEmpty();
   }
 
-  /** Why it would not take any role; empty if it did, or may the next time. */
-  Optional<Refusal> forGood() {
-    return forGood;
+  /**
+   * Why the node rejects every role change; empty if it accepted this one or may accept the next.
+   */
+  Optional<Refusal> permanentRejection() {
+    return permanentRejection;
   }
 
   void keep() {
@@ -127,7 +131,7 @@ final class RoleChange {
 
   private Optional<JedisDataException> order(Order order) {
     try {
-      Connections.ask(connection, called.apply(order.command()), order.arguments());
+      Connections.ask(connection, renamed.apply(order.command()), order.arguments());
       return Optional.empty();
     } catch (JedisDataException e) {
       refused.add(order + ": " + e.getMessage());
@@ -135,7 +139,7 @@ final class RoleChange {
     }
   }
 
-  /** What the node did not do, in its own words; empty if it did all. */
+  /** The rejected commands with their error messages; empty if the node executed all of them. */
   String refused() {
     return String.join("; ", refused);
   }

@@ -10,9 +10,9 @@ import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Any web page can have the browser that shows it send a form here. The lines of HTTP are unknown
- * commands, and what the form contains would be carried out. As Redis does, a connection ends at
- * the first line that only HTTP has. Thread-safe.
+ * Closes connections that send HTTP requests, as Redis does. Any web page can make a browser post a
+ * form to this port. The HTTP headers would fail as unknown commands, but the body would be
+ * executed. Thread-safe.
  */
 @NullMarked
 final class HttpGuard {
@@ -30,9 +30,9 @@ final class HttpGuard {
   }
 
   /**
-   * Whether the connection must end without an answer.
+   * Whether the connection must be closed without a reply.
    *
-   * @param client for the log
+   * @param client the description of the client for the log
    */
   boolean refuses(List<String> request, String client) {
     boolean http = HTTP_ONLY.contains(request.get(0).toLowerCase(Locale.ROOT));

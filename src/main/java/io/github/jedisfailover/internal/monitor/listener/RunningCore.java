@@ -12,26 +12,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.NullMarked;
 
-/** The state machine of a running monitor, as those see it who ask it from other threads. */
+/** Gives other threads access to the state machine of a running monitor. */
 @NullMarked
 public interface RunningCore {
-  /** Hands it an input; waits for a bounded time at most. */
+  /** Queues an input. It blocks only for a bounded time. */
   void feed(CoreInput input);
 
-  /** What it would tell now; fails if the monitor is closed or stuck. */
+  /** Requests the current view. The future fails if the monitor is closed or stuck. */
   CompletableFuture<CoreView> view();
 
   /**
-   * Gives an operator's order and waits for what comes of it.
+   * Executes an operator's command and waits for its result.
    *
    * @throws CancellationException if the monitor is closed, with a reason
    */
   OrderResult order(Order order, Duration limit) throws TimeoutException, InterruptedException;
 
   /**
-   * Another voter's question: whether this master is down, and for whom this monitor votes.
+   * Answers {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}: whether the master is down, and for whom this
+   * monitor votes.
    *
-   * @param candidate who stands, or {@code *}
+   * @param candidate the ID of the monitor that requests a vote, or {@code *}
    * @throws CancellationException if the monitor is closed, with a reason
    */
   CoreAction.AnswerPeer vote(NodeAddress master, long epoch, String candidate, Duration limit)

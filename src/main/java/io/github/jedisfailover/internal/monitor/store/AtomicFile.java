@@ -8,23 +8,26 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A file whose writes replace it as a whole: whoever reads it, at any moment or after a power loss,
- * finds the old bytes or the new ones. Not for two threads at once.
+ * Replaces the content of a file atomically. A reader finds either the old or the new bytes, even
+ * after a power loss. Not thread-safe.
  *
- * <p>Nothing can take the place of a file that is a mount of its own, as in many containers, or
- * whose directory is closed to us: it is written in place, and a power loss in the middle of that
- * may leave a mixture.
+ * <p>A file cannot be replaced if it is a mount point, as in many containers, or if its directory
+ * is not writable. It is then written in place, and a power loss during that write may leave a
+ * mixture.
  *
- * @param beside makes the next file; in the same directory, since a rename is atomic only within
- *     one file system
- * @param closedDirectory whether a directory that may not be opened, and so not be flushed, will do
+ * @param temporary creates the new file in the same directory, because a rename is atomic only
+ *     within one file system
+ * @param allowsUnreadableDirectory whether a write succeeds although the directory cannot be opened
+ *     and flushed
  */
 @NullMarked
-record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
-  interface Beside {
+record AtomicFile(Path file, TemporaryFile temporary, boolean allowsUnreadableDirectory) {
+  interface TemporaryFile {
     Path create() throws IOException;
   }
 
@@ -42,7 +45,10 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
       this.text = text;
     }
 
-    /** Whether it fails where the file cannot be replaced, though it may be writable. */
+    /**
+     * Whether a failure of this step means that the file cannot be replaced, but may still be
+     * writable.
+     */
     private boolean replaces() {
       return this == CREATE || this == OPEN || this == RENAME;
     }
@@ -58,7 +64,7 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
     Step step = Step.CREATE;
     Path next = null;
     try {
-      next = beside.create();
+      next = temporary.create();
       step = Step.OPEN;
       try (FileChannel out =
           FileChannel.open(
@@ -87,7 +93,7 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
 
   private void writeInPlace(byte[] bytes, String why) throws IOException {
     try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      makeRoom(out, bytes.length);
+      reserveSpace(out, bytes.length);
       out.position(0);
       fill(out, bytes);
       out.truncate(bytes.length);
@@ -97,8 +103,8 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
     }
   }
 
-  /** Before anything is overwritten: a full disk leaves the old bytes. */
-  private static void makeRoom(FileChannel out, int length) throws IOException {
+  /** Extends the file before anything is overwritten, so that a full disk leaves the old bytes. */
+  private static void reserveSpace(FileChannel out, int length) throws IOException {
     long before = out.size();
     if (length > before) {
       byte[] blank = new byte[(int) (length - before)];
@@ -121,13 +127,13 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
   }
 
   private void flushDirectory() throws IOException {
-    Path parent = file.toAbsolutePath().getParent();
+    Path parent = Objects.requireNonNull(file.toAbsolutePath().getParent());
     FileChannel directory;
     try {
       directory = FileChannel.open(parent, StandardOpenOption.READ);
     } catch (IOException e) {
-      if (closedDirectory || !isPosix(parent)) {
-        return; // systems without POSIX cannot open a directory, and flush renames by themselves
+      if (allowsUnreadableDirectory || !isPosix(parent)) {
+        return; // Non-POSIX systems cannot open a directory, and flush renames themselves.
       }
       throw e;
     }
@@ -140,13 +146,13 @@ record AtomicFile(Path file, Beside beside, boolean closedDirectory) {
     return Files.getFileStore(directory).supportsFileAttributeView("posix");
   }
 
-  private static void remove(Path next) {
+  private static void remove(@Nullable Path next) {
     try {
       if (next != null) {
         Files.deleteIfExists(next);
       }
     } catch (IOException e) {
-      // The failure that led here is the one to report; a file beside it does no harm.
+      // The caller reports the original failure. A leftover temporary file does no harm.
       return;
     }
   }

@@ -16,10 +16,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The lines of {@code monitor.nodes} for one group, without its name and epoch.
+ * Encodes and decodes the lines of {@code monitor.nodes} for one group, without its name and epoch.
  *
  * <p>Earlier versions read the lines {@code master} and {@code replica} and skip all others. A
- * {@code master} line at another address than the master's stands for a former master or replica.
+ * {@code master} line at another address than the master's represents a former master or replica.
  */
 @NullMarked
 final class NodeLines {
@@ -28,12 +28,12 @@ final class NodeLines {
 
   private final Map<NodeAddress, Member> members = new HashMap<>();
   private final Set<String> stale = new HashSet<>();
-  private final Set<String> level = new HashSet<>();
+  private final Set<String> caughtUp = new HashSet<>();
   private final Map<NodeAddress, NodeAddress> names = new HashMap<>();
   private final Set<NodeAddress> former = new HashSet<>();
   private String runId = "";
   private String replicationId = "";
-  private String levelId = "";
+  private String caughtUpId = "";
   private boolean durable = true;
 
   private NodeLines() {}
@@ -41,25 +41,26 @@ final class NodeLines {
   static List<String> encode(NodeAddress master, PersistentState.Nodes nodes) {
     GroupRecord record = nodes.record();
     List<String> lines = new ArrayList<>();
-    addIfSet(lines, "master " + words(master), record.runId());
+    addIfSet(lines, "master " + hostAndPort(master), record.runId());
     addIfSet(lines, "replication-id", record.replicationId());
     lines.add("durable " + (record.durable() ? "yes" : "no"));
     record
         .members()
         .forEach(
             (address, member) -> {
-              lines.add(ROLES.get(member.role()) + " " + words(address) + " " + member.runId());
+              lines.add(
+                  ROLES.get(member.role()) + " " + hostAndPort(address) + " " + member.runId());
               addIfSet(lines, "stale", member.stale() ? member.runId() : "");
             });
     new TreeSet<>(nodes.level()).forEach(process -> addIfSet(lines, "level", process));
     addIfSet(lines, "level-id", nodes.levelId());
     new TreeMap<>(nodes.names())
-        .forEach((name, address) -> lines.add("seed " + words(name) + " " + address.host()));
-    new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + words(a) + " -"));
+        .forEach((name, address) -> lines.add("seed " + hostAndPort(name) + " " + address.host()));
+    new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + hostAndPort(a) + " -"));
     return lines;
   }
 
-  private static String words(NodeAddress address) {
+  private static String hostAndPort(NodeAddress address) {
     return address.host() + " " + address.port();
   }
 
@@ -72,18 +73,19 @@ final class NodeLines {
   static PersistentState.Nodes decode(NodeAddress master, List<String> lines) {
     NodeLines read = new NodeLines();
     for (String line : lines) {
-      String[] word = line.split(" ");
-      if (word.length == 2) {
-        read.readValue(word[0], word[1]);
-      } else if (word.length == 4) {
-        read.readNode(master, word);
+      String[] fields = line.split(" ");
+      if (fields.length == 2) {
+        read.readValue(fields[0], fields[1]);
+      } else if (fields.length == 4) {
+        read.readNode(master, fields);
       }
     }
     read.members.replaceAll(
         (address, m) -> new Member(m.runId(), m.role(), read.stale.contains(m.runId())));
     GroupRecord record =
         new GroupRecord(read.runId, read.replicationId, read.durable, read.members);
-    return new PersistentState.Nodes(record, read.level, read.levelId, read.names, read.former);
+    return new PersistentState.Nodes(
+        record, read.caughtUp, read.caughtUpId, read.names, read.former);
   }
 
   private void readValue(String key, String value) {
@@ -91,27 +93,27 @@ final class NodeLines {
       case "replication-id" -> replicationId = value;
       case "durable" -> durable = !value.equals("no");
       case "stale" -> stale.add(value);
-      case "level" -> level.add(value);
-      case "level-id" -> levelId = value;
+      case "level" -> caughtUp.add(value);
+      case "level-id" -> caughtUpId = value;
       default -> {
         // A later version wrote it.
       }
     }
   }
 
-  private void readNode(NodeAddress master, String[] word) {
+  private void readNode(NodeAddress master, String[] fields) {
     try {
-      NodeAddress address = new NodeAddress(word[1], Integer.parseInt(word[2]));
-      if (word[0].equals("seed")) {
-        names.put(address, new NodeAddress(word[3], address.port()));
-      } else if (word[0].equals("unlisted")) {
+      NodeAddress address = new NodeAddress(fields[1], Integer.parseInt(fields[2]));
+      if (fields[0].equals("seed")) {
+        names.put(address, new NodeAddress(fields[3], address.port()));
+      } else if (fields[0].equals("unlisted")) {
         former.add(address);
-      } else if (word[0].equals("master") && address.equals(master)) {
-        runId = word[3];
+      } else if (fields[0].equals("master") && address.equals(master)) {
+        runId = fields[3];
       } else {
         ROLES.entrySet().stream()
-            .filter(role -> role.getValue().equals(word[0]))
-            .forEach(role -> members.put(address, new Member(word[3], role.getKey(), false)));
+            .filter(role -> role.getValue().equals(fields[0]))
+            .forEach(role -> members.put(address, new Member(fields[3], role.getKey(), false)));
       }
     } catch (IllegalArgumentException e) {
       // The line is damaged, so this node is not known.

@@ -18,26 +18,26 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class RunIdFile implements VoteStore {
   private static final Log log = Log.of(RunIdFile.class);
-  private static final String FIRST = "# jedis-failover processes 1";
+  private static final String HEADER = "# jedis-failover processes 1";
   private static final long MAX_BYTES = 16L * 1024 * 1024;
 
   private final VoteStore votes;
   private final Path file;
-  private final AtomicFile replaced;
+  private final AtomicFile writer;
   private String written = "";
-  private boolean refused;
+  private boolean failing;
 
   public RunIdFile(VoteStore votes, Path file) {
     this.votes = votes;
     this.file = file;
     Path next = file.resolveSibling(file.getFileName() + ".tmp");
-    this.replaced = new AtomicFile(file, () -> next, true);
+    this.writer = new AtomicFile(file, () -> next, true);
   }
 
   @Override
   public Optional<PersistentState> load() {
     Optional<PersistentState> state = votes.load();
-    return state.map(s -> s.withGroups(withProcesses(s.groups(), read())));
+    return state.map(s -> s.withGroups(withNodes(s.groups(), read())));
   }
 
   private List<String> read() {
@@ -54,30 +54,30 @@ public final class RunIdFile implements VoteStore {
     return List.of();
   }
 
-  private static List<PersistentState.Group> withProcesses(
+  private static List<PersistentState.Group> withNodes(
       List<PersistentState.Group> groups, List<String> lines) {
-    if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
+    if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
       return groups;
     }
     return groups.stream()
         .map(
             group -> {
-              String begin = begin(group);
+              String prefix = prefix(group);
               List<String> own =
                   lines.stream()
-                      .filter(line -> line.startsWith(begin))
-                      .map(line -> line.substring(begin.length()))
+                      .filter(line -> line.startsWith(prefix))
+                      .map(line -> line.substring(prefix.length()))
                       .toList();
               return group.with(NodeLines.decode(group.master(), own));
             })
         .toList();
   }
 
-  private static String begin(PersistentState.Group group) {
+  private static String prefix(PersistentState.Group group) {
     return group.name() + " " + group.configEpoch() + " ";
   }
 
-  /** The votes first: they are what an answer waits for. */
+  /** Saves the votes first, because a reply to another monitor waits for them. */
   @Override
   public void save(PersistentState state) throws IOException {
     votes.save(state);
@@ -86,14 +86,14 @@ public final class RunIdFile implements VoteStore {
       return;
     }
     try {
-      replaced.write(text.getBytes(StandardCharsets.UTF_8));
+      writer.write(text.getBytes(StandardCharsets.UTF_8));
       written = text;
-      refused = false;
+      failing = false;
     } catch (IOException e) {
-      if (refused) {
-        return; // told before
+      if (failing) {
+        return; // The failure is already logged.
       }
-      refused = true;
+      failing = true;
       log.warn(
           "Cannot write {}: {}. After a restart the monitor will lack its information"
               + " about the nodes",
@@ -103,10 +103,10 @@ public final class RunIdFile implements VoteStore {
   }
 
   private static String text(PersistentState state) {
-    StringBuilder text = new StringBuilder(FIRST).append('\n');
+    StringBuilder text = new StringBuilder(HEADER).append('\n');
     for (PersistentState.Group group : state.groups()) {
       for (String line : NodeLines.encode(group.master(), group.nodes())) {
-        text.append(begin(group)).append(line).append('\n');
+        text.append(prefix(group)).append(line).append('\n');
       }
     }
     return text.toString();

@@ -12,34 +12,34 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whose state a directory holds. Machine images, volume snapshots and {@code cp -r} give several
- * voters one memory and one identity, and each of them would be elected by the votes of the others.
+ * Records which monitor owns a state directory. Machine images, volume snapshots and {@code cp -r}
+ * give several monitors the same state and ID, and a vote for one of them would then count for all.
  *
- * <p>A file of its own beside the state, which older versions leave alone. It names the voter as
- * {@code listen} does, so a host name stays the same when its IP address changes.
+ * <p>The owner is stored in a separate file, which older versions ignore. It is the address as
+ * written in {@code listen}, so a host name remains valid when its IP address changes.
  */
 @NullMarked
 final class StateOwnerFile {
   private static final Logger log = LoggerFactory.getLogger(StateOwnerFile.class);
 
   private final Path file;
-  private final AtomicFile replaced;
+  private final AtomicFile writer;
   private final NodeAddress voter;
   private boolean written;
 
   /**
-   * @param voter who uses the directory now
+   * @param voter the monitor that uses the directory now
    */
   StateOwnerFile(Path directory, NodeAddress voter) {
     this.file = directory.resolve("monitor.voter");
     Path next = directory.resolve("monitor.voter.tmp");
-    this.replaced = new AtomicFile(file, () -> next, true);
+    this.writer = new AtomicFile(file, () -> next, true);
     this.voter = voter;
   }
 
   /**
-   * Whom this state was copied from, in words; empty if it is this voter's own, or was stored by a
-   * version that did not mark it and may be.
+   * Describes the monitor from which this state was copied. It is empty if the state is this
+   * monitor's own, or if an older version stored it and nothing shows that it is a copy.
    */
   Optional<String> copiedFrom(PersistentState state) {
     Optional<NodeAddress> owner = read();
@@ -47,7 +47,7 @@ final class StateOwnerFile {
     if (owner.isPresent() && !written) {
       return owner.map(other -> "monitor " + other);
     }
-    // A voter knows all the others, and never itself, as a peer.
+    // A monitor lists all other monitors as peers, but never itself.
     boolean peerOfItself =
         state.groups().stream()
             .flatMap(g -> g.peers().stream())
@@ -71,10 +71,13 @@ final class StateOwnerFile {
     }
   }
 
-  /** Once the state beside it is this voter's own; does nothing if it says so already. */
+  /**
+   * Marks the directory as this monitor's, unless it is marked already. The state in it must be
+   * this monitor's own by then.
+   */
   void write() throws IOException {
     if (!written) {
-      replaced.write((voter + "\n").getBytes(StandardCharsets.UTF_8));
+      writer.write((voter + "\n").getBytes(StandardCharsets.UTF_8));
       written = true;
     }
   }

@@ -12,27 +12,27 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which replicas may have confirmed writes, in a file beside the votes, whose own format has no
- * room for it. There is none unless copies are counted. Another voter relies on it as on a vote:
- * what cannot be stored is not told.
+ * Stores the replicas that may have acknowledged writes, in a file beside the votes, whose own
+ * format has no room for them. The file exists only with {@code copies}. Other monitors rely on it
+ * as on a vote, so an agreement that cannot be stored is not sent.
  */
 @NullMarked
 final class SyncReplicaFile implements VoteStore {
-  private static final String FIRST = "# jedis-failover copies 1";
+  private static final String HEADER = "# jedis-failover copies 1";
   private final VoteStore votes;
   private final Path file;
-  private final AtomicFile replaced;
-  private String written = FIRST + "\n";
+  private final AtomicFile writer;
+  private String written = HEADER + "\n";
 
   SyncReplicaFile(VoteStore votes, Path file) {
     this.votes = votes;
     this.file = file;
     Path next = file.resolveSibling(file.getFileName() + ".tmp");
-    this.replaced = new AtomicFile(file, () -> next, true);
+    this.writer = new AtomicFile(file, () -> next, true);
   }
 
   /**
-   * @throws IllegalStateException if the file is there and cannot be read: replicas would be
+   * @throws IllegalStateException if the file exists and cannot be read, because replicas would be
    *     missing
    */
   @Override
@@ -43,11 +43,12 @@ final class SyncReplicaFile implements VoteStore {
     }
     try {
       List<String> lines = Files.readAllLines(file, StandardCharsets.UTF_8);
-      if (lines.isEmpty() || !lines.get(0).equals(FIRST)) {
-        throw new IOException("line 1: expected '" + FIRST + "'");
+      if (lines.isEmpty() || !lines.get(0).equals(HEADER)) {
+        throw new IOException("line 1: expected '" + HEADER + "'");
       }
       written = String.join("\n", lines) + "\n";
-      return state.map(s -> s.withGroups(s.groups().stream().map(g -> known(g, lines)).toList()));
+      return state.map(
+          s -> s.withGroups(s.groups().stream().map(g -> withAttached(g, lines)).toList()));
     } catch (IOException | IllegalArgumentException e) {
       throw new IllegalStateException(
           "state file "
@@ -59,38 +60,41 @@ final class SyncReplicaFile implements VoteStore {
     }
   }
 
-  private static PersistentState.Group known(PersistentState.Group group, List<String> lines) {
+  private static PersistentState.Group withAttached(
+      PersistentState.Group group, List<String> lines) {
     List<NodeAddress> attached = new ArrayList<>();
-    String begin = begin(group);
+    String prefix = prefix(group);
     for (String line : lines) {
-      if (line.startsWith(begin)) {
-        String[] word = line.substring(begin.length()).split(" ");
-        if (word.length != 2) {
+      if (line.startsWith(prefix)) {
+        String[] fields = line.substring(prefix.length()).split(" ");
+        if (fields.length != 2) {
           throw new IllegalArgumentException("expected host and port in '" + line + "'");
         }
-        attached.add(new NodeAddress(word[0], Integer.parseInt(word[1])));
+        attached.add(new NodeAddress(fields[0], Integer.parseInt(fields[1])));
       }
     }
     return group.withAttached(attached);
   }
 
-  private static String begin(PersistentState.Group group) {
+  private static String prefix(PersistentState.Group group) {
     return group.name() + " " + group.configEpoch() + " ";
   }
 
-  /** Before the votes: a vote for a later leader must not be remembered without it. */
+  /**
+   * Saves the replicas first, because a vote for a later leader must not be stored without them.
+   */
   @Override
   public void save(PersistentState state) throws IOException {
-    StringBuilder lines = new StringBuilder(FIRST).append('\n');
+    StringBuilder lines = new StringBuilder(HEADER).append('\n');
     for (PersistentState.Group group : state.groups()) {
       for (NodeAddress a : group.attached()) {
-        lines.append(begin(group)).append(a.host()).append(' ').append(a.port()).append('\n');
+        lines.append(prefix(group)).append(a.host()).append(' ').append(a.port()).append('\n');
       }
     }
     String text = lines.toString();
     if (!text.equals(written)) {
       try {
-        replaced.write(text.getBytes(StandardCharsets.UTF_8));
+        writer.write(text.getBytes(StandardCharsets.UTF_8));
       } catch (IOException e) {
         throw new IOException("state file " + file + ": " + e.getMessage(), e);
       }

@@ -19,18 +19,20 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The reply to {@code SENTINEL DOUBTS}: pairs of a value and a word that says what the value is.
+ * Encodes and decodes the reply to {@code SENTINEL DOUBTS}, which consists of pairs of a value and
+ * its label.
  *
- * <p>Readers skip unknown words. Earlier versions know {@code elected}, and do not overwrite a node
- * that is {@code foreign} or that the master is {@code lacking}. This version writes those two for
- * them and ignores them itself, because no monitor has a veto.
+ * <p>Readers skip unknown labels. Earlier versions know {@code elected}, and do not overwrite a
+ * node that is {@code foreign} or that the master is {@code lacking}. This version writes those two
+ * for them and ignores them itself, because no monitor has a veto.
  */
 @NullMarked
 public final class RecordCodec {
   private static final int MAX_MEMBERS = 1_000;
 
-  /** The values are stored in a file of words, so they must be words themselves. */
-  private static final Predicate<String> WORD = Pattern.compile("[!-~]{1,300}").asMatchPredicate();
+  /** The state file separates values by spaces, so a value must be printable and contain none. */
+  private static final Predicate<String> STORABLE =
+      Pattern.compile("[!-~]{1,300}").asMatchPredicate();
 
   private RecordCodec() {}
 
@@ -54,20 +56,20 @@ public final class RecordCodec {
         .forEach(
             (address, member) -> {
               String process = member.runId() + "," + address.host() + "," + address.port();
-              add(words, process, word(member.role()));
+              add(words, process, label(member.role()));
               add(words, member.stale() ? member.runId() : "", "stale");
             });
     return words;
   }
 
-  private static void add(List<String> words, String value, String word) {
+  private static void add(List<String> words, String value, String label) {
     if (!value.isEmpty()) {
       words.add(value);
-      words.add(word);
+      words.add(label);
     }
   }
 
-  private static String word(Role role) {
+  private static String label(Role role) {
     return role.name().toLowerCase(Locale.ROOT);
   }
 
@@ -75,14 +77,14 @@ public final class RecordCodec {
   public static RecordReply decode(List<String> words) {
     Map<String, List<String>> values = new HashMap<>();
     for (int i = 0; i + 1 < words.size(); i += 2) {
-      if (WORD.test(words.get(i))) {
-        values.computeIfAbsent(words.get(i + 1), word -> new ArrayList<>()).add(words.get(i));
+      if (STORABLE.test(words.get(i))) {
+        values.computeIfAbsent(words.get(i + 1), label -> new ArrayList<>()).add(words.get(i));
       }
     }
     Set<String> stale = new HashSet<>(values.getOrDefault("stale", List.of()));
     Map<NodeAddress, Member> members = new HashMap<>();
     for (Role role : Role.values()) {
-      for (String value : values.getOrDefault(word(role), List.of())) {
+      for (String value : values.getOrDefault(label(role), List.of())) {
         String[] part = value.split(",");
         if (part.length == 3 && !part[0].isEmpty() && members.size() < MAX_MEMBERS) {
           Member member = new Member(part[0], role, stale.contains(part[0]));
@@ -98,7 +100,7 @@ public final class RecordCodec {
         !first(values, "votes").equals("no"));
   }
 
-  private static String first(Map<String, List<String>> values, String word) {
-    return values.getOrDefault(word, List.of("")).get(0);
+  private static String first(Map<String, List<String>> values, String label) {
+    return values.getOrDefault(label, List.of("")).get(0);
   }
 }

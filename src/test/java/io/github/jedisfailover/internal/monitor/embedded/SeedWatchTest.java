@@ -56,7 +56,7 @@ class SeedWatchTest {
 
   private List<CoreInput> news(SeedNames names) {
     told.clear();
-    watch.look(GROUP, names);
+    watch.resolve(GROUP, names);
     return List.copyOf(told);
   }
 

@@ -28,7 +28,7 @@ class CopiesReplyParserTest {
             List.of(bytes("run")));
     Set<NodeAddress> attached =
         Set.of(new NodeAddress("10.0.0.2", 6379), new NodeAddress("::1", 1));
-    assertThat(CopiesReplyParser.news(reply))
+    assertThat(CopiesReplyParser.parse(reply))
         .isEqualTo(new SyncReplicaReport(1, 7, "abc", attached, Set.of("run")));
   }
 
@@ -37,12 +37,12 @@ class CopiesReplyParserTest {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       Object reply = any(random, 3);
-      assertThatCode(() -> CopiesReplyParser.news(reply))
+      assertThatCode(() -> CopiesReplyParser.parse(reply))
           .as("%s", reply)
           .doesNotThrowAnyException();
     }
-    assertThat(CopiesReplyParser.news(null)).isEqualTo(SyncReplicaReport.NONE);
-    assertThat(CopiesReplyParser.news(List.of(1L, 7L))).isEqualTo(SyncReplicaReport.NONE);
+    assertThat(CopiesReplyParser.parse(null)).isEqualTo(SyncReplicaReport.NONE);
+    assertThat(CopiesReplyParser.parse(List.of(1L, 7L))).isEqualTo(SyncReplicaReport.NONE);
   }
 
   private static Object any(Random random, int depth) {

@@ -33,7 +33,7 @@ class AtomicFileTest {
   void aFileThatNothingCanBePutBesideIsWrittenInPlace() throws IOException {
     Path file = file();
     Object inode = Files.getAttribute(file, "unix:ino");
-    AtomicFile.Beside closed =
+    AtomicFile.TemporaryFile closed =
         () -> {
           throw new FileSystemException("beside", null, "Read-only file system");
         };
@@ -48,7 +48,7 @@ class AtomicFileTest {
   void aFullDiskLeavesTheOldText() throws IOException {
     Path file = file();
     Path next = directory.resolve("next");
-    AtomicFile.Beside full = () -> Files.createSymbolicLink(next, Path.of("/dev/full"));
+    AtomicFile.TemporaryFile full = () -> Files.createSymbolicLink(next, Path.of("/dev/full"));
     assertThatThrownBy(() -> new AtomicFile(file, full, false).write("new".getBytes(UTF_8)))
         .hasMessageContaining("could not write the new file")
         .hasMessageContaining("No space left on device");

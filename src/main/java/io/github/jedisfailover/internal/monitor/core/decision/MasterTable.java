@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which node is master, from the group's record and fresh INFO replies. Pure.
@@ -30,7 +31,7 @@ public record MasterTable(
     MasterSettings settings,
     Departures departures,
     boolean copies,
-    ReplicationStatus master,
+    @Nullable ReplicationStatus master,
     Reachability reachability,
     List<ReplicationStatus> members,
     Absent absent) {
@@ -123,38 +124,41 @@ public record MasterTable(
   }
 
   public Decision decide() {
-    boolean answers = master != null && reachability.answers() && !reachability.down();
-    Optional<ReplicationStatus> promoted = promotedElsewhere(answers);
-    if (promoted.isPresent() && (!copies || answers && isSameProcess())) {
+    ReplicationStatus answering = reachability.answers() && !reachability.down() ? master : null;
+    Optional<ReplicationStatus> promoted = promotedElsewhere(answering);
+    if (promoted.isPresent() && (!copies || answering != null && isSameProcess(answering))) {
       return decision(Row.PROMOTED_ELSEWHERE, promoted, List.of());
     }
-    if (answers && isSameProcess() && master.isMaster()) {
+    if (answering != null && isSameProcess(answering) && answering.isMaster()) {
       return Decision.UNCHANGED;
     }
-    if (isLostWithCopies()) {
+    if (master != null && isLostWithCopies(master)) {
       return decision(
-          Row.LOST_WITH_COPIES, promoted.or(this::replacement), wouldResyncFromMaster());
+          Row.LOST_WITH_COPIES, promoted.or(this::replacement), wouldResyncFrom(master));
     }
     if (reachability.down() || reachability.exited()) {
       return unreachable(promoted);
     }
-    if (!answers || master.data().loading()) {
+    if (answering == null || answering.data().loading()) {
       return Decision.of(Row.UNDECIDED);
     }
-    return master.isMaster() ? restarted() : demoted();
+    return answering.isMaster() ? restarted(answering) : demoted(answering);
   }
 
   /** A server that hides its run id cannot be told from its successor. */
-  private boolean isSameProcess() {
+  private static boolean isSameProcess(ReplicationStatus master) {
     return master.isAccepted() || master.info().runId().isEmpty();
   }
 
-  private Optional<ReplicationStatus> promotedElsewhere(boolean answers) {
+  /**
+   * @param answering the master; {@code null} if it does not answer
+   */
+  private Optional<ReplicationStatus> promotedElsewhere(@Nullable ReplicationStatus answering) {
     if (!departures.adoption()) {
       return Optional.empty();
     }
-    if (answers && isSameProcess() && upstreamMaster().isPresent()) {
-      return upstreamMaster();
+    if (answering != null && isSameProcess(answering) && upstreamOf(answering).isPresent()) {
+      return upstreamOf(answering);
     }
     List<ReplicationStatus> promoted =
         members(m -> m.isMaster() && record.has(m.info().runId(), GroupRecord.Role.REPLICA));
@@ -167,30 +171,30 @@ public record MasterTable(
     }
     boolean hasReplicas = !promoted.get(0).info().replicas().isEmpty();
     boolean superseded =
-        answers
-            ? !isSameProcess()
-                || !master.isMaster()
-                || hasReplicas && master.info().replicas().isEmpty()
+        answering != null
+            ? !isSameProcess(answering)
+                || !answering.isMaster()
+                || hasReplicas && answering.info().replicas().isEmpty()
             : reachability.down() || reachability.exited();
     return superseded ? Optional.of(promoted.get(0)) : Optional.empty();
   }
 
-  private Optional<ReplicationStatus> upstreamMaster() {
+  private Optional<ReplicationStatus> upstreamOf(ReplicationStatus master) {
     return members(m -> m.isMaster() && m.address().equals(master.upstream())).stream().findFirst();
   }
 
   /** A restarted master may have lost acknowledged writes, and nothing shows which. */
-  private boolean isLostWithCopies() {
+  private boolean isLostWithCopies(ReplicationStatus master) {
     boolean hasReplicas = !members.isEmpty() || absent.compareTo(Absent.UNREACHABLE) >= 0;
-    if (!copies || !hasReplicas || master == null) {
+    if (!copies || !hasReplicas) {
       return false;
     }
     boolean replica = reachability.answers() && !master.isMaster() && !master.info().inFailover();
-    return replica || !record.runId().isEmpty() && !isSameProcess();
+    return replica || !record.runId().isEmpty() && !isSameProcess(master);
   }
 
-  private List<ReplicationStatus> wouldResyncFromMaster() {
-    boolean source = !isSameProcess() && !master.isDetached();
+  private List<ReplicationStatus> wouldResyncFrom(ReplicationStatus master) {
+    boolean source = !isSameProcess(master) && !master.isDetached();
     return members(m -> source && master.address().equals(m.upstream()));
   }
 
@@ -242,7 +246,7 @@ public record MasterTable(
             member, reachability.downMillis(), settings.downAfterMillis());
   }
 
-  private Decision restarted() {
+  private Decision restarted(ReplicationStatus master) {
     if (!departures.emptyMaster()) {
       return Decision.of(Row.RESTARTED);
     }
@@ -251,7 +255,7 @@ public record MasterTable(
     if (master.data().some() && uptime > timeout) {
       return Decision.of(Row.IN_USE);
     }
-    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isNewReplica(m));
+    List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isNewReplica(m, master));
     if (!copies && (reachability.quorum() || reachability.changedMillis() <= timeout)) {
       List<ReplicationStatus> behind =
           candidates(m -> ahead.contains(m) && (record.durable() || !m.isStale()));
@@ -275,13 +279,13 @@ public record MasterTable(
   }
 
   /** Without a record, a master in use that once started empty looks blank beside an old dump. */
-  private boolean isNewReplica(ReplicationStatus member) {
+  private boolean isNewReplica(ReplicationStatus member, ReplicationStatus master) {
     boolean used = master.data().some() || members.stream().anyMatch(m -> m.isLinkedTo(master));
     boolean neverLinked = member.info().linkDownSeconds() < 0 && !member.isDetached();
     return record.runId().isEmpty() && master.isBlank() && used && neverLinked;
   }
 
-  private Decision demoted() {
+  private Decision demoted(ReplicationStatus master) {
     if (!departures.adoption() || master.info().inFailover()) {
       return Decision.of(Row.UNDECIDED);
     }
@@ -291,21 +295,22 @@ public record MasterTable(
     List<ReplicationStatus> others = candidates(m -> true);
     boolean unrecorded = record.runId().isEmpty();
     // The unknown node may be the real master: of a later epoch, or of a misconfigured monitor.
-    boolean early = (isSameProcess() || unrecorded) && reachability.changedMillis() < sentinelWait;
+    boolean early =
+        (isSameProcess(master) || unrecorded) && reachability.changedMillis() < sentinelWait;
     boolean splits = others.isEmpty() && (unrecorded || master.info().linkUp());
     if (toUnknownNode && (early || splits)) {
       return Decision.of(Row.UNDECIDED);
     }
     boolean complete =
-        isSameProcess() || master.isDetached() || master.data().startup().appendOnly();
+        isSameProcess(master) || master.isDetached() || master.data().startup().appendOnly();
     Optional<ReplicationStatus> start =
         complete && !master.info().linkUp() && !master.isBlank()
             ? Optional.of(master)
-            : upstreamMaster();
+            : upstreamOf(master);
     ReplicationStatus first = start.or(() -> PromotionRule.sentinelChoice(others)).orElse(master);
     ReplicationStatus best =
         PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
-    boolean restarted = !isSameProcess() && !unrecorded;
+    boolean restarted = !isSameProcess(master) && !unrecorded;
     List<ReplicationStatus> detach =
         restarted && start.isPresent() && !best.info().linkUp() ? List.of(best) : List.of();
     if (isWaiting(start.isPresent() ? MEMBER_WAIT_MILLIS : sentinelWait)) {
@@ -334,13 +339,15 @@ public record MasterTable(
     long gone = reachability.goneMillis();
     if (reachability.down()) {
       gone = Math.max(gone, reachability.downMillis() + settings.downAfterMillis());
-    } else if (master != null && !isSameProcess()) {
+    } else if (master != null && !isSameProcess(master)) {
       gone = Math.max(gone, master.data().startup().uptimeSeconds() * 1_000);
     }
     return member.isInSync(gone, reachability.offset());
   }
 
-  /** Beside a replica in sync, one with data of unknown origin is not chosen for its priority. */
+  /**
+   * If a replica is in sync, a replica with data of unknown origin is not chosen for its priority.
+   */
   private Optional<ReplicationStatus> best(List<ReplicationStatus> candidates) {
     if (!departures.syncedOnly()) {
       return PromotionRule.sentinelChoice(candidates);

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides whether a member may be made a replica of the accepted master, which overwrites its data.
@@ -44,7 +45,9 @@ public enum MemberTable {
    * @param isMember whether an address is that of the master or of a member
    */
   public static MemberTable decide(
-      ReplicationStatus node, ReplicationStatus master, Predicate<NodeAddress> isMember) {
+      ReplicationStatus node,
+      @Nullable ReplicationStatus master,
+      Predicate<@Nullable NodeAddress> isMember) {
     InfoReport info = node.info();
     if (master != null && !info.runId().isEmpty() && info.runId().equals(master.info().runId())) {
       return SAME_SERVER;

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One INFO reply of a node, interpreted with the group's record. It defines the terms of the
@@ -21,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
 public record ReplicationStatus(
     NodeAddress address,
     InfoReport info,
-    NodeAddress upstream,
+    @Nullable NodeAddress upstream,
     boolean obeys,
     boolean takesWrites,
     GroupRecord record) {

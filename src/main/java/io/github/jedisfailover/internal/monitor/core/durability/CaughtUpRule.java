@@ -3,15 +3,18 @@ package io.github.jedisfailover.internal.monitor.core.durability;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which replicas had all of their master's data at some moment since they were started. Only those
- * prove anything about writes that copies have confirmed: one that was started anew may have lost
- * what it had confirmed before.
+ * Records which replicas have caught up with their master at least once since they started. Only
+ * these replicas prove anything about acknowledged writes, because a restarted replica may have
+ * lost writes that it had acknowledged.
  */
 @NullMarked
 public final class CaughtUpRule {
@@ -21,31 +24,32 @@ public final class CaughtUpRule {
     this.s = state;
   }
 
-  /** After an INFO of any node. */
+  /** Called after an INFO reply of any node. */
   public void read(Group g) {
     if (g.settings.copies() == 0 || s.tilt || !g.isMasterInUse()) {
       return;
     }
     SyncReplicaSet a = g.attachments();
     String id = g.master().info().data().history();
-    boolean changed = !id.equals(a.history);
-    a.history = id;
+    boolean changed = !id.equals(a.replicationId);
+    a.replicationId = id;
     for (WatchedNode r : g.replicas.values()) {
-      changed |= r.info() != null && isLevel(g.master(), r) && a.level.add(r.runId());
+      changed |= r.info() != null && hasCaughtUp(g.master(), r) && a.caughtUp.add(r.runId());
     }
     if (changed) {
-      s.persist(); // Only a running master can show it, and all monitors may restart after it
-      // fails.
+      // Only a running master can prove this, and all monitors may restart after it fails.
+      s.persist();
     }
   }
 
-  /** Nothing that it holds is proven yet. */
+  /** Whether the replica is not yet known to have caught up. */
   public static boolean isAwaited(Group g, WatchedNode r) {
-    return g.settings.copies() > 0 && !g.attachments().level.contains(r.runId());
+    return g.settings.copies() > 0 && !g.attachments().caughtUp.contains(r.runId());
   }
 
   /**
-   * Whether its next word, or the master's, may prove it: until then no failover can rely on it.
+   * Whether the node's next INFO reply may prove that a replica has caught up. Until then no
+   * failover can rely on that replica.
    */
   public static boolean isAwaitedSoon(Group g, WatchedNode n) {
     return g.settings.copies() > 0
@@ -54,30 +58,39 @@ public final class CaughtUpRule {
             : n.follows(g.master().address()) && isAwaited(g, n));
   }
 
-  /** What the master had when it was asked, and the replica's process was there already. */
-  private static boolean isLevel(WatchedNode master, WatchedNode r) {
+  /**
+   * Whether the replica has reached an offset that the master reported after the replica's process
+   * was first seen.
+   */
+  private static boolean hasCaughtUp(WatchedNode master, WatchedNode r) {
     Data m = master.info().data();
-    boolean wasThere = master.process().answered() > r.progress().masterAsked();
-    return wasThere
+    boolean startedBefore = master.process().answered() > r.progress().masterAsked();
+    return startedBefore
         && r.follows(master.address())
         && !r.info().syncing()
         && r.info().data().sameHistory(m)
         && r.info().data().offset() >= m.offset();
   }
 
-  /** The next master is known: those that hold as much as it does begin level with it. */
+  /** Called after a promotion. The nodes that have as much as the new master count as caught up. */
   public static void promoted(Group g) {
-    g.attachments().history = g.failover().promoted().info().data().history();
-    g.attachments().level.add(g.failover().chosen().info().runId());
-    if (g.failover().handover() != null && g.failover().handover().steppedDown) {
-      g.attachments().level.add(g.failover().handover().runId);
+    FailoverAttempt failover = g.failover();
+    WatchedNode promoted = Objects.requireNonNull(failover.promoted());
+    SyncReplicaSet a = g.attachments();
+    a.replicationId = promoted.info().data().history();
+    a.caughtUp.add(Objects.requireNonNull(failover.chosen()).info().runId());
+    Handover handover = failover.handover();
+    if (handover != null && handover.steppedDown) {
+      a.caughtUp.add(handover.runId);
     }
-    InfoReport next = g.failover().detached(g.failover().promoted());
+    InfoReport next = failover.detached(promoted);
     for (WatchedNode r : g.replicas.values()) {
-      boolean told =
-          next != null && g.failover().detached(r) != null && r != g.failover().promoted();
-      if (told && g.failover().detached(r).data().covers(next.data())) {
-        g.attachments().level.add(r.runId());
+      InfoReport detached = failover.detached(r);
+      if (next != null
+          && detached != null
+          && r != promoted
+          && detached.data().covers(next.data())) {
+        a.caughtUp.add(r.runId());
       }
     }
   }

@@ -12,22 +12,24 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Where copies are counted: what keeps writes from being confirmed now, and a master from being
- * replaced if it failed now. Pure.
+ * Reports what prevents writes from being acknowledged by replicas now, and what would prevent a
+ * failover if the master failed now. It applies only with {@code copies}. Pure.
  */
 @NullMarked
 public final class DurabilityReadiness {
   private DurabilityReadiness() {}
 
-  /** Adds remarks as in {@link Readiness}. Every monitor can tell, not only an elected leader. */
+  /**
+   * Adds remarks as described in {@link Readiness}. Every monitor can do this, not only a leader.
+   */
   public static void addTo(List<String> obstacles, List<String> limits, CoreState s, Group g) {
     int copies = g.settings.copies();
     if (copies == 0 || g.failover().promoted() != null) {
       return;
     }
-    TreeSet<NodeAddress> missing = countedByAnybody(s.names, g);
+    TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
     g.replicas.values().stream()
-        .filter(r -> r.usable() && isLevel(g, r))
+        .filter(r -> r.usable() && hasCaughtUp(g, r))
         .forEach(r -> missing.remove(r.address()));
     boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
     if (g.master().sDown()) {
@@ -54,11 +56,11 @@ public final class DurabilityReadiness {
           "Replicated writes are rejected, because %s. Run all monitors with the same 'copies'"
               .formatted(why));
     }
-    long fed = g.linkedReplicas().count();
-    if (fed < copies) {
+    long linked = g.linkedReplicas().count();
+    if (linked < copies) {
       limits.add(
           "Replicated writes block, because only %d of the %d replicas that must acknowledge them replicate from %s. Start a replica"
-              .formatted(fed, copies, g.master().address()));
+              .formatted(linked, copies, g.master().address()));
     }
     if (missing.size() >= copies) {
       (waits ? obstacles : limits)
@@ -68,15 +70,15 @@ public final class DurabilityReadiness {
     }
   }
 
-  private static boolean isLevel(Group g, WatchedNode r) {
-    return g.attachments().level.contains(r.runId())
+  private static boolean hasCaughtUp(Group g, WatchedNode r) {
+    return g.attachments().caughtUp.contains(r.runId())
         || g.opinions.values().stream()
             .filter(o -> o.copies != null && o.copies.epoch() == g.configEpoch())
-            .anyMatch(o -> o.copies.level().contains(r.runId()));
+            .anyMatch(o -> o.copies.caughtUp().contains(r.runId()));
   }
 
-  /** A leader believes each voter that has elected it. */
-  private static TreeSet<NodeAddress> countedByAnybody(Names names, Group g) {
+  /** Includes the replicas that other monitors count, because a leader would include them too. */
+  private static TreeSet<NodeAddress> countedByAnyMonitor(Names names, Group g) {
     TreeSet<NodeAddress> attached = new TreeSet<>(g.attachments().nodes);
     g.opinions.forEach(
         (peer, o) -> {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.durability;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,17 +21,20 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which replica has every write that copies have confirmed. Each was confirmed by some of the
- * replicas that may; so many of them are asked that at least one of those is among them, and the
- * one that has most is promoted.
+ * Chooses the replica to promote if replicas acknowledge writes ({@code copies}). Enough replicas
+ * must respond that at least one of them has acknowledged each write. The one with the highest
+ * offset is promoted.
  *
- * <p>Each is told to copy nobody before it is asked: a master that still lives, for some of its
- * clients, gets no more writes confirmed by it. Priorities do not count.
+ * <p>Each replica is detached from replication before its offset is read, so an old master that
+ * still serves some clients gets no more acknowledgements from it. Priorities only break ties.
  */
 @NullMarked
 public final class QuorumPromotionRule {
-  /** Longest wait for those that are not needed: they may have more that nobody has confirmed. */
-  private static final long OTHERS_WAIT = 50;
+  /**
+   * The longest wait for replicas beyond the required number, which may have more unacknowledged
+   * writes.
+   */
+  private static final long OTHERS_WAIT_MILLIS = 50;
 
   private final CoreState s;
 
@@ -37,7 +42,7 @@ public final class QuorumPromotionRule {
     this.s = state;
   }
 
-  /** This voter was elected. */
+  /** Called when this monitor is elected, so that it queries all other monitors again. */
   public void begin(Group g) {
 
     g.opinions.values().forEach(o -> o.copiesAskedAt = Times.NEVER);
@@ -51,7 +56,7 @@ public final class QuorumPromotionRule {
     }
   }
 
-  /** With each tick; a leader does not wait for it. */
+  /** Called on each tick. A leader queries the monitors without waiting for a tick. */
   public void askIfDue(Group g) {
     if (g.settings.copies() > 0 && !g.failingOver()) {
       ask(g, 10_000);
@@ -61,8 +66,8 @@ public final class QuorumPromotionRule {
   private void ask(Group g, long period) {
     g.opinions.forEach(
         (peer, o) -> {
-          long patience = o.copies == null ? Times.INFO_PERIOD_AWAITED : period;
-          boolean due = s.now - Math.max(o.copiesToldAt, o.copiesAskedAt) >= patience;
+          long interval = o.copies == null ? Times.INFO_PERIOD_AWAITED : period;
+          boolean due = s.now - Math.max(o.copiesToldAt, o.copiesAskedAt) >= interval;
           if (peer.link.up() && (due || o.copiesAskedAt < peer.link.connectedAt())) {
             o.copiesAskedAt = s.now;
             s.act(new CoreAction.AskCopies(peer.target, g.name()));
@@ -70,7 +75,7 @@ public final class QuorumPromotionRule {
         });
   }
 
-  public void told(Group g, CoreInput.CopiesTold in) {
+  public void onReply(Group g, CoreInput.CopiesTold in) {
     PeerNode.Opinion o = g.opinions.get(s.peers.get(in.peer().address()));
     if (o == null) {
       return;
@@ -84,94 +89,100 @@ public final class QuorumPromotionRule {
   }
 
   /**
-   * Whether a majority has told what it knows since this voter was elected, and no later master.
-   * What it agrees to from then on is about a later one.
+   * Whether a majority has reported its replicas since this monitor was elected, and knows no later
+   * master. Any replica that those monitors allow from then on belongs to a later master.
    */
-  public boolean heardMajority(Group g) {
+  public boolean hasMajorityReported(Group g) {
     ask(g, Times.INFO_PERIOD_AWAITED);
-    long answers = g.opinions.values().stream().filter(o -> isNews(g, o)).count();
+    long answers = g.opinions.values().stream().filter(o -> answeredSinceElection(g, o)).count();
     boolean outdated =
         g.opinions.values().stream()
-            .anyMatch(o -> isNews(g, o) && o.copies.epoch() > g.configEpoch());
-    return 1 + answers >= s.majority(g) && !outdated; // who knows a later one says hello
+            .anyMatch(o -> answeredSinceElection(g, o) && o.copies.epoch() > g.configEpoch());
+    return 1 + answers >= s.majority(g) && !outdated; // A hello will name the later master.
   }
 
-  /** A voter answers in order, so what comes after its vote was said after it. */
-  private boolean isNews(Group g, PeerNode.Opinion o) {
+  /**
+   * A monitor replies in order, so a report that arrives after its vote was made after the vote.
+   */
+  private boolean answeredSinceElection(Group g, PeerNode.Opinion o) {
     boolean voted = o.leader.equals(s.myId) && o.leaderEpoch == g.failover().epoch;
     return voted && o.copies != null && o.copiesToldAt >= g.failover().electedAt();
   }
 
-  /** The one to promote; empty while it is not certain who has all. */
+  /**
+   * Returns the replica to promote; empty while no replica is known to have all acknowledged
+   * writes.
+   */
   public Optional<WatchedNode> choose(Group g) {
     detach(g);
-    if (!heardMajority(g)) {
+    if (!hasMajorityReported(g)) {
       return Optional.empty();
     }
     Set<NodeAddress> attached = new TreeSet<>(g.attachments().nodes);
-    Set<String> level = new HashSet<>(g.attachments().level);
-    String history = g.attachments().history;
+    Set<String> caughtUp = new HashSet<>(g.attachments().caughtUp);
+    String replicationId = g.attachments().replicationId;
     for (PeerNode.Opinion o : g.opinions.values()) {
-      if (isNews(g, o)) { // also if it has missed a renewal: it has voted about this master
+      // A monitor that missed an epoch renewal counts too, because it voted about this master.
+      if (answeredSinceElection(g, o)) {
         attached.addAll(known(g, o.copies.attached()));
       }
       if (o.copies != null && o.copies.epoch() == g.configEpoch()) {
         attached.addAll(notRemoved(g, o.copies.attached()));
-        level.addAll(o.copies.level());
-        history = history.isEmpty() ? o.copies.history() : history;
+        caughtUp.addAll(o.copies.caughtUp());
+        replicationId = replicationId.isEmpty() ? o.copies.replicationId() : replicationId;
       }
     }
     List<WatchedNode> proven =
         g.replicas.values().stream()
-            .filter(
-                r ->
-                    g.failover().detached(r) != null
-                        && g.failover().detached(r).runId().equals(r.runId()))
-            .filter(r -> level.contains(r.runId()))
+            .filter(r -> isDetachedProcess(g, r))
+            .filter(r -> caughtUp.contains(r.runId()))
             .toList();
-    Optional<WatchedNode> best = best(g, proven, history);
-    List<WatchedNode> covered = coveredBy(g, best, proven, history);
-    long witnesses = covered.stream().filter(r -> attached.contains(r.address())).count();
+    Optional<WatchedNode> best = best(g, proven, replicationId);
+    List<WatchedNode> covered = coveredBy(g, best, proven, replicationId);
+    long responding = covered.stream().filter(r -> attached.contains(r.address())).count();
     int needed = attached.size() - g.settings.copies() + 1;
-    if (proven.isEmpty() || witnesses < needed || history.isEmpty() && !isOneHistory(g, proven)) {
-      reinstateMaster(g, level, history);
+    if (proven.isEmpty()
+        || responding < needed
+        || replicationId.isEmpty() && !shareReplicationId(g, proven)) {
+      reinstateMaster(g, caughtUp, replicationId);
       return Optional.empty();
     }
     return othersAnswer(g) ? best : Optional.empty();
   }
 
   /**
-   * A witness vouches only for a node that has all that it has itself. Of one whose place in the
-   * history is not known, the offset is the most that it can have.
+   * Returns the replicas that are not ahead of the best one. Only they count as having responded.
+   * If a replica's replication ID cannot be placed, its offset is the upper bound of what it has.
    */
   private static List<WatchedNode> coveredBy(
-      Group g, Optional<WatchedNode> best, List<WatchedNode> proven, String history) {
+      Group g, Optional<WatchedNode> best, List<WatchedNode> proven, String replicationId) {
     if (best.isEmpty()) {
       return proven;
     }
-    long most = position(g, best.get(), history);
+    long highest = position(g, best.get(), replicationId);
     return proven.stream()
         .filter(
             r -> {
-              long own = position(g, r, history);
-              boolean placed = own != ReplIdHistory.UNKNOWN || most == ReplIdHistory.UNKNOWN;
-              return (placed ? own : g.failover().detached(r).data().offset()) <= most;
+              long own = position(g, r, replicationId);
+              boolean placed = own != ReplIdHistory.UNKNOWN || highest == ReplIdHistory.UNKNOWN;
+              return (placed ? own : detachedInfo(g, r).data().offset()) <= highest;
             })
         .toList();
   }
 
   /**
-   * A late order has set the promoted process aside, before its replicas could prove anything. It
-   * has all that it took; once it leads again, its epoch is renewed.
+   * Promotes the master again if a delayed command detached it before its replicas were known to
+   * have caught up. It has all writes that it accepted. Once it is a master again, its epoch is
+   * renewed.
    */
-  private void reinstateMaster(Group g, Set<String> level, String history) {
+  private void reinstateMaster(Group g, Set<String> caughtUp, String replicationId) {
     WatchedNode m = g.master();
     boolean intact =
         m.isDetached()
             && m.link.up()
             && m.isKnownProcess()
-            && level.contains(m.runId())
-            && m.info().data().history().equals(history);
+            && caughtUp.contains(m.runId())
+            && m.info().data().history().equals(replicationId);
     boolean due =
         s.now - Math.max(g.failover().phaseSince(), m.progress().commandedAt())
             >= Times.INFO_PERIOD_AWAITED;
@@ -181,19 +192,31 @@ public final class QuorumPromotionRule {
     }
   }
 
-  private Set<NodeAddress> known(Group g, Set<NodeAddress> told) {
-    return told.stream().map(a -> g.known(s.names, a)).collect(Collectors.toSet());
+  /** Whether the process that runs now is the one that was detached. */
+  private static boolean isDetachedProcess(Group g, WatchedNode replica) {
+    InfoReport info = g.failover().detached(replica);
+    return info != null && info.runId().equals(replica.runId());
   }
 
-  private List<NodeAddress> notRemoved(Group g, Set<NodeAddress> told) {
+  /** The INFO of a replica that is known to be detached. */
+  private static InfoReport detachedInfo(Group g, WatchedNode replica) {
+    return Objects.requireNonNull(g.failover().detached(replica));
+  }
+
+  private Set<NodeAddress> known(Group g, Set<NodeAddress> reported) {
+    return reported.stream().map(a -> g.known(s.names, a)).collect(Collectors.toSet());
+  }
+
+  private List<NodeAddress> notRemoved(Group g, Set<NodeAddress> reported) {
     Set<NodeAddress> removed = g.attachments().removed;
-    return known(g, told).stream().filter(a -> !removed.contains(a)).toList();
+    return known(g, reported).stream().filter(a -> !removed.contains(a)).toList();
   }
 
-  /** Then offsets tell who has most, whichever it is. */
-  private static boolean isOneHistory(Group g, List<WatchedNode> proven) {
-    return proven.stream().map(r -> g.failover().detached(r).data().history()).distinct().count()
-        == 1;
+  /**
+   * If all replicas have one replication ID, their offsets are comparable without the master's ID.
+   */
+  private static boolean shareReplicationId(Group g, List<WatchedNode> proven) {
+    return proven.stream().map(r -> detachedInfo(g, r).data().history()).distinct().count() == 1;
   }
 
   private void detach(Group g) {
@@ -208,38 +231,41 @@ public final class QuorumPromotionRule {
   }
 
   private boolean othersAnswer(Group g) {
-    return s.now - g.failover().phaseSince() >= OTHERS_WAIT
+    return s.now - g.failover().phaseSince() >= OTHERS_WAIT_MILLIS
         || g.replicas.values().stream()
             .allMatch(r -> g.failover().detached(r) != null || !r.member() || !r.usable());
   }
 
   /**
-   * @param history of the master that has failed; those that never copied it have what was there
-   *     before it, and that alone
+   * @param replicationId that of the failed master; a replica that never replicated from it has
+   *     only earlier data
    */
-  private static Optional<WatchedNode> best(Group g, List<WatchedNode> proven, String history) {
+  private static Optional<WatchedNode> best(
+      Group g, List<WatchedNode> proven, String replicationId) {
     return proven.stream()
         .filter(WatchedNode::obeys)
         .max(
-            Comparator.<WatchedNode>comparingLong(r -> position(g, r, history))
-                .thenComparing(r -> g.failover().detached(r).data().offset())
+            Comparator.<WatchedNode>comparingLong(r -> position(g, r, replicationId))
+                .thenComparing(r -> detachedInfo(g, r).data().offset())
                 .thenComparing(r -> r.link.takesWrites())
-                .thenComparing(Comparator.comparingInt(r -> -g.failover().detached(r).priority()))
+                .thenComparing(Comparator.comparingInt(r -> -detachedInfo(g, r).priority()))
                 .thenComparing(Comparator.comparing(WatchedNode::address).reversed()));
   }
 
-  private static long position(Group g, WatchedNode witness, String history) {
-    return g.lineage.position(g.failover().detached(witness).data(), history);
+  private static long position(Group g, WatchedNode replica, String replicationId) {
+    return g.lineage.position(detachedInfo(g, replica).data(), replicationId);
   }
 
-  /** The replica that was chosen is not proven to have all. */
-  public void tellOfGuess(Group g) {
+  /** Logs that the chosen replica is not known to have all acknowledged writes. */
+  public void warnOfUncertainPromotion(Group g) {
     String text =
         String.format(
             "Promoting %s in %s although too few replicas answer, because 'whenUncertain'"
                 + " is promote. Acknowledged writes may be lost. They are counted as discarded"
                 + " when %s returns",
-            g.failover().promoted().address(), g.name(), g.master().address());
+            Objects.requireNonNull(g.failover().promoted()).address(),
+            g.name(),
+            g.master().address());
     s.logWarning(text);
   }
 }

@@ -9,7 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
-import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet.Consent;
+import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet.JoinRequest;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -18,74 +18,81 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Where copies are counted, a replica confirms writes as soon as it copies the master. So an order
- * that has it do so waits until a majority of the voters has stored that it may, and none of those
- * has voted for a later leader: whoever leads next asks a majority, and hears of it.
+ * Delays each {@code REPLICAOF} until a majority of the monitors has stored that the replica may
+ * acknowledge writes. It applies only with {@code copies}.
+ *
+ * <p>A replica acknowledges writes as soon as it replicates from the master. No monitor of that
+ * majority may have voted for a later leader. The next leader queries a majority too, so it learns
+ * of the replica.
  */
 @NullMarked
 public final class SyncReplicaJoinRule {
   /** Clients of every release compare the obstacle with this text, so it must not change. */
   static final String STARTING = "most voters have not told yet what they count";
 
-  private static final long RETRY = 200;
+  private static final long RETRY_MILLIS = 200;
 
-  /** Longest wait for voters: an order is given while what has led to it still holds. */
-  private static final long PATIENCE = 1_000;
+  /**
+   * The longest wait for the monitors. A command is sent only while its reason is still current.
+   */
+  private static final long TIMEOUT_MILLIS = 1_000;
 
   private final CoreState s;
 
-  /** Of this step: a majority has agreed to them. */
+  /** The commands of the current step to which a majority has agreed. */
   private final Set<CoreAction> agreed = Collections.newSetFromMap(new IdentityHashMap<>());
 
   public SyncReplicaJoinRule(CoreState state) {
     this.s = state;
   }
 
-  /** After each input: holds back orders that nobody has agreed to. */
+  /** Called after each input. Holds back the commands to which no majority has agreed yet. */
   public void holdBack() {
     if (s.actions.isEmpty() && agreed.isEmpty()) {
       return;
     }
-    List<CoreAction> orders = new ArrayList<>(0);
+    List<CoreAction> commands = new ArrayList<>(0);
     for (CoreAction action : s.actions) {
       Target.Redis target = targetOf(action);
       Group g = target == null ? null : s.groups.get(target.master());
       if (g != null && g.countsCopies() && !agreed.contains(action)) {
-        orders.add(action);
+        commands.add(action);
       }
     }
     agreed.clear();
-    s.actions.removeAll(orders);
-    for (CoreAction order : orders) {
-      Target.Redis target = targetOf(order);
-      ask(s.groups.get(target.master()), target.address(), order);
+    s.actions.removeAll(commands);
+    for (CoreAction command : commands) {
+      Target.Redis target = Objects.requireNonNull(targetOf(command));
+      ask(Objects.requireNonNull(s.groups.get(target.master())), target.address(), command);
     }
   }
 
   /** The node that a command attaches to a master; {@code null} for any other action. */
-  private static Target.Redis targetOf(CoreAction action) {
-    if (action instanceof CoreAction.MakeReplicaOf order) {
-      return order.target();
-    } else if (action instanceof CoreAction.Follow order
-        && !CoreAction.Detach.NOBODY.equals(order.master())) {
-      return order.target();
+  private static Target.@Nullable Redis targetOf(CoreAction action) {
+    if (action instanceof CoreAction.MakeReplicaOf command) {
+      return command.target();
+    } else if (action instanceof CoreAction.Follow command
+        && !CoreAction.Detach.NOBODY.equals(command.master())) {
+      return command.target();
     }
     return null;
   }
 
-  private void ask(Group g, NodeAddress node, CoreAction order) {
+  private void ask(Group g, NodeAddress node, @Nullable CoreAction command) {
     WatchedNode n = g.node(node);
     long connectedAt = n == null ? Times.NEVER : n.link.connectedAt();
-    Consent consent = new Consent(order, connectedAt, s.now);
-    g.attachments().open.put(node, consent);
+    JoinRequest request = new JoinRequest(command, connectedAt, s.now);
+    g.attachments().pending.put(node, request);
     agrees(g, g.configEpoch(), node);
     g.opinions.keySet().forEach(peer -> ask(g, peer, node));
-    decide(g, node, consent);
+    decide(g, node, request);
   }
 
   private void ask(Group g, PeerNode peer, NodeAddress node) {
@@ -96,12 +103,14 @@ public final class SyncReplicaJoinRule {
   }
 
   /**
-   * This voter's own word, to be told once it is stored.
+   * Returns whether this monitor lets the node replicate. The reply is sent only after it is
+   * stored.
    *
-   * @param epoch of the configuration that whoever asks has
+   * @param epoch the configuration epoch of the requesting monitor
    */
   public boolean agrees(Group g, long epoch, NodeAddress node) {
-    boolean later = g.election.leaderEpoch() > epoch; // who leads there counts without this replica
+    // The leader of a later epoch would not count this replica.
+    boolean later = g.election.leaderEpoch() > epoch;
     if (!s.remembers
         || s.diskFails
         || epoch != g.configEpoch()
@@ -118,53 +127,54 @@ public final class SyncReplicaJoinRule {
     return true;
   }
 
-  public void told(Group g, CoreInput.AttachAnswered in) {
+  public void onReply(Group g, CoreInput.AttachAnswered in) {
     PeerNode peer = s.peers.get(in.peer().address());
     NodeAddress node = g.known(s.names, in.node());
-    Consent consent = g.attachments().open.get(node);
-    if (consent == null || peer == null || in.epoch() != g.configEpoch()) {
+    JoinRequest request = g.attachments().pending.get(node);
+    if (request == null || peer == null || in.epoch() != g.configEpoch()) {
       return;
     }
     if (in.agreed()) {
-      consent.agreed.add(peer);
+      request.agreed.add(peer);
     }
-    decide(g, node, consent);
+    decide(g, node, request);
   }
 
-  private void decide(Group g, NodeAddress node, Consent consent) {
+  private void decide(Group g, NodeAddress node, JoinRequest request) {
     SyncReplicaSet a = g.attachments();
     boolean ours =
         a.nodes.contains(node) && g.election.leaderEpoch() <= g.configEpoch() && !s.diskFails;
-    if ((ours ? 1 : 0) + consent.agreed.size() < s.majority(g)) {
+    if ((ours ? 1 : 0) + request.agreed.size() < s.majority(g)) {
       return;
     }
-    a.open.remove(node);
+    a.pending.remove(node);
     a.agreed.add(node);
     a.refusedSince = Times.NEVER;
-    if (isStillRight(g, node, consent)) {
-      agreed.add(consent.order);
-      s.act(consent.order);
+    if (request.command != null && isStillValid(g, node, request)) {
+      agreed.add(request.command);
+      s.act(request.command);
     }
   }
 
-  private boolean isStillRight(Group g, NodeAddress node, Consent consent) {
+  private boolean isStillValid(Group g, NodeAddress node, JoinRequest request) {
     WatchedNode n = g.node(node);
-    return consent.order != null
-        && n != null
+    return n != null
         && n.link.up()
-        && n.link.connectedAt() == consent.connectedAt
-        && s.now - consent.since <= PATIENCE;
+        && n.link.connectedAt() == request.connectedAt
+        && s.now - request.since <= TIMEOUT_MILLIS;
   }
 
-  /** With each tick: asks again. */
-  public void look(Group g) {
+  /** Called on each tick. Retries the pending requests, and drops those that have timed out. */
+  public void onTick(Group g) {
     if (!g.countsCopies()) {
       return;
     }
     SyncReplicaSet a = g.attachments();
-    a.open.entrySet().removeIf(e -> s.now - e.getValue().since > PATIENCE && giveUp(g, e.getKey()));
-    for (Map.Entry<NodeAddress, Consent> e : a.open.entrySet()) {
-      if (s.now - e.getValue().askedAt >= RETRY) {
+    a.pending
+        .entrySet()
+        .removeIf(e -> s.now - e.getValue().since > TIMEOUT_MILLIS && giveUp(g, e.getKey()));
+    for (Map.Entry<NodeAddress, JoinRequest> e : a.pending.entrySet()) {
+      if (s.now - e.getValue().askedAt >= RETRY_MILLIS) {
         e.getValue().askedAt = s.now;
         g.opinions.keySet().stream()
             .filter(p -> !e.getValue().agreed.contains(p))
@@ -173,12 +183,15 @@ public final class SyncReplicaJoinRule {
     }
   }
 
-  /** After an INFO of the master: asks for replicas that have connected by themselves. */
+  /**
+   * Called after an INFO of the master. Requests agreement for replicas that connected on their
+   * own.
+   */
   public void read(Group g) {
     SyncReplicaSet a = g.attachments();
     if (g.countsCopies() && !g.failingOver() && g.master().reportsMaster() && !g.master().sDown()) {
       for (NodeAddress node : connectedReplicas(s, g)) {
-        if (!a.agreed.contains(node) && !a.open.containsKey(node)) {
+        if (!a.agreed.contains(node) && !a.pending.containsKey(node)) {
           ask(g, node, null);
         }
       }
@@ -203,7 +216,7 @@ public final class SyncReplicaJoinRule {
     return connected;
   }
 
-  /** The order is given again if there still is a reason. */
+  /** Lets the failover send the command again if it is still needed. */
   private boolean giveUp(Group g, NodeAddress node) {
     SyncReplicaSet a = g.attachments();
     a.refusedSince = a.refusedSince == Times.NEVER ? s.now : a.refusedSince;
@@ -211,10 +224,10 @@ public final class SyncReplicaJoinRule {
     return true;
   }
 
-  /** Why confirmed writes are not safe now, for people; empty if they are. */
+  /** Describes why acknowledged writes may not survive a failover now; empty if they would. */
   public static String obstacle(Group g) {
     int copies = g.settings.copies();
-    int alike = 1;
+    int matching = 1;
     for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
       SyncReplicaReport theirs = e.getValue().copies;
       if (theirs != null && theirs.copies() != copies) {
@@ -227,8 +240,8 @@ public final class SyncReplicaJoinRule {
             + copies
             + " here";
       }
-      alike += theirs == null ? 0 : 1;
+      matching += theirs == null ? 0 : 1;
     }
-    return alike <= g.opinions.size() / 2 ? STARTING : "";
+    return matching <= g.opinions.size() / 2 ? STARTING : "";
   }
 }

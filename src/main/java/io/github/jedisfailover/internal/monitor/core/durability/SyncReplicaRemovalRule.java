@@ -11,9 +11,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Lets go of replicas that people have taken away, where copies are counted: else each failover
- * would wait for them. People's word is {@code SENTINEL RESET}. It takes effect once the master no
- * longer lists them and enough others have all that they can have confirmed.
+ * Stops counting the replicas that an operator has removed with {@code SENTINEL RESET}. With {@code
+ * copies}, each failover would otherwise wait for them. The removal takes effect once the master no
+ * longer lists them and enough other replicas have all writes that they may have acknowledged.
  */
 @NullMarked
 public final class SyncReplicaRemovalRule {
@@ -24,10 +24,10 @@ public final class SyncReplicaRemovalRule {
     this.s = state;
   }
 
-  /** Before the group forgets its replicas. */
+  /** Called before the group forgets its replicas. */
   public static void begin(Group g) {
     SyncReplicaSet a = g.attachments();
-    a.leftAt = null;
+    a.positionAtRemoval = null;
     for (NodeAddress node : a.nodes) {
       WatchedNode r = g.node(node);
       if (r == null || !r.usable() || !r.follows(g.master().address())) {
@@ -36,7 +36,7 @@ public final class SyncReplicaRemovalRule {
     }
   }
 
-  /** After an INFO of any node. */
+  /** Called after an INFO reply of any node. */
   public void read(Group g) {
     SyncReplicaSet a = g.attachments();
     if (a.nodes.isEmpty() || s.tilt || !g.isMasterInUse()) {
@@ -46,31 +46,34 @@ public final class SyncReplicaRemovalRule {
       WatchedNode n = g.node(g.known(s.names, listed));
       boolean counted = n != null && a.nodes.contains(n.address());
       if (counted && AddressAliasRule.isTranslated(g, n, s.now) && a.leaving.add(n.address())) {
-        a.leftAt = null; // It was counted before the replicas behind it had answered.
+        a.positionAtRemoval = null; // It was counted before the replicas behind it had answered.
       }
     }
     a.leaving.removeAll(SyncReplicaJoinRule.connectedReplicas(s, g));
     if (a.leaving.isEmpty()) {
       return;
     }
-    if (a.leftAt == null) {
-      a.leftAt = g.master().info().data();
+    if (a.positionAtRemoval == null) {
+      a.positionAtRemoval = g.master().info().data();
     }
-    long heirs = g.replicas.values().stream().filter(r -> hasWhatTheyHad(g, r)).count();
-    if (heirs >= g.settings.copies()) {
+    long covering = g.replicas.values().stream().filter(r -> coversLeavingReplicas(g, r)).count();
+    if (covering >= g.settings.copies()) {
       remove(g, a);
     }
   }
 
-  /** And the next leader will ask it, since a majority has stored that it may confirm. */
-  private static boolean hasWhatTheyHad(Group g, WatchedNode r) {
+  /**
+   * Whether this replica has all writes of the leaving ones, and the next leader will query it
+   * because a majority has stored it.
+   */
+  private static boolean coversLeavingReplicas(Group g, WatchedNode r) {
     SyncReplicaSet a = g.attachments();
     return a.agreed.contains(r.address())
         && !a.leaving.contains(r.address())
-        && a.level.contains(r.runId())
+        && a.caughtUp.contains(r.runId())
         && r.follows(g.master().address())
         && !r.info().syncing()
-        && r.info().data().covers(a.leftAt);
+        && r.info().data().covers(a.positionAtRemoval);
   }
 
   private void remove(Group g, SyncReplicaSet a) {
@@ -79,7 +82,7 @@ public final class SyncReplicaRemovalRule {
     a.removed.addAll(gone);
     a.nodes.removeAll(gone);
     a.agreed.removeAll(gone);
-    a.open.keySet().removeAll(gone);
+    a.pending.keySet().removeAll(gone);
     s.persist();
     String text =
         "Removed %s from the replicas of %s, because other replicas have all writes that were acknowledged there"

@@ -10,35 +10,36 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Opens a new epoch in which the same master goes on. Where copies are counted, nobody agrees that
- * a replica copies the master once there was a vote for a later leader: that one may be about to
- * promote another. If it has given up, or is gone, the master's replicas are left without one.
+ * Starts a new epoch in which the same master continues. With {@code copies}, no monitor lets a
+ * replica attach to the master after voting for a later leader, because that leader may be about to
+ * promote another node. If the leader has aborted or failed, the replicas would stay detached
+ * without a new epoch.
  */
 @NullMarked
 public final class EpochRenewalRule {
   private final CoreState s;
   private final Election election;
   private final HelloRule hellos;
-  private final QuorumPromotionRule witnesses;
+  private final QuorumPromotionRule promotion;
 
   public EpochRenewalRule(
-      CoreState state, Election election, HelloRule hellos, QuorumPromotionRule witnesses) {
+      CoreState state, Election election, HelloRule hellos, QuorumPromotionRule promotion) {
     this.s = state;
     this.election = election;
     this.hellos = hellos;
-    this.witnesses = witnesses;
+    this.promotion = promotion;
   }
 
-  /** With each tick, while no failover is going on here. */
-  public void look(Group g) {
+  /** Called on each tick. It does nothing while this monitor leads a failover. */
+  public void onTick(Group g) {
     long since = g.attachments().refusedSince;
     if (g.settings.copies() == 0 || since == Times.NEVER || g.failingOver()) {
       return;
     }
-    boolean may = s.remembers && !s.diskFails && !s.tilt && election.mayStand();
-    boolean well =
+    boolean mayStand = s.remembers && !s.diskFails && !s.tilt && election.mayStand();
+    boolean healthy =
         !g.master().sDown() && !g.isHeld(s.departures) && g.masterLooksSane(s.now, s.periods);
-    if (!may || !well) {
+    if (!mayStand || !healthy) {
       return;
     }
     long turn = s.turn(g, s.rank(g)) * Times.SPLIT_RETRY;
@@ -48,7 +49,7 @@ public final class EpochRenewalRule {
     }
   }
 
-  /** This voter leads, and there is no reason to replace the master. */
+  /** Called when this monitor is the leader and has no reason to replace the master. */
   void keepMaster(Group g) {
     g.renew(g.failover().epoch);
     FailoverEnd.end(s, g, g.master().address(), "because the master is back");
@@ -60,8 +61,8 @@ public final class EpochRenewalRule {
     hellos.sayNow(g);
   }
 
-  /** Whether a majority has elected this voter, and knows no later master. */
+  /** Whether a majority has elected this monitor and knows no later master. */
   boolean mayKeep(Group g) {
-    return election.stillOurs(g) && witnesses.heardMajority(g);
+    return election.stillOurs(g) && promotion.hasMajorityReported(g);
   }
 }

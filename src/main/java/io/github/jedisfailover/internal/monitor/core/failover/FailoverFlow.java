@@ -247,7 +247,7 @@ public final class FailoverFlow {
   private void promote(Group g, WatchedNode next) {
     select(g, next);
     if (g.countsCopies() && g.master().sDown() && mayGuess(g)) {
-      witnesses.tellOfGuess(g);
+      witnesses.warnOfUncertainPromotion(g);
     }
     if (handover.begin(g)) {
       g.failover().enter(Phase.HAND_OVER, s.now);

@@ -38,14 +38,14 @@ public final class PrioritySwitchoverRule {
     return known && r.info().priority() != 0 && (priority == 0 || r.info().priority() < priority);
   }
 
-  /** With each tick. Only the monitor that led the failover acts, and it tries once. */
-  public void look(Group g) {
+  /** Called on each tick. Only the monitor that led the failover acts, and it tries once. */
+  public void onTick(Group g) {
     int priority = g.term().promotedPriority();
     if (priority < 0 || s.now - g.term().switchedAt < DELAY_MILLIS || !s.departures.handover()) {
       return;
     }
-    boolean calm = g.isMasterInUse() && g.masterLooksSane(s.now, s.periods) && !s.tilt;
-    boolean level =
+    boolean stable = g.isMasterInUse() && g.masterLooksSane(s.now, s.periods) && !s.tilt;
+    boolean caughtUp =
         g.replicas.values().stream()
             .filter(r -> r.member() && r.usable())
             .noneMatch(r -> CaughtUpRule.isAwaited(g, r));
@@ -53,7 +53,7 @@ public final class PrioritySwitchoverRule {
         masters
             .candidate(g, Optional.empty())
             .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
-    if (calm && level && next.isPresent()) {
+    if (stable && caughtUp && next.isPresent()) {
       g.term().endPreference();
       flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next.map(WatchedNode::address));
     }

@@ -21,6 +21,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,10 +35,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ReadinessRule {
   /** Permissions rarely change, and each refusal adds an entry to the node's ACL log. */
-  private static final long PERIOD = 600_000;
+  private static final long PERMISSION_PERIOD_MILLIS = 600_000;
 
   /** An operator may be fixing the permissions. */
-  private static final long PERIOD_IN_TROUBLE = 60_000;
+  private static final long PERMISSION_RETRY_MILLIS = 60_000;
 
   private static final long CHECK_PERIOD_MILLIS = 1_000;
 
@@ -57,8 +58,8 @@ public final class ReadinessRule {
     this.voters = voters;
   }
 
-  /** With each tick. */
-  public void look(Group g) {
+  /** Called on each tick. */
+  public void onTick(Group g) {
     if (s.departures.triesOrders() && !s.tilt && !g.master().sDown() && !g.failingOver()) {
       tryCommandsIfDue(g.master());
       for (WatchedNode r : g.replicas.values()) {
@@ -75,7 +76,10 @@ public final class ReadinessRule {
   }
 
   private void tryCommandsIfDue(WatchedNode n) {
-    long period = n.process().refusals() != null && n.obeys() ? PERIOD : PERIOD_IN_TROUBLE;
+    long period =
+        n.process().refusals() != null && n.obeys()
+            ? PERMISSION_PERIOD_MILLIS
+            : PERMISSION_RETRY_MILLIS;
     boolean ready = n.link.up() && n.isKnownProcess() && !n.loads();
     if (ready && n.member() && s.now - n.process().triedAt() >= period) {
       n.process().tryCommands(s.now);
@@ -83,15 +87,21 @@ public final class ReadinessRule {
     }
   }
 
-  /** Also after a rejected command: another replica is promoted then. */
-  public void told(Group g, CoreInput.OrdersTried in) {
+  /**
+   * Records the commands that a node rejects. If it rejected its promotion, another replica is
+   * chosen.
+   */
+  public void onReply(Group g, CoreInput.OrdersTried in) {
     WatchedNode n = g.node(in.target().address());
     if (n != null && s.departures.triesOrders()) {
       n.process().rejects(in.refusals());
     }
   }
 
-  /** An end is logged only after the remarks that replace it, so the log never looks too good. */
+  /**
+   * The end of a remark is logged only after the remarks that replace it, so that the log never
+   * suggests a healthy group in between.
+   */
   private void logChanges(Group g, Readiness readiness) {
     List<String> current =
         Stream.of(readiness.obstacles(), readiness.limits(), readiness.besides())
@@ -105,7 +115,7 @@ public final class ReadinessRule {
         g.remarks.put(remark, LOGGED);
         s.logWarning(g.name() + ": " + remark);
       }
-      pending |= g.remarks.get(remark) != LOGGED;
+      pending |= g.remarks.getOrDefault(remark, since) != LOGGED;
     }
     g.remarks.entrySet().removeIf(e -> e.getValue() != LOGGED && !current.contains(e.getKey()));
     for (String remark : List.copyOf(g.remarks.keySet())) {
@@ -151,14 +161,15 @@ public final class ReadinessRule {
   private void addRejections(
       List<String> obstacles, List<String> limits, List<String> besides, Group g) {
     boolean anyObeys = g.replicas.values().stream().anyMatch(r -> r.member() && r.obeys());
-    for (RequiredCommand need : RequiredCommand.values()) {
-      List<String> kind = need.vital() && !anyObeys ? obstacles : need.besides() ? besides : limits;
+    for (RequiredCommand command : RequiredCommand.values()) {
+      List<String> kind =
+          command.vital() && !anyObeys
+              ? obstacles
+              : command.isUnrelatedToFailover() ? besides : limits;
       for (Refusal why : Refusal.values()) {
-        List<String> nodes =
-            names(
-                g, n -> n.process().refusals() != null && n.process().refusals().get(need) == why);
+        List<String> nodes = names(g, n -> rejects(n, command, why));
         if (!nodes.isEmpty()) {
-          kind.add(need.told(why, nodes));
+          kind.add(command.remark(why, nodes));
         }
       }
     }
@@ -187,6 +198,11 @@ public final class ReadinessRule {
       }
     }
     return healthy && candidate;
+  }
+
+  private static boolean rejects(WatchedNode n, RequiredCommand command, Refusal why) {
+    Map<RequiredCommand, Refusal> refusals = n.process().refusals();
+    return refusals != null && refusals.get(command) == why;
   }
 
   private static boolean allExecuteAll(Group g) {

@@ -13,6 +13,6 @@ import org.jspecify.annotations.NullMarked;
 public record RecordReply(long epoch, GroupRecord record, boolean votes) {
   public static final long UNKNOWN_EPOCH = -1;
 
-  /** Stands for the error of a Redis Sentinel, which does not know the command. */
+  /** Represents the error reply of a Redis Sentinel, which does not know the command. */
   public static final RecordReply NONE = new RecordReply(UNKNOWN_EPOCH, GroupRecord.NONE, true);
 }

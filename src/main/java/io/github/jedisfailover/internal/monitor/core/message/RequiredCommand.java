@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.message;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
-/** What a failover, or a planned switch, needs a node to obey. */
+/** The commands that a node must accept from the monitors for a failover or a switchover. */
 @NullMarked
 public enum RequiredCommand {
   STATE("INFO", "info", "the node is excluded from failovers"),
@@ -14,45 +14,45 @@ public enum RequiredCommand {
   SCRIPTS("SCRIPT KILL", "script|kill", "a long-running script cannot be stopped");
 
   private final String command;
-  private final String rights;
-  private final String without;
+  private final String aclRule;
+  private final String consequence;
 
-  RequiredCommand(String command, String rights, String without) {
+  RequiredCommand(String command, String aclRule, String consequence) {
     this.command = command;
-    this.rights = rights;
-    this.without = without;
+    this.aclRule = aclRule;
+    this.consequence = consequence;
   }
 
-  /** Why a node does not obey. */
+  /** Why a node rejects a command. */
   public enum Refusal {
-    /** {@code rename-command}. */
+    /** The command was renamed or disabled with {@code rename-command}. */
     UNKNOWN,
-    /** The monitors' user lacks the right. */
+    /** The monitors' user lacks the ACL permission. */
     FORBIDDEN
   }
 
-  /** Whether a failover that needs this node is impossible without it. */
+  /** Whether a node that rejects this command cannot take part in a failover. */
   public boolean vital() {
     return this == STATE || this == ROLE;
   }
 
-  /** Whether it is for other occasions only. */
-  public boolean besides() {
+  /** Whether the monitors need this command only for purposes other than a failover. */
+  public boolean isUnrelatedToFailover() {
     return this == PAUSE || this == SCRIPTS;
   }
 
   /**
-   * What is the case, and the line that mends it; see {@link Readiness}.
+   * Describes the rejection and its fix, as a remark of {@link Readiness}.
    *
-   * @param nodes whose refusal it is
+   * @param nodes the nodes that reject the command for this reason
    */
-  public String told(Refusal why, List<String> nodes) {
+  public String remark(Refusal why, List<String> nodes) {
     boolean one = nodes.size() == 1;
-    String who = (one ? "Node " : "Nodes ") + String.join(", ", nodes);
+    String subject = (one ? "Node " : "Nodes ") + String.join(", ", nodes);
     return why == Refusal.UNKNOWN
         ? "%s %s not know %s, so %s. Remove 'rename-command %s' from the Redis configuration and restart, or configure the new name on the monitors (renameCommand, or sentinel rename-command)"
-            .formatted(who, one ? "does" : "do", command, without, command.split(" ")[0])
+            .formatted(subject, one ? "does" : "do", command, consequence, command.split(" ")[0])
         : "%s %s %s to the monitors' user, so %s. Run ACL SETUSER <user> +%s there"
-            .formatted(who, one ? "denies" : "deny", command, without, rights);
+            .formatted(subject, one ? "denies" : "deny", command, consequence, aclRule);
   }
 }

@@ -5,22 +5,24 @@ import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What a voter knows of the copies of a master's writes.
+ * A monitor's reply to {@code SENTINEL COPIES}: the replicas that may have acknowledged writes of a
+ * master.
  *
- * @param copies how many replicas confirm a write; 0 if this voter does not count them
- * @param epoch configuration epoch of the master that this is about
- * @param history replication id of its data; empty if it is not known
- * @param attached replicas that may have confirmed writes of it
- * @param level run ids of processes that had all of it at some moment since they were started
+ * @param copies how many replicas must acknowledge a write; 0 if the monitor does not count
+ *     acknowledgements
+ * @param epoch the configuration epoch of the master
+ * @param replicationId the replication ID of the master; empty if it is not known
+ * @param attached the replicas that may have acknowledged its writes
+ * @param caughtUp the run IDs of the processes that have caught up with it since they started
  */
 @NullMarked
 public record SyncReplicaReport(
-    int copies, long epoch, String history, Set<NodeAddress> attached, Set<String> level) {
-  /** Of a voter that does not count copies, or does not know the question. */
+    int copies, long epoch, String replicationId, Set<NodeAddress> attached, Set<String> caughtUp) {
+  /** The report of a monitor that does not count acknowledgements, or does not know the command. */
   public static final SyncReplicaReport NONE = new SyncReplicaReport(0, 0, "", Set.of(), Set.of());
 
   public SyncReplicaReport {
     attached = Set.copyOf(attached);
-    level = Set.copyOf(level);
+    caughtUp = Set.copyOf(caughtUp);
   }
 }

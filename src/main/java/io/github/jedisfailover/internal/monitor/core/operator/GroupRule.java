@@ -82,8 +82,8 @@ public final class GroupRule {
           known.replicas().forEach(a -> s.watch(g, a).join());
           g.record(known.nodes().record());
           g.seeds.restore(known.nodes());
-          g.attachments().level.addAll(known.nodes().level());
-          g.attachments().history = known.nodes().levelId();
+          g.attachments().caughtUp.addAll(known.nodes().level());
+          g.attachments().replicationId = known.nodes().levelId();
           g.attachments().nodes.addAll(known.attached());
           if (s.discovers) {
             known.peers().forEach(p -> peers.remember(g, p.id(), p.address()));

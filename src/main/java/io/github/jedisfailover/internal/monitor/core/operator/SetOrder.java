@@ -96,7 +96,7 @@ final class SetOrder {
 
   private static void number(Line line, MasterOption option) {
     MasterOption.Kind kind = option.kind();
-    Optional<Long> number = Numbers.between(kind.least, kind.most, line.value(1));
+    Optional<Long> number = Numbers.between(kind.min, kind.max, line.value(1));
     if (number.isPresent()) {
       line.use(line.group.settings.with(option, number.get()));
     } else {

@@ -10,21 +10,21 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Whether the master's process has ended: then nobody need wait for its silence.
- *
- * <p>A connection that was closed and new ones that are refused may be a firewall's doing, or that
- * of a proxy. The replicas come another way: each that can be asked must have lost its master too,
- * and one of them just now. Whatever else there is to see, such as a master that is silent, or
- * full, or cannot be reached, says nothing of its process, and is left to {@code
+ * Detects that the master's process has exited, so that a failover need not wait for {@code
  * down-after-milliseconds}.
+ *
+ * <p>A firewall or a proxy can also close a connection and refuse new ones. The replicas reach the
+ * master by another path, so each reachable replica must have lost its link too, and one of them
+ * just now. A master that does not respond, has a full disk or is unreachable may still be running,
+ * so it is left to the timeout.
  */
 @NullMarked
 public final class CrashDetectionRule {
-  /** A replica notices its loss within milliseconds, unless it is busy. */
-  private static final long SOON = 300;
+  /** A replica notices the loss of its master within milliseconds, unless it is busy. */
+  private static final long NOTICE_MILLIS = 300;
 
-  /** Replicas tell whole seconds. */
-  private static final long ROUNDED = 1_000;
+  /** Replicas report the downtime of their link in whole seconds. */
+  private static final long ROUNDING_MILLIS = 1_000;
 
   private final CoreState s;
 
@@ -32,8 +32,8 @@ public final class CrashDetectionRule {
     this.s = state;
   }
 
-  /** After each input that concerns the group. */
-  public void look(Group g) {
+  /** Called after each input that concerns the group. */
+  public void afterInput(Group g) {
     MasterTerm term = g.term();
     if (term.hasExited() && g.master().link.answers()) {
       term.answerAgain();
@@ -46,39 +46,39 @@ public final class CrashDetectionRule {
   }
 
   private boolean replicasConfirm(Group g, long since) {
-    boolean allTold = true;
+    boolean allConfirm = true;
     boolean lost = false;
     for (WatchedNode r : g.replicas.values()) {
       if (r.aliasOf() != null || !r.usable()) {
         continue;
       }
-      boolean told = r.infoAt() >= since;
-      if (told && !copies(g, r)) {
+      boolean fresh = r.infoAt() >= since;
+      if (fresh && !replicatesFromMaster(g, r)) {
         continue;
       }
-      boolean lostIt = told && !r.info().linkUp() && !r.info().syncing();
-      lost |= lostIt && lostSince(r, since);
-      if (!lostIt) {
-        allTold = false;
+      boolean linkDown = fresh && !r.info().linkUp() && !r.info().syncing();
+      lost |= linkDown && lostSince(r, since);
+      if (!linkDown) {
+        allConfirm = false;
         askAgain(r, since);
       }
     }
 
-    return allTold && lost;
+    return allConfirm && lost;
   }
 
-  private static boolean copies(Group g, WatchedNode r) {
+  private static boolean replicatesFromMaster(Group g, WatchedNode r) {
     return r.member() && !r.reportsMaster() && g.master().address().equals(r.reportedMaster());
   }
 
-  /** One that has been without its master for longer knows nothing of this. */
+  /** A replica that lost its link earlier is no evidence of this crash. */
   private boolean lostSince(WatchedNode r, long since) {
     long seconds = r.info().linkDownSeconds();
-    return seconds >= 0 && seconds * 1_000 <= s.now - since + SOON + ROUNDED;
+    return seconds >= 0 && seconds * 1_000 <= s.now - since + NOTICE_MILLIS + ROUNDING_MILLIS;
   }
 
   private void askAgain(WatchedNode r, long since) {
-    boolean soon = s.now - since < SOON;
+    boolean soon = s.now - since < NOTICE_MILLIS;
     long period = soon ? Times.TICK : Times.INFO_PERIOD_AWAITED;
     if (r.infoAskedAt() < since || s.now - r.infoAskedAt() >= period) {
       s.askInfo(r);

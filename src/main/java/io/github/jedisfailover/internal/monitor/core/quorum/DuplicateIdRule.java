@@ -7,10 +7,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Several voters with one identity: one of them runs on a copy of the other's state, from a machine
- * image or a snapshot of a volume. A vote names who it is for by the identity, so it would count
- * for each of them, and one failover would have several leaders. Only the first of those that live
- * stands for election.
+ * Detects monitors that share an ID because their state was copied, for example with a machine
+ * image or a volume snapshot. A vote names its candidate by ID, so it would count for each of them
+ * and one failover would have several leaders. Only the first of them that is running starts
+ * elections.
  */
 @NullMarked
 public final class DuplicateIdRule {
@@ -20,8 +20,8 @@ public final class DuplicateIdRule {
     this.s = state;
   }
 
-  /** After a voter has told its identity. */
-  void told(PeerNode peer) {
+  /** Called after a monitor has reported its ID. */
+  void onId(PeerNode peer) {
     if (peer.id.equals(s.myId)) {
       warn(s.me, peer);
     }
@@ -38,8 +38,8 @@ public final class DuplicateIdRule {
   }
 
   /**
-   * Whether no voter before this one in the configured list lives under our identity. Just after a
-   * start those that have not told theirs yet may.
+   * Whether no running monitor earlier in the configured list has this monitor's ID. Just after
+   * startup, a monitor that has not reported its ID yet is assumed to have it.
    */
   boolean mayStand() {
     boolean early = s.now - s.startedAt < Times.HELLO_DELAY_BOUND;

@@ -138,7 +138,7 @@ public final class HelloRule {
   private void fromVoter(Hello hello, boolean direct) {
     PeerNode peer = s.peers.get(hello.sender());
     if (peer == null) {
-      watch.stranger(hello);
+      watch.onUnlistedHello(hello);
       followLeader(hello);
       return;
     }
@@ -187,7 +187,7 @@ public final class HelloRule {
       s.notice(g, "+sentinel-invalid-addr", Texts.peer(g, peer));
     }
     peer.id = id;
-    identities.told(peer);
+    identities.onId(peer);
     s.notice(g, "+sentinel", Texts.peer(g, peer));
     return true;
   }

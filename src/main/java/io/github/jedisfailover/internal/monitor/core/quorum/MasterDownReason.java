@@ -63,7 +63,10 @@ public final class MasterDownReason {
     return now.isEmpty() ? g.term().trouble() : now;
   }
 
-  /** After each input that concerns the group. */
+  /**
+   * Remembers the reason, because the master may recover before it is replaced. Called after each
+   * input that concerns the group.
+   */
   public static void remember(CoreState s, Group g) {
     WatchedNode m = g.master();
     boolean election = g.failingOver() || s.now - g.election.backoffSince() < Times.ROLE_TOLD;

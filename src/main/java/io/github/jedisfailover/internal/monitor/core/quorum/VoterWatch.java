@@ -14,16 +14,16 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What is wrong with the voters themselves, told before a master dies: one is gone, too few of them
- * are left, or others vote too that are not in our list.
+ * Reports problems of the monitors themselves before a master fails: a monitor is unreachable, too
+ * few can vote, or a monitor that is not in the configured list votes too.
  */
 @NullMarked
 public final class VoterWatch {
-  /** One that is there says hello every two seconds. */
-  private static final long GONE = 10_000;
+  /** A running monitor sends a hello every two seconds. */
+  private static final long UNLISTED_EXPIRY_MILLIS = 10_000;
 
-  /** More of them say nothing new. */
-  private static final int MOST = 15;
+  /** Further unlisted monitors would add nothing to the warning. */
+  private static final int MAX_UNLISTED = 15;
 
   private final CoreState s;
 
@@ -31,16 +31,18 @@ public final class VoterWatch {
     this.s = state;
   }
 
-  /** After the peers were checked. A missing voter is logged once, not once for each group. */
-  public void look(Group g) {
+  /**
+   * Called after the peers were checked. A missing monitor is logged once, not once for each group.
+   */
+  public void onTick(Group g) {
     if (!g.strangers.isEmpty()) {
-      g.strangers.values().removeIf(heardAt -> s.now - heardAt > GONE);
+      g.strangers.values().removeIf(heardAt -> s.now - heardAt > UNLISTED_EXPIRY_MILLIS);
     }
     for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
       PeerNode peer = e.getKey();
       if (peer.missed ? !e.getValue().sDown && !isMissing(peer) : e.getValue().sDown) {
         peer.missed = !peer.missed;
-        tell(g, peer);
+        logChange(g, peer);
       }
     }
   }
@@ -127,7 +129,7 @@ public final class VoterWatch {
         .anyMatch(opinion -> opinion != null && opinion.sDown);
   }
 
-  private void tell(Group g, PeerNode peer) {
+  private void logChange(Group g, PeerNode peer) {
     String count = available(g) + " of " + s.voters(g) + " monitors can vote";
     String voter = "Monitor " + peer.target.address();
     if (peer.missed) {
@@ -140,11 +142,11 @@ public final class VoterWatch {
     }
   }
 
-  /** A hello from an address that is not in the list of configured voters. */
-  void stranger(Hello hello) {
+  /** Records a hello from an address that is not in the list of configured monitors. */
+  void onUnlistedHello(Hello hello) {
     Group g = s.groups.get(hello.masterName());
     NodeAddress from = hello.sender();
-    if (g == null || g.strangers.size() >= MOST && !g.strangers.containsKey(from)) {
+    if (g == null || g.strangers.size() >= MAX_UNLISTED && !g.strangers.containsKey(from)) {
       return;
     }
     if (g.strangers.put(from, s.now) == null) {

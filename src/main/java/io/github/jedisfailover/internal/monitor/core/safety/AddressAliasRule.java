@@ -13,16 +13,17 @@ import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * One server is one node, whatever it is called. Seeds, masters and replicas may name it by
- * different addresses: of two networks, of IPv4 and IPv6, of a name and what it leads to. Counted
- * as two nodes, one of them would be promoted and the other told to copy it, which is itself.
+ * Recognizes different addresses of one Redis server by its run ID. Seeds, masters and replicas may
+ * name a server by addresses in two networks, by IPv4 and IPv6, or by host name and IP address. If
+ * it counted as two nodes, one could be promoted and the other made its replica, so the server
+ * would replicate from itself.
  *
- * <p>Each address is looked at, and the run id tells which of them lead to one process. One address
- * is the node; the others are never members, so nobody promotes, commands or shows them.
+ * <p>Every address is monitored, and one of them represents the node. The others are aliases. They
+ * are never members, so they are not promoted, reconfigured or reported.
  */
 @NullMarked
 public final class AddressAliasRule {
-  /** A copy begins sooner than this if the master can be reached. */
+  /** A replica begins to synchronize within this time if it can reach the master. */
   private static final long CONNECT_MILLIS = 10_000;
 
   private final CoreState s;
@@ -31,21 +32,24 @@ public final class AddressAliasRule {
     this.s = state;
   }
 
-  /** After its run id was read: the node that this one is, which may be another one. */
+  /**
+   * Returns the node that represents this server, after its run ID was read. It may be another
+   * node.
+   */
   public WatchedNode nodeBehind(Group g, WatchedNode n) {
     if (!s.departures.aliases() || n.runId().isEmpty()) {
       return n;
     }
     List<WatchedNode> same = g.nodes().stream().filter(o -> o.runId().equals(n.runId())).toList();
     if (same.size() == 1) {
-      return n.aliasOf() == null || isAnotherServer(g, n) ? onItsOwn(n) : g.node(n.aliasOf());
+      return n.aliasOf() == null || isAnotherServer(g, n) ? withoutAlias(n) : g.node(n.aliasOf());
     }
     WatchedNode node = same.stream().min(preference(g)).orElse(n);
     same.stream().filter(o -> o != node).forEach(o -> merge(o, node));
-    return onItsOwn(node);
+    return withoutAlias(node);
   }
 
-  /** The one that clients use, or can use, and the same one for all voters. */
+  /** Prefers the address that clients use or can use. All monitors arrive at the same choice. */
   private static Comparator<WatchedNode> preference(Group g) {
     return Comparator.<WatchedNode>comparingInt(n -> n.address().equals(g.currentMaster()) ? 0 : 1)
         .thenComparingInt(n -> n == g.master() ? 0 : 1)
@@ -56,15 +60,15 @@ public final class AddressAliasRule {
   }
 
   /**
-   * After a restart one of its addresses answers first, and the other still shows the run id from
-   * before: they are two servers only if that one was read later.
+   * After a restart, one address of a server answers first while the other still shows the old run
+   * ID. The addresses belong to two servers only if the other one was read later.
    */
   private static boolean isAnotherServer(Group g, WatchedNode n) {
     WatchedNode node = g.node(n.aliasOf());
     return node == null || node.sDown() || node.infoAt() > n.process().since;
   }
 
-  private static WatchedNode onItsOwn(WatchedNode n) {
+  private static WatchedNode withoutAlias(WatchedNode n) {
     n.endAlias();
     return n;
   }
@@ -81,15 +85,15 @@ public final class AddressAliasRule {
     }
   }
 
-  /** An address that a node told: by a loopback address it means its own host, not ours. */
-  public NodeAddress heard(WatchedNode from, NodeAddress told) {
-    boolean itsOwn =
-        !told.equals(CoreAction.Detach.NOBODY)
-            && isLoopback(told.host())
+  /** Translates an address that a node reported. A loopback address means that node's own host. */
+  public NodeAddress resolveLoopback(WatchedNode from, NodeAddress reported) {
+    boolean ownHost =
+        !reported.equals(CoreAction.Detach.NOBODY)
+            && isLoopback(reported.host())
             && !isLoopback(from.address().host());
-    return s.departures.aliases() && itsOwn
-        ? new NodeAddress(from.address().host(), told.port())
-        : told;
+    return s.departures.aliases() && ownHost
+        ? new NodeAddress(from.address().host(), reported.port())
+        : reported;
   }
 
   private static boolean isLoopback(String host) {
@@ -99,29 +103,29 @@ public final class AddressAliasRule {
   }
 
   /**
-   * Whom a replica copies: our master, if it has its history, whatever address it uses for it. That
-   * may be one that cannot be reached from here.
+   * Returns the node from which a replica replicates. If it has the master's replication ID, that
+   * is the master, even if it uses an address that this monitor cannot reach.
    */
-  public NodeAddress copied(Group g, WatchedNode n, NodeAddress told) {
-    if (!s.departures.aliases() || g.node(told) != null) {
-      return told;
+  public NodeAddress upstreamOf(Group g, WatchedNode n, NodeAddress reported) {
+    if (!s.departures.aliases() || g.node(reported) != null) {
+      return reported;
     }
     WatchedNode m = g.master();
-    boolean inStep = n.info().linkUp() && !n.info().syncing();
-    if (inStep
+    boolean linked = n.info().linkUp() && !n.info().syncing();
+    if (linked
         && m.reportsMaster()
         && m.info() != null
         && n.info().data().sameHistory(m.info().data())) {
-      n.reachesMasterAt(told);
+      n.reachesMasterAt(reported);
     }
-    return told.equals(n.callsMaster()) ? m.address() : told;
+    return reported.equals(n.callsMaster()) ? m.address() : reported;
   }
 
   /**
-   * Whether a replica cannot reach the master by the address that clients use, as from within a
-   * container, and there is one that other servers used.
+   * Whether a replica cannot reach the master at the address that clients use, for example from
+   * inside a container, while the master has another address that servers have used.
    */
-  boolean needsAnotherWay(Group g, WatchedNode n) {
+  boolean needsListedAddress(Group g, WatchedNode n) {
     boolean waited =
         s.now - n.progress().upstreamSince() > CONNECT_MILLIS
             && s.now - n.progress().commandedAt() > CONNECT_MILLIS;
@@ -135,8 +139,8 @@ public final class AddressAliasRule {
   }
 
   /**
-   * Whether a replica that never answered is missing: not if we know as many that copy the master
-   * as it lists. Then it is one of those, by an address that cannot be reached from here.
+   * Whether a listed replica that never answered is really missing. If as many replicas are known
+   * as the master lists, it is one of them under an address that this monitor cannot reach.
    */
   public boolean isMissing(Group g, int listed) {
     long known =
@@ -165,19 +169,22 @@ public final class AddressAliasRule {
         && !g.record().members().containsKey(n.address());
   }
 
-  /** Whether an order would make a server copy itself, which leaves a group without a master. */
-  public boolean isAboutItself(CoreAction action) {
+  /**
+   * Whether a command would make a server replicate from itself, which leaves the group without a
+   * master.
+   */
+  public boolean replicatesFromItself(CoreAction action) {
     if (action instanceof CoreAction.MakeReplicaOf a) {
-      return isOne(a.target(), a.master());
+      return isSameServer(a.target(), a.master());
     } else if (action instanceof CoreAction.Follow a) {
-      return isOne(a.target(), a.master());
+      return isSameServer(a.target(), a.master());
     } else if (action instanceof CoreAction.StepDown a) {
-      return isOne(a.target(), a.master());
+      return isSameServer(a.target(), a.master());
     }
     return false;
   }
 
-  private boolean isOne(Target.Redis target, NodeAddress master) {
+  private boolean isSameServer(Target.Redis target, NodeAddress master) {
     Group g = s.groups.get(target.master());
     WatchedNode n = g == null ? null : g.node(target.address());
     WatchedNode m = g == null ? null : g.node(g.known(s.names, master));

@@ -4,14 +4,14 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
-/** What only an old master has is gone when it copies the new one. */
+/** Estimates the writes that a former master loses when it resynchronizes from the new master. */
 @NullMarked
 final class DiscardedWrites {
   private DiscardedWrites() {}
 
   /**
-   * Bytes of the replication stream, at most: hellos of the monitors are part of it. Empty if a
-   * restart has left no history to compare.
+   * Returns an upper bound in bytes of the replication stream, which includes the monitors' hello
+   * messages. It is empty if a restart has left no replication ID to compare.
    */
   static OptionalLong of(Data old, Data master) {
     if (old.sameHistory(master)) {

@@ -44,7 +44,7 @@ public final class MasterRule {
     this.records = records;
   }
 
-  /** After each input that concerns the group. */
+  /** Called after each input that concerns the group. */
   public void review(Group g) {
     MasterTable.Decision decision = isSteady(g) ? MasterTable.Decision.UNCHANGED : decide(g);
     if (decision.row().accepts() && mayAccept(g)) {
@@ -246,7 +246,9 @@ public final class MasterRule {
     }
   }
 
-  /** The master shows another process or role, so every member must report again. */
+  /**
+   * Called when the master reports another process or role. Every member must then report again.
+   */
   public void masterChanged(Group g) {
     g.term().masterChanged(s.now);
     for (WatchedNode r : g.replicas.values()) {
@@ -255,7 +257,7 @@ public final class MasterRule {
     }
   }
 
-  /** After an INFO of a node: records what it shows. */
+  /** Updates the record from the INFO reply of a node. */
   public void read(Group g, WatchedNode n) {
     if (g.promotionSeen() || n.runId().isEmpty() || n.loads()) {
       return;

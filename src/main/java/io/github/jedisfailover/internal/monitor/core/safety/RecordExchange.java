@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.PeerNode;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,19 +33,20 @@ public final class RecordExchange {
     this.s = state;
   }
 
-  /** With each tick. Monitors that discover their peers ask them only about a restarted master. */
+  /**
+   * Called on each tick. Monitors that discover their peers ask them only about a restarted master.
+   */
   public void askIfDue(Group g) {
     if (!s.discovers) {
       g.opinions.forEach(
           (peer, o) -> {
             long period = o.votes && s.remembers ? STATUS_PERIOD_MILLIS : s.period(Period.ASK);
-            ask(g, peer, Math.max(peer.link.connectedAt(), s.now - period));
+            ask(g, peer, o, Math.max(peer.link.connectedAt(), s.now - period));
           });
     }
   }
 
-  private void ask(Group g, PeerNode peer, long unlessAskedSince) {
-    PeerNode.Opinion o = g.opinions.get(peer);
+  private void ask(Group g, PeerNode peer, PeerNode.Opinion o, long unlessAskedSince) {
     if (peer.link.up() && o.recordAskedAt < unlessAskedSince) {
       o.recordAskedAt = s.now;
 
@@ -62,9 +64,10 @@ public final class RecordExchange {
     boolean recent = s.now - since < Times.JUDGEMENT;
     long period = recent ? Times.INFO_PERIOD_AWAITED : Times.INFO_PERIOD_IN_TROUBLE;
     boolean answered = true;
-    for (PeerNode peer : g.opinions.keySet()) {
-      ask(g, peer, Math.max(since, s.now - period));
-      answered &= g.opinions.get(peer).recordToldAt >= since || !peer.link.isExpected();
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
+      PeerNode peer = e.getKey();
+      ask(g, peer, e.getValue(), Math.max(since, s.now - period));
+      answered &= e.getValue().recordToldAt >= since || !peer.link.isExpected();
     }
     return answered || s.now - since >= ANSWER_WAIT_MILLIS;
   }
@@ -77,18 +80,19 @@ public final class RecordExchange {
   public boolean nobodyHasAccepted(Group g) {
     FailoverAttempt failover = g.failover();
     boolean answered = true;
-    for (PeerNode peer : g.opinions.keySet()) {
-      PeerNode.Opinion o = g.opinions.get(peer);
+    for (Map.Entry<PeerNode, PeerNode.Opinion> e : g.opinions.entrySet()) {
+      PeerNode peer = e.getKey();
+      PeerNode.Opinion o = e.getValue();
       boolean agrees = o.masterDown && o.leaderEpoch >= failover.epoch;
       if (!agrees && peer.link.up() && !o.sDown) {
-        ask(g, peer, failover.electedAt());
+        ask(g, peer, o, failover.electedAt());
         answered &= o.recordToldAt >= failover.electedAt();
       }
     }
     return answered || s.now - failover.electedAt() >= LEADER_WAIT_MILLIS;
   }
 
-  public void told(Group g, CoreInput.DoubtsTold in) {
+  public void onReply(Group g, CoreInput.DoubtsTold in) {
     PeerNode.Opinion o = g.opinions.get(s.peers.get(in.peer().address()));
     if (o == null) {
       return;

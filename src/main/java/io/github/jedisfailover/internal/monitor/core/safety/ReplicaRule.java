@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Texts;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 
 /** Applies {@link MemberTable}: makes the other members replicas of the accepted master. */
@@ -29,7 +30,8 @@ public final class ReplicaRule {
 
   /** The row for a node that has answered INFO. */
   public static MemberTable row(CoreState s, Group g, WatchedNode n) {
-    WatchedNode m = g.promotionSeen() ? g.failover().promoted() : g.master();
+    WatchedNode m =
+        g.promotionSeen() ? Objects.requireNonNull(g.failover().promoted()) : g.master();
     return MemberTable.decide(
         n.status(g.record()),
         m.info() == null ? null : m.status(g.record()),
@@ -57,7 +59,7 @@ public final class ReplicaRule {
         : "";
   }
 
-  /** After an INFO of a node that is not the master. */
+  /** Called after an INFO reply of a node that is not the master. */
   public void read(Group g, WatchedNode n) {
     if (g.failingOver() || n.loads() && s.departures.provenDemotion()) {
       return;
@@ -76,7 +78,7 @@ public final class ReplicaRule {
       reattach(g, n);
     } else if (!master.equals(n.reportedMaster())) {
       redirect(g, n);
-    } else if (aliases.needsAnotherWay(g, n) && mayCommand(g, n, NEVER)) {
+    } else if (aliases.needsListedAddress(g, n) && mayCommand(g, n, NEVER)) {
       command(g, n, g.master().listedAs(), "+fix-slave-config");
     }
   }

@@ -24,19 +24,19 @@ public final class StoredMasterRule {
     this.s = state;
   }
 
-  /** After each input that concerns the group. */
-  public void look(Group g) {
+  /** Called after each input that concerns the group. */
+  public void afterInput(Group g) {
     MasterTerm term = g.term();
     if (term.isConfirmed() || g.master().info() == null || !g.master().reportsMaster()) {
       return;
     }
     long waited = s.now - term.unconfirmedSince();
-    boolean heard =
+    boolean answered =
         waited >= MasterTable.MEMBER_WAIT_MILLIS
             || g.replicas.values().stream().allMatch(r -> r.info() != null || !r.link.isExpected());
     boolean superseded = term.decision().row() == MasterTable.Row.PROMOTED_ELSEWHERE;
     boolean byNodes = term.wasGuessed() ? waited >= Times.HELLO_DELAY_BOUND : rivals(g).isEmpty();
-    if (heard && !superseded && (byNodes || byVoters(g))) {
+    if (answered && !superseded && (byNodes || byVoters(g))) {
       term.confirm();
     }
   }

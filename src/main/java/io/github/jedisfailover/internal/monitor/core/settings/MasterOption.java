@@ -5,15 +5,16 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * The options of a master, a row each, in the order in which Sentinel writes and shows them. {@code
- * sentinel.conf}, {@code SENTINEL SET} and {@code SENTINEL MASTER} derive from it: a new option
- * needs its row, a name in {@link MasterSettings}, and the rule that uses it.
+ * Lists the options of a monitored master, in the order in which Sentinel writes and shows them.
+ * {@code sentinel.conf}, {@code SENTINEL SET} and {@code SENTINEL MASTER} derive from this table. A
+ * new option needs a constant here, an accessor in {@link MasterSettings}, and the rule that uses
+ * it.
  */
 @NullMarked
 public enum MasterOption {
-  /** In the file a word of the line {@code monitor}. */
+  /** In the file, the quorum is an argument of the {@code monitor} line. */
   QUORUM("quorum", Kind.COUNT, 0, Place.REPLY),
-  /** In the reply among the fields of all instances. */
+  /** The reply shows this option among the fields that all instances have. */
   DOWN_AFTER(
       "down-after-milliseconds", Kind.TIME, Period.DEFAULT_DOWN_AFTER.defaultMillis(), Place.FILE),
   FAILOVER_TIMEOUT(
@@ -26,16 +27,18 @@ public enum MasterOption {
   REBOOT_DOWN_AFTER("master-reboot-down-after-period", Kind.TIME_OR_OFF, 0, Place.FILE),
   RENAME_COMMAND("rename-command", Kind.RENAMING, Place.FILE),
 
-  /** Replicas that must have a write before it counts as confirmed; 0: nobody counts. */
+  /** How many replicas must acknowledge a write; 0 if acknowledgements are not counted. */
   COPIES("copies", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
-  /** 1: too few proofs that a replica has all such writes do not prevent its promotion. */
+  /** If 1, a replica is promoted even without proof that it has all acknowledged writes. */
   PROMOTE_UNCERTAIN("promote-uncertain", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
-  /** How long a promotion waits for a master whose process has ended. */
+  /** How long a promotion waits for a master whose process has exited. */
   RESTART_GRACE("restart-grace", Kind.TIME_OR_OFF, 0, Place.NOWHERE);
 
-  /** What the values are; of numbers also the range that {@code SENTINEL SET} takes. */
+  /**
+   * The type of an option's value and, for a number, the range that {@code SENTINEL SET} accepts.
+   */
   public enum Kind {
     COUNT(1, Integer.MAX_VALUE),
     /** Milliseconds. */
@@ -46,15 +49,15 @@ public enum MasterOption {
     SCRIPT(0, 0),
     /** A part of {@link Login}. */
     LOGIN(0, 0),
-    /** A command and what the nodes call it: the only two values. */
+    /** A command and its name on the nodes. No other kind has two values. */
     RENAMING(0, 0);
 
-    public final long least;
-    public final long most;
+    public final long min;
+    public final long max;
 
-    Kind(long least, long most) {
-      this.least = least;
-      this.most = most;
+    Kind(long min, long max) {
+      this.min = min;
+      this.max = max;
     }
   }
 
@@ -62,37 +65,37 @@ public enum MasterOption {
     FILE,
     REPLY,
     BOTH,
-    /** Of applications alone: a Sentinel does not know it. */
+    /** Only embedded monitors have the option. Sentinel does not know it. */
     NOWHERE
   }
 
-  /** How names begin that begin with {@code master-} in Redis. */
-  private static final String VALKEYS_MASTER = "primary-";
+  /** Valkey's prefix for the options that begin with {@code master-} in Redis. */
+  private static final String VALKEY_PREFIX = "primary-";
 
   private final String wireName;
   private final Kind kind;
-  private final Object usual;
+  private final Object defaultValue;
   private final Place place;
 
-  MasterOption(String wireName, Kind kind, long usual, Place place) {
+  MasterOption(String wireName, Kind kind, long defaultValue, Place place) {
     this.wireName = wireName;
     this.kind = kind;
-    this.usual = usual;
+    this.defaultValue = defaultValue;
     this.place = place;
   }
 
-  /** A text, which is empty if nothing is set. */
+  /** Creates a string option, which is empty by default. */
   MasterOption(String wireName, Kind kind, Place place) {
     this.wireName = wireName;
     this.kind = kind;
-    this.usual = "";
+    this.defaultValue = "";
     this.place = place;
   }
 
-  /** In any case of letters, as Sentinel. */
+  /** Finds an option by its name, ignoring case as Sentinel does. */
   public static Optional<MasterOption> named(String name) {
-    boolean valkeys = name.regionMatches(true, 0, VALKEYS_MASTER, 0, VALKEYS_MASTER.length());
-    String known = valkeys ? "master-" + name.substring(VALKEYS_MASTER.length()) : name;
+    boolean valkey = name.regionMatches(true, 0, VALKEY_PREFIX, 0, VALKEY_PREFIX.length());
+    String known = valkey ? "master-" + name.substring(VALKEY_PREFIX.length()) : name;
     return Arrays.stream(values())
         .filter(o -> o.place != Place.NOWHERE && o.wireName.equalsIgnoreCase(known))
         .findFirst();
@@ -111,9 +114,9 @@ public enum MasterOption {
     return kind == Kind.RENAMING ? 2 : 1;
   }
 
-  /** The value of a master for which none is set. */
-  Object usual() {
-    return usual;
+  /** The value that applies if the option is not set. */
+  Object defaultValue() {
+    return defaultValue;
   }
 
   /** Whether {@code sentinel.conf} has lines with this name. */
@@ -126,7 +129,7 @@ public enum MasterOption {
     return place == Place.REPLY || place == Place.BOTH;
   }
 
-  /** Why a file is refused as this script, in Sentinel's words. */
+  /** Sentinel's error message for a script that cannot be executed. */
   public String notExecutable() {
     String script = this == NOTIFICATION_SCRIPT ? "Notification" : "Client reconfiguration";
     return script + " script seems non existing or non executable";

@@ -18,7 +18,7 @@ public record MasterSettings(
     String name, Map<MasterOption, Object> values, Map<String, String> renamed) {
   public MasterSettings {
     Map<MasterOption, Object> set = new HashMap<>(values);
-    set.entrySet().removeIf(e -> e.getValue().equals(e.getKey().usual()));
+    set.entrySet().removeIf(e -> e.getValue().equals(e.getKey().defaultValue()));
     values = Map.copyOf(set);
     renamed = Collections.unmodifiableMap(new LinkedHashMap<>(renamed));
   }
@@ -90,12 +90,12 @@ public record MasterSettings(
   }
 
   private long number(MasterOption option) {
-    return (long) values.getOrDefault(option, option.usual());
+    return (long) values.getOrDefault(option, option.defaultValue());
   }
 
   /** The value as Sentinel writes it; empty if there is none. */
   public String text(MasterOption option) {
-    return values.getOrDefault(option, option.usual()).toString();
+    return values.getOrDefault(option, option.defaultValue()).toString();
   }
 
   public MasterSettings with(MasterOption option, long number) {

@@ -323,7 +323,7 @@ public final class CoreState {
   private static PersistentState.Nodes nodes(Group g) {
     SyncReplicaSet a = g.attachments();
     return new PersistentState.Nodes(
-        g.record(), a.level, a.history, g.seeds.lastResolved(), g.seeds.former());
+        g.record(), a.caughtUp, a.replicationId, g.seeds.lastResolved(), g.seeds.former());
   }
 
   private static List<PersistentState.KnownPeer> knownPeers(Group g) {

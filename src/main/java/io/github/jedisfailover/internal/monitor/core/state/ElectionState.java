@@ -4,7 +4,9 @@ import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import org.jspecify.annotations.NullMarked;
 
-/** This monitor's last vote in one group, and when it may start an election itself. */
+/**
+ * Holds this monitor's last vote in one group, and the time when it may start an election itself.
+ */
 @NullMarked
 public final class ElectionState {
   private String leader = "*";
@@ -92,7 +94,7 @@ public final class ElectionState {
     lacksCandidate = waits;
   }
 
-  /** The group has another master, or was reset. The epoch of the last vote stays. */
+  /** Called when the group has another master or was reset. The epoch of the last vote is kept. */
   void reset() {
     leader = "*";
     backoffSince = NEVER;

@@ -8,9 +8,11 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one failover that this monitor leads. The end of the failover discards it. */
 @NullMarked
@@ -47,9 +49,9 @@ public final class FailoverAttempt {
   private long phaseSince;
   private long electedAt = NEVER;
   private boolean renewing;
-  private WatchedNode promoted;
-  private ReplicationStatus chosen;
-  private Handover handover;
+  private @Nullable WatchedNode promoted;
+  private @Nullable ReplicationStatus chosen;
+  private @Nullable Handover handover;
   private OptionalLong ticket = OptionalLong.empty();
 
   public FailoverAttempt(Trigger trigger, long epoch, Optional<NodeAddress> wanted, long now) {
@@ -60,7 +62,7 @@ public final class FailoverAttempt {
     this.phaseSince = now;
   }
 
-  /** Stands for the absence of a failover. */
+  /** Returns the instance of a group in which no failover is in progress. */
   static FailoverAttempt none() {
     FailoverAttempt none = new FailoverAttempt(Trigger.FAILURE, -1, Optional.empty(), NEVER);
     none.phase = Group.Phase.NONE;
@@ -104,12 +106,14 @@ public final class FailoverAttempt {
   }
 
   /** The selected node; {@code null} before the selection. */
-  public WatchedNode promoted() {
+  public @Nullable WatchedNode promoted() {
     return promoted;
   }
 
-  /** What the selected node reported when it was selected. */
-  public ReplicationStatus chosen() {
+  /**
+   * What the selected node reported when it was selected; {@code null} before the first selection.
+   */
+  public @Nullable ReplicationStatus chosen() {
     return chosen;
   }
 
@@ -128,13 +132,16 @@ public final class FailoverAttempt {
    * after its promotion. The new replication ID shows that it was a master in between.
    */
   public boolean wasPromotionUndone() {
-    return promoted.isDetached()
-        && promoted.runId().equals(chosen.info().runId())
-        && !promoted.info().data().history().equals(chosen.data().history());
+    WatchedNode node = Objects.requireNonNull(promoted);
+    ReplicationStatus selected =
+        Objects.requireNonNull(chosen); // It is set together with the node.
+    return node.isDetached()
+        && node.runId().equals(selected.info().runId())
+        && !node.info().data().history().equals(selected.data().history());
   }
 
   /** The pause of the healthy master's writes; {@code null} if there is none. */
-  public Handover handover() {
+  public @Nullable Handover handover() {
     return handover;
   }
 
@@ -166,7 +173,7 @@ public final class FailoverAttempt {
   }
 
   public long reconfSince(WatchedNode node) {
-    return reconfSince.get(node);
+    return Objects.requireNonNull(reconfSince.get(node));
   }
 
   public void reconfigure(WatchedNode node, Reconf state, long now) {
@@ -175,14 +182,17 @@ public final class FailoverAttempt {
   }
 
   /** A {@code REPLICAOF} that was sent to this node may not have arrived. */
-  public void resendReconf(WatchedNode node) {
-    if (reconf(node) == Reconf.SENT) {
+  public void resendReconf(@Nullable WatchedNode node) {
+    if (node != null && reconf(node) == Reconf.SENT) {
       reconfigured.remove(node);
     }
   }
 
-  /** Its INFO after it was detached, on the current connection; {@code null} if there is none. */
-  public InfoReport detached(WatchedNode node) {
+  /**
+   * The node's INFO after it was detached, on the current connection; {@code null} if there is
+   * none.
+   */
+  public @Nullable InfoReport detached(WatchedNode node) {
     return detached.get(node);
   }
 

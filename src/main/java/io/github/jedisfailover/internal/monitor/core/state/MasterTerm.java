@@ -53,7 +53,7 @@ public final class MasterTerm {
     return decision;
   }
 
-  /** Since when the same row applies. */
+  /** The time since which the current row of the table applies. */
   long decidedAt() {
     return decidedAt;
   }

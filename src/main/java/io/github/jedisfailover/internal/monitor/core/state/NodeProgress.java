@@ -4,6 +4,7 @@ import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The role and availability of one node under the current master. A master switch replaces it as a
@@ -13,7 +14,7 @@ import org.jspecify.annotations.NullMarked;
 public final class NodeProgress {
   private boolean master;
   private long roleSince;
-  private NodeAddress upstream;
+  private @Nullable NodeAddress upstream;
   private long upstreamSince;
   private long commandedAt = NEVER;
   private boolean down;
@@ -26,7 +27,7 @@ public final class NodeProgress {
    * @param master the role that the configuration gives it
    * @param upstream the node that it replicated from last; {@code null} if that is not known
    */
-  NodeProgress(boolean master, NodeAddress upstream, long now) {
+  NodeProgress(boolean master, @Nullable NodeAddress upstream, long now) {
     this.master = master;
     this.upstream = upstream;
     this.roleSince = now;
@@ -52,7 +53,7 @@ public final class NodeProgress {
     upstreamSince = now;
   }
 
-  NodeAddress upstream() {
+  @Nullable NodeAddress upstream() {
     return upstream;
   }
 
@@ -67,7 +68,9 @@ public final class NodeProgress {
     }
   }
 
-  /** The address leads to a server that is known by another one. */
+  /**
+   * Resets the role, because the address leads to a server that is watched under another address.
+   */
   void becomeAlias() {
     master = false;
     upstream = null;
@@ -117,7 +120,10 @@ public final class NodeProgress {
     masterAsked = masterRequest;
   }
 
-  /** Returns whether that has changed, so that it is reported once. */
+  /**
+   * Records whether the node is left alone as foreign. Returns whether this has changed, so that
+   * the caller reports it once.
+   */
   public boolean leaveAlone(String reason) {
     boolean before = leftAlone;
     leftAlone = !reason.isEmpty();

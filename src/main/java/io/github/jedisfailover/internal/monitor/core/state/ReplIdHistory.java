@@ -6,14 +6,15 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Which history continues which, and how far. Each promotion begins a new one, and a node tells of
- * the last one before it alone: after two it no longer shows what it has of its master's.
+ * Records which replication ID succeeded which, and at what offset. Each promotion creates a new
+ * ID, and INFO reports only the previous one. After two promotions a node therefore no longer shows
+ * how much of its original master's stream it has.
  */
 @NullMarked
 public final class ReplIdHistory {
   public static final long UNKNOWN = -1;
 
-  private static final int MOST_FORKS = 64;
+  private static final int MAX_FORKS = 64;
 
   private record Fork(String from, long offset) {}
 
@@ -24,21 +25,24 @@ public final class ReplIdHistory {
       return;
     }
     forks.put(data.history(), new Fork(data.former(), data.formerUntil()));
-    if (forks.size() > MOST_FORKS) {
+    if (forks.size() > MAX_FORKS) {
       forks.remove(forks.keySet().iterator().next());
     }
   }
 
-  /** How far a node is in a history, also if it was made a master out of it. */
-  public long position(Data data, String history) {
-    if (data.history().equals(history)) {
+  /**
+   * Returns the offset that a node reached under a replication ID, even if it was promoted since;
+   * {@link #UNKNOWN} if its ID does not descend from that one.
+   */
+  public long position(Data data, String replicationId) {
+    if (data.history().equals(replicationId)) {
       return data.offset();
     }
     long position = data.offset();
     Fork fork = data.former().isEmpty() ? null : new Fork(data.former(), data.formerUntil());
-    for (int step = 0; fork != null && step <= MOST_FORKS; step++) { // servers may name a circle
+    for (int step = 0; fork != null && step <= MAX_FORKS; step++) { // The IDs may form a cycle.
       position = Math.min(position, fork.offset());
-      if (fork.from().equals(history)) {
+      if (fork.from().equals(replicationId)) {
         return position;
       }
       fork = forks.get(fork.from());

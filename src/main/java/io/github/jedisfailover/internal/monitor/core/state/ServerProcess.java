@@ -6,8 +6,12 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** What is known of one run of a Redis server. A new run id replaces it as a whole. */
+/**
+ * Holds what the monitor knows about one run of a Redis server. A new run ID replaces it as a
+ * whole.
+ */
 @NullMarked
 public final class ServerProcess {
   /** Empty before the first INFO. */
@@ -19,12 +23,12 @@ public final class ServerProcess {
   /** Whether this monitor saw another process at the same address before. */
   public final boolean restarted;
 
-  private InfoReport info;
+  private @Nullable InfoReport info;
   private long infoAt = NEVER;
   private long answered;
   private boolean outdated;
   private long loadingSince = NEVER;
-  private Map<RequiredCommand, RequiredCommand.Refusal> refusals;
+  private @Nullable Map<RequiredCommand, RequiredCommand.Refusal> refusals;
   private long triedAt = NEVER;
 
   public ServerProcess(String runId, long since, boolean restarted) {
@@ -34,7 +38,7 @@ public final class ServerProcess {
   }
 
   /** Its last INFO; {@code null} if there is none. */
-  InfoReport info() {
+  @Nullable InfoReport info() {
     return info;
   }
 
@@ -63,7 +67,7 @@ public final class ServerProcess {
     outdated = true;
   }
 
-  /** What a master reported says nothing about it as a replica. */
+  /** Discards the INFO of a former master, which does not describe it as a replica. */
   public void forgetInfo() {
     info = null;
     infoAt = NEVER;
@@ -88,7 +92,7 @@ public final class ServerProcess {
   }
 
   /** The commands of a failover that it would reject; {@code null} before they were tried. */
-  public Map<RequiredCommand, RequiredCommand.Refusal> refusals() {
+  public @Nullable Map<RequiredCommand, RequiredCommand.Refusal> refusals() {
     return refusals;
   }
 

@@ -11,75 +11,83 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The replicas of one master under one configuration epoch, where copies are counted: which of them
- * may have confirmed writes, and which have all.
+ * Tracks which replicas of one master may have acknowledged writes, and which have caught up with
+ * it. An instance belongs to one configuration epoch, and is used only with {@code copies}.
  */
 @NullMarked
 public final class SyncReplicaSet {
   public final long epoch;
 
-  /** This voter has agreed that they copy the master, and stored it. */
+  /** The replicas that this monitor has allowed to replicate from the master. They are stored. */
   public final Set<NodeAddress> nodes = new TreeSet<>();
 
-  /** A majority has, as far as this voter knows. */
+  /** The replicas that a majority has allowed to replicate, as far as this monitor knows. */
   public final Set<NodeAddress> agreed = new TreeSet<>();
 
   /**
-   * Run ids of processes that had all that the master had at some moment since they were started:
-   * they lack nothing that they, or others before that moment, have confirmed.
+   * The run IDs of the processes that have caught up with the master at least once since they
+   * started. They lack no write that they acknowledged, or that others acknowledged before then.
    */
-  public final Set<String> level = new HashSet<>();
+  public final Set<String> caughtUp = new HashSet<>();
 
-  /** Replication id of the master's data; empty until it has told. */
-  public String history = "";
+  /** The replication ID of the master; empty until the master has reported it. */
+  public String replicationId = "";
 
-  /** What the voters are asked for now. */
-  public final Map<NodeAddress, Consent> open = new TreeMap<>();
+  /** The requests that still wait for a majority, by replica. */
+  public final Map<NodeAddress, JoinRequest> pending = new TreeMap<>();
 
-  /** Since when no majority agrees: some are away, or have voted for a later leader. */
+  /** Since when no majority agrees, because monitors are down or have voted for a later leader. */
   public long refusedSince = NEVER;
 
   /** Replicas that were removed, and count until others have all that they acknowledged. */
   public final Set<NodeAddress> leaving = new TreeSet<>();
 
-  /** The master's position when it no longer listed those; {@code null} until it is known. */
-  public InfoReport.Data leftAt;
+  /**
+   * The master's position when it no longer listed the {@link #leaving} replicas; {@code null}
+   * until it is known.
+   */
+  public InfoReport.@Nullable Data positionAtRemoval;
 
-  /** Replicas that no longer count, even if other voters still count them. */
+  /** Replicas that no longer count, even if other monitors still count them. */
   public final Set<NodeAddress> removed = new TreeSet<>();
 
   SyncReplicaSet(long epoch) {
     this.epoch = epoch;
   }
 
-  /** The same master goes on in a later epoch: what its replicas have confirmed still counts. */
+  /**
+   * Returns the set for a later epoch of the same master, in which earlier acknowledgements still
+   * count.
+   */
   SyncReplicaSet renewed(long later) {
     SyncReplicaSet next = new SyncReplicaSet(later);
     next.leaving.addAll(leaving);
-    next.leftAt = leftAt;
+    next.positionAtRemoval = positionAtRemoval;
     next.removed.addAll(removed);
     next.nodes.addAll(nodes);
     return next;
   }
 
-  /** The question whether a replica may copy the master. */
-  public static final class Consent {
+  /** A request to the monitors to let a replica replicate from the master. */
+  public static final class JoinRequest {
     /**
-     * To be given once a majority agrees; {@code null} if the replica copies the master already.
+     * The command to send once a majority agrees; {@code null} if the replica already replicates
+     * from the master.
      */
-    public final CoreAction order;
+    public final @Nullable CoreAction command;
 
-    /** When the connection was made that the order is for. */
+    /** When the connection for which the command is meant was established. */
     public final long connectedAt;
 
     public final long since;
     public long askedAt;
     public final Set<PeerNode> agreed = new HashSet<>();
 
-    public Consent(CoreAction order, long connectedAt, long now) {
-      this.order = order;
+    public JoinRequest(@Nullable CoreAction command, long connectedAt, long now) {
+      this.command = command;
       this.connectedAt = connectedAt;
       this.since = now;
       this.askedAt = now;

@@ -178,7 +178,7 @@ public final class InfoRule {
 
   /** A new one is a member once it is known not to be one that we know by another address. */
   private void listed(Group g, NodeAddress told) {
-    NodeAddress heard = aliases.heard(g.master(), told);
+    NodeAddress heard = aliases.resolveLoopback(g.master(), told);
     NodeAddress address = g.known(s.names, heard);
     WatchedNode node = s.watch(g, address);
     node.wasListedAs(heard);
@@ -230,8 +230,8 @@ public final class InfoRule {
           Texts.node(g, n) + " new reported role is " + (info.master() ? "master" : "slave"));
     }
     if (!info.master() && info.masterAddress() != null) {
-      NodeAddress heard = g.known(s.names, aliases.heard(n, info.masterAddress()));
-      NodeAddress told = aliases.copied(g, n, heard);
+      NodeAddress heard = g.known(s.names, aliases.resolveLoopback(n, info.masterAddress()));
+      NodeAddress told = aliases.upstreamOf(g, n, heard);
       n.progress().replicateFrom(told, s.now);
       WatchedNode copied = g.node(n.reportedMaster());
       boolean joins = n.isDetached() || copied != null && copied.member();

@@ -44,8 +44,8 @@ public final class SeedRule {
     }
   }
 
-  /** With each tick. */
-  public void look(Group g) {
+  /** Called on each tick. Stops watching nodes whose addresses are no longer configured. */
+  public void onTick(Group g) {
     if (g.failingOver()) {
       return;
     }

@@ -11,13 +11,14 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * TILT: after a long stall of its own a monitor judges nobody, since what it knows is old. Sentinel
- * stays in it for 30 s, and so do all voters of a machine that stood still.
+ * Enters and leaves TILT mode. After a long pause of its own, a monitor marks no node as down,
+ * because its information is outdated. Sentinel stays in TILT for 30 s, so a suspended machine
+ * blocks all its monitors for that long.
  *
- * <p>Here it ends once nothing old is left: every message from before the stall has arrived, and a
- * majority of the voters, heard since then, tells the configuration that this one knows. The stall
- * counts as nobody's silence, and what it was elected for before has expired. Alone, it stays in
- * TILT for as long as Sentinel.
+ * <p>This monitor leaves TILT earlier, once every message from before the pause has arrived and a
+ * majority of the monitors has confirmed its configuration since then. The pause does not count as
+ * any node's silence, and an election won before it expires. Without a majority, the monitor stays
+ * in TILT as long as Sentinel does.
  */
 @NullMarked
 public final class TiltRule {
@@ -31,7 +32,10 @@ public final class TiltRule {
     this.flow = flow;
   }
 
-  /** Whatever comes first after a pause must find us in TILT: nothing may be judged or promoted. */
+  /**
+   * Called before each input, so that the first input after a pause cannot mark a node as down or
+   * promote one.
+   */
   public void notice(boolean tick) {
     long gap = s.lastTick == NEVER ? 0 : s.now - s.lastTick;
     long late = gap - Times.TICK;

@@ -84,9 +84,9 @@ final class SentinelCommands {
         List.of(
             new Reply.Int(known.copies()),
             new Reply.Int(known.epoch()),
-            new Reply.Bulk(known.history()),
+            new Reply.Bulk(known.replicationId()),
             Reply.bulks(attached.toArray(String[]::new)),
-            Reply.bulks(known.level().toArray(String[]::new))));
+            Reply.bulks(known.caughtUp().toArray(String[]::new))));
   }
 
   private static Reply sentinels(CoreView.Master master) {

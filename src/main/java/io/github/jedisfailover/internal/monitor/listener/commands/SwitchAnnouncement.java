@@ -8,15 +8,16 @@ import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * What an observer would ask when it hears of a new master. A voter says it unasked, ahead of the
- * event: else hundreds of them ask the same in the same moment. The frame has two parts where a
- * message has three, so older observers pass over it.
+ * Builds the replies that a non-voting client (observer) would request after a master switch. The
+ * monitor pushes them before the event, because hundreds of clients would otherwise send the same
+ * queries at once. The frame has two elements where a Pub/Sub message has three, so older clients
+ * ignore it.
  */
 @NullMarked
 public final class SwitchAnnouncement {
   private SwitchAnnouncement() {}
 
-  /** The group of which this event names a new master; empty for any other event. */
+  /** Returns the group for which this event names a new master; empty for any other event. */
   public static Optional<String> group(String event, String payload) {
     return switch (event) {
       case "+switch-master" -> Optional.of(payload.split(" ")[0]);
@@ -25,7 +26,7 @@ public final class SwitchAnnouncement {
     };
   }
 
-  /** Nobody else expects it. */
+  /** Whether this is an observer's event connection. No other client expects the frame. */
   public static boolean isFor(ClientState client) {
     return client.name().equals("observer-events") && !client.resp3();
   }

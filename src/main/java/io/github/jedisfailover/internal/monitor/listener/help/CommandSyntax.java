@@ -7,15 +7,15 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** What COMMAND DOCS tells of a command's arguments and history. */
+/** Provides the arguments and the history of each command for {@code COMMAND DOCS}. */
 @NullMarked
 final class CommandSyntax {
   private static final String CHANGED = "@ ";
   private static final String REPLACED = "! ";
 
   /**
-   * Below each command: its changes; since when it is replaced, and by what; its arguments, with
-   * those that they consist of below them.
+   * The lines below a command list its changes ({@code @}), its deprecation and replacement ({@code
+   * !}), and its arguments. Nested arguments are indented further.
    */
   private static final String TABLE =
       """
@@ -234,19 +234,19 @@ final class CommandSyntax {
     return line.length() - line.stripLeading().length();
   }
 
-  /** The fields behind its complexity, as far as it has them. */
+  /** Returns the fields that follow {@code complexity} in the reply, if the command has any. */
   static List<Reply.Pair> of(String command) {
     List<Reply.Pair> fields = new ArrayList<>();
     List<Reply> history = new ArrayList<>();
     List<String> arguments = new ArrayList<>();
     for (String line : BY_NAME.getOrDefault(command, List.of())) {
-      String[] told = line.split(" ", 3);
+      String[] parts = line.split(" ", 3);
       if (line.startsWith(CHANGED)) {
-        history.add(Reply.bulks(told[1], told[2]));
+        history.add(Reply.bulks(parts[1], parts[2]));
       } else if (line.startsWith(REPLACED)) {
         fields.add(new Reply.Pair("doc_flags", flags(List.of("deprecated"))));
-        fields.add(new Reply.Pair("deprecated_since", new Reply.Bulk(told[1])));
-        fields.add(new Reply.Pair("replaced_by", new Reply.Bulk(told[2])));
+        fields.add(new Reply.Pair("deprecated_since", new Reply.Bulk(parts[1])));
+        fields.add(new Reply.Pair("replaced_by", new Reply.Bulk(parts[2])));
       } else {
         arguments.add(line);
       }
@@ -274,7 +274,7 @@ final class CommandSyntax {
     }
   }
 
-  /** Name and type, then fields with a value, then flags. */
+  /** Parses the name and type of an argument, then its fields with a value, then its flags. */
   private static Reply argument(String[] words, List<String> parts) {
     List<Reply.Pair> fields = new ArrayList<>();
     fields.add(new Reply.Pair("name", new Reply.Bulk(words[0])));
