@@ -13,11 +13,6 @@ import redis.clients.jedis.CommandArguments;
 public final class ExternalEffects {
   private ExternalEffects() {}
 
-  /** Whether the command delivers a message. A replica does that too. */
-  public static boolean isMessage(CommandArguments command) {
-    return CommandTraits.has(command, Trait.PUBLISHES);
-  }
-
   public static boolean arePossibleIn(CommandArguments command) {
     return DataWrites.contain(command)
         ? CommandTraits.has(command, Trait.EXTERNAL_WRITE)

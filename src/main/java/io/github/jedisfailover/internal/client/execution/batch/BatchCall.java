@@ -26,9 +26,9 @@ import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
-import io.github.jedisfailover.internal.client.routing.ExternalEffects;
-import io.github.jedisfailover.internal.client.routing.QuickReads;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -218,7 +218,8 @@ final class BatchCall {
     if (kind == Failure.FATAL) {
       return failure;
     }
-    if (pending.stream().anyMatch(c -> !QuickReads.contain(c.command().getArguments()))) {
+    if (pending.stream()
+        .anyMatch(c -> !CommandTraits.has(c.command().getArguments(), Trait.QUICK_READ))) {
       rounds.ofLongRead();
     }
     rounds.failed(lane, failure, why);
@@ -233,7 +234,7 @@ final class BatchCall {
     if (command.reads()) {
       return BatchLedger.Effect.NONE;
     }
-    if (ExternalEffects.isMessage(command.command().getArguments())) {
+    if (CommandTraits.has(command.command().getArguments(), Trait.PUBLISHES)) {
       return BatchLedger.Effect.MESSAGE;
     }
     SideEffect effect = SideEffects.of(command.command().getArguments());

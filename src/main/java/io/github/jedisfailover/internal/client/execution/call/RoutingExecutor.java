@@ -12,8 +12,9 @@ import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
-import io.github.jedisfailover.internal.client.routing.QuickReads;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandObject;
@@ -229,7 +230,8 @@ public final class RoutingExecutor implements CommandExecutor {
             start,
             read,
             () -> CommandNames.name(command.getArguments()));
-    if (intent == CommandIntent.ANY_NODE && !QuickReads.contain(command.getArguments())) {
+    if (intent == CommandIntent.ANY_NODE
+        && !CommandTraits.has(command.getArguments(), Trait.QUICK_READ)) {
       rounds.ofLongRead();
     }
     DurableWrite write = null;

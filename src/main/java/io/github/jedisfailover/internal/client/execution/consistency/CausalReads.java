@@ -7,13 +7,13 @@ import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.JobsAndLocks;
 import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.WideWrites;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -30,24 +30,6 @@ import redis.clients.jedis.args.Rawable;
  */
 @NullMarked
 public final class CausalReads implements ReadRequirement, CommandListener {
-  /** The replies to these commands reveal no data. */
-  private static final Set<Command> ABOUT_THE_CONNECTION =
-      EnumSet.of(
-          Command.PING,
-          Command.ECHO,
-          Command.INFO,
-          Command.ROLE,
-          Command.TIME,
-          Command.AUTH,
-          Command.HELLO,
-          Command.SELECT,
-          Command.CLIENT,
-          Command.COMMAND,
-          Command.LASTSAVE,
-          Command.RESET,
-          Command.UNWATCH,
-          Command.DISCARD);
-
   /**
    * The resolution of {@link #lastReplyAt}. More frequent updates would contend for its cache line.
    */
@@ -123,7 +105,7 @@ public final class CausalReads implements ReadRequirement, CommandListener {
    */
   @Override
   public void ended(CommandArguments command, @Nullable Object reply) {
-    if (ABOUT_THE_CONNECTION.contains(command.getCommand())
+    if (CommandTraits.has(command, Trait.REVEALS_NO_DATA)
         || classifier.classify(command) == CommandIntent.ANY_NODE) {
       return;
     }

@@ -14,8 +14,8 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.client.routing.ExpensiveReads;
-import io.github.jedisfailover.internal.client.routing.QuickReads;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import java.net.SocketTimeoutException;
@@ -148,7 +148,11 @@ public final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(need, start, !QuickReads.contain(read), ExpensiveReads.contain(read));
+    return new Call(
+        need,
+        start,
+        !CommandTraits.has(read, Trait.QUICK_READ),
+        CommandTraits.has(read, Trait.EXPENSIVE_READ));
   }
 
   /** For reads that one node is to serve together. */
@@ -157,8 +161,8 @@ public final class ReadGuard {
     boolean slow = false;
     boolean expensive = false;
     for (CommandArguments read : reads) {
-      slow |= !QuickReads.contain(read);
-      expensive |= ExpensiveReads.contain(read);
+      slow |= !CommandTraits.has(read, Trait.QUICK_READ);
+      expensive |= CommandTraits.has(read, Trait.EXPENSIVE_READ);
       since = LastWriteTimes.later(since, since(read));
     }
     return new Call(

@@ -2,9 +2,10 @@ package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.routing.AlwaysReplicatedWrites;
-import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
-import io.github.jedisfailover.internal.client.routing.Pops;
+import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +42,9 @@ final class WriteSummary {
       traced = true;
     } else {
       // A pop is replicated unless it finds nothing, and polling must not add to the AOF.
-      String name = CommandNames.name(command);
-      traced &= Pops.contain(name);
-      mayBlock |= Pops.mayBlock(name);
+      boolean blocks = CommandTraits.has(command, Trait.BLOCKING_POP);
+      traced &= blocks || CommandTraits.has(command, Trait.POP);
+      mayBlock |= blocks;
     }
     return true;
   }
@@ -55,8 +56,12 @@ final class WriteSummary {
       traceMissing |= writes > 1 || !FailureClassifier.wasRejected(error, last);
     } else {
       // Redis replicates the pop of a blocked client without moving the offset that WAIT uses.
-      traceMissing |= mayBlock && !Pops.tookNothing(reply);
+      traceMissing |= mayBlock && !tookNothing(reply);
     }
+  }
+
+  private static boolean tookNothing(@Nullable Object replyToPop) {
+    return replyToPop == null || replyToPop instanceof Collection<?> elements && elements.isEmpty();
   }
 
   /** Whether the reply is the refusal of a replica. */

@@ -1,12 +1,11 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
-import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -26,18 +25,6 @@ final class PipelineReplayBuffer {
    * The server's whole sentence, because a script may return READONLY too, after it has written.
    */
   private static final String DEMOTED = "READONLY You can't write against a read only ";
-
-  /** The commands that follow one of these depend on this connection, and cannot be replayed. */
-  private static final Set<Command> TIES =
-      EnumSet.of(
-          Command.MULTI,
-          Command.WATCH,
-          Command.SELECT,
-          Command.CLIENT,
-          Command.SUBSCRIBE,
-          Command.PSUBSCRIBE,
-          Command.SSUBSCRIBE,
-          Command.MONITOR);
 
   private final Replay replay;
   private final List<CommandArguments> sent = new ArrayList<>();
@@ -73,7 +60,7 @@ final class PipelineReplayBuffer {
 
   /** Records a command before it is sent. */
   void sends(CommandArguments command) {
-    if (tied || command.getCommand() instanceof Command known && TIES.contains(known)) {
+    if (tied || CommandTraits.has(command, Trait.BINDS_CONNECTION)) {
       tied = true;
       sent.clear();
       return;
