@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -33,7 +34,6 @@ public final class LateLogin {
 
   /** Whether a node has rejected a query only because the application authenticates later. */
   public static boolean isAwaited(JedisClientConfig config, JedisException failure) {
-    return config.getCredentialsProvider() == NONE
-        && String.valueOf(failure.getMessage()).startsWith("NOAUTH");
+    return config.getCredentialsProvider() == NONE && ServerError.of(failure) == ServerError.NOAUTH;
   }
 }

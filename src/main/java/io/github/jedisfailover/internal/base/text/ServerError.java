@@ -18,6 +18,10 @@ public enum ServerError {
   WRONGPASS("WRONGPASS"),
   /** The user lacks an ACL permission. */
   NOPERM("NOPERM"),
+  /** The user lacks an ACL permission for a command that a script calls. */
+  SCRIPT_NOPERM("ERR ACL failure in script:"),
+  /** The same, in the words of Redis before 7.2. */
+  SCRIPT_NOPERM_BEFORE_7_2("ERR The user executing the script"),
   /** A replica rejected a write. */
   READONLY("READONLY"),
   /** The server is loading its dataset. */

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
@@ -130,7 +131,7 @@ final class ServerCheck implements AutoCloseable {
       Function<NodeAddress, String> masterProblem) {
     Object reply = SentinelQueries.ask(connection, masterName, SentinelQueries.MASTER_ADDRESS);
     if (reply instanceof JedisDataException error) {
-      if (!String.valueOf(error.getMessage()).startsWith("ERR unknown command")) {
+      if (ServerError.of(error) != ServerError.UNKNOWN_COMMAND) {
         throw error;
       }
       return new ServerDiagnosis(monitor, State.WRONG_KIND, "a Redis server, not a monitor");

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.link;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown;
@@ -10,8 +11,9 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
-import java.util.List;
+import java.util.EnumSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -26,7 +28,8 @@ import redis.clients.jedis.exceptions.JedisException;
 final class CommandLink implements Link, Runnable {
   private static final Log log = Log.of(CommandLink.class);
 
-  private static final List<String> REFUSALS = List.of("NOAUTH", "WRONGPASS", "NOPERM", "ERR AUTH");
+  private static final Set<ServerError> REFUSALS =
+      EnumSet.of(ServerError.NOAUTH, ServerError.WRONGPASS, ServerError.NOPERM);
 
   /** What is said to one kind of far end besides ping and hello. */
   interface Dialogue {
@@ -165,7 +168,7 @@ final class CommandLink implements Link, Runnable {
 
   /** Such a node is silent to the core: somebody has to be told why. */
   private void noteLogin(String answer) {
-    boolean refused = !answer.equals("PONG") && REFUSALS.stream().anyMatch(answer::startsWith);
+    boolean refused = REFUSALS.contains(ServerError.of(answer)) || answer.startsWith("ERR AUTH");
     if (refused && !loginRefused) {
       log.warn(
           "[{}] {} rejects the monitor's credentials and counts as down: {}. Correct the"

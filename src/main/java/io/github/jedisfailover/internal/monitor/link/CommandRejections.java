@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.Locale;
 import java.util.Optional;
@@ -13,7 +14,7 @@ final class CommandRejections {
   /** Empty if the reply is no rejection, or only a temporary one such as {@code LOADING}. */
   static Optional<Refusal> of(Object reply) {
     String message = reply instanceof Exception e ? String.valueOf(e.getMessage()) : "";
-    if (message.startsWith("NOPERM")) {
+    if (ServerError.of(message) == ServerError.NOPERM) {
       return Optional.of(Refusal.FORBIDDEN);
     }
     return message.toLowerCase(Locale.ROOT).startsWith("err unknown command")

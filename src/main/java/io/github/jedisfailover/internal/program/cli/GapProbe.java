@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -72,7 +73,7 @@ final class GapProbe implements AutoCloseable {
         if (after) {
           arrived.countDown();
         }
-      } else if (failure.get().startsWith("NOPERM") || !known) {
+      } else if (ServerError.of(failure.get()) == ServerError.NOPERM || !known) {
         refusal = failure.get();
         begun.countDown();
         arrived.countDown();

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -109,7 +110,7 @@ final class MonitorRules {
   /** Whether {@code quorum-unreachable} or {@code several-masters} reports the same problem. */
   private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, String remark) {
     if (remark.contains(ReadinessFields.TOO_FEW_VOTERS)) {
-      return monitor.quorumCheck().startsWith("NOQUORUM");
+      return ServerError.of(monitor.quorumCheck()) == ServerError.NOQUORUM;
     }
     return facts.masters().size() > 1
         && facts.masters().stream()

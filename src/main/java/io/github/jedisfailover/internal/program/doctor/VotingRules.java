@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -48,7 +49,10 @@ final class VotingRules {
     int majority = voters / 2 + 1;
     List<MonitorFacts> failing =
         facts.watching().stream()
-            .filter(m -> m.quorumCheck().startsWith("NOQUORUM") || m.number("quorum") > voters)
+            .filter(
+                m ->
+                    ServerError.of(m.quorumCheck()) == ServerError.NOQUORUM
+                        || m.number("quorum") > voters)
             .toList();
     if (!failing.isEmpty()) {
       MonitorFacts first = failing.get(0);
@@ -61,7 +65,7 @@ final class VotingRules {
                   + " and "
                   + voters
                   + " known monitors"
-                  + (first.quorumCheck().startsWith("NOQUORUM")
+                  + (ServerError.of(first.quorumCheck()) == ServerError.NOQUORUM
                       ? " (" + first.quorumCheck() + ")."
                       : "."),
               first.number("quorum") > voters

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
@@ -74,7 +75,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
     try {
       fit = "master".equals(made.role().get(0));
     } catch (JedisException e) {
-      fit = String.valueOf(e.getMessage()).startsWith("NOAUTH"); // the borrower logs in, and sees
+      fit = ServerError.of(e) == ServerError.NOAUTH; // the borrower logs in, and sees
       context.trouble().accept(made.node.address());
     } finally {
       if (!fit) {

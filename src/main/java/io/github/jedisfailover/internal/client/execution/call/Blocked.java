@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.routing.BlockingWait;
 import java.util.Optional;
@@ -64,7 +65,7 @@ final class Blocked<T> {
   }
 
   private static boolean isUnblocked(String message) {
-    return message != null && message.startsWith("UNBLOCKED force");
+    return ServerError.of(message) == ServerError.FORCE_UNBLOCKED;
   }
 
   /** Whether it has waited for as long as was asked, here and there. */

@@ -3,12 +3,14 @@ package io.github.jedisfailover.internal.client.execution.failure;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -18,26 +20,23 @@ import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/**
- * Tells what a failure means for a repeat. The only place that looks at error texts: Jedis has no
- * types for these replies.
- */
+/** Tells what a failure means for a repeat. */
 public final class FailureClassifier {
   /**
    * The server says them before it runs a command. Other words after UNBLOCKED are those of {@code
    * CLIENT UNBLOCK}, which the caller is meant to hear.
    */
-  private static final List<String> REFUSALS =
-      List.of(
-          "READONLY",
-          "LOADING",
-          "BUSY",
-          "MASTERDOWN",
-          "NOREPLICAS",
-          "UNBLOCKED force",
-          "CLUSTERDOWN");
+  private static final Set<ServerError> REFUSALS =
+      EnumSet.of(
+          ServerError.READONLY,
+          ServerError.LOADING,
+          ServerError.BUSY,
+          ServerError.MASTERDOWN,
+          ServerError.NOREPLICAS,
+          ServerError.FORCE_UNBLOCKED,
+          ServerError.CLUSTERDOWN);
 
-  private static final List<String> NO_TIME = List.of("LOADING", "BUSY");
+  private static final Set<ServerError> NO_TIME = EnumSet.of(ServerError.LOADING, ServerError.BUSY);
 
   /**
    * The same words may come out of the middle of these, as a script's own reply or the error of one
@@ -65,13 +64,14 @@ public final class FailureClassifier {
           "MASTERDOWN Link with MASTER is down");
 
   /** The server sends these errors instead of running a command. A retry would not help. */
-  private static final List<String> REJECTIONS = List.of("OOM", "NOPERM", "MISCONF", "EXECABORT");
+  private static final Set<ServerError> REJECTIONS =
+      EnumSet.of(ServerError.OOM, ServerError.NOPERM, ServerError.MISCONF, ServerError.EXECABORT);
 
   private static final String UNKNOWN_SCRIPT = "NOSCRIPT No matching script";
 
-  /** A missing permission: of a command, and of a script's call from Redis 7.2 and before it. */
-  private static final List<String> DENIALS =
-      List.of("NOPERM", "ERR ACL failure in script:", "ERR The user executing the script");
+  private static final Set<ServerError> DENIALS =
+      EnumSet.of(
+          ServerError.NOPERM, ServerError.SCRIPT_NOPERM, ServerError.SCRIPT_NOPERM_BEFORE_7_2);
 
   private static final String OF_A_SCRIPT = "ERR Error running script";
 
@@ -135,7 +135,7 @@ public final class FailureClassifier {
   public static boolean wasRejected(JedisDataException error, CommandArguments command) {
     boolean script = SCRIPTS.contains(CommandNames.name(command));
     return classify(error, command) == Failure.REFUSED
-        || (script ? isUnknownScript(error, command) : beginsWith(error.getMessage(), REJECTIONS));
+        || (script ? isUnknownScript(error, command) : REJECTIONS.contains(ServerError.of(error)));
   }
 
   /** Whether the node does not know the script. A script can return this error too. */
@@ -155,12 +155,13 @@ public final class FailureClassifier {
 
   /** Whether the user lacks a permission at this node. */
   public static boolean isDenial(Object reply) {
-    return reply instanceof JedisDataException error && beginsWith(error.getMessage(), DENIALS);
+    return reply instanceof JedisDataException error && DENIALS.contains(ServerError.of(error));
   }
 
   /** Whether the error says only that the node takes no writes at present. */
   public static boolean isOutOfSpace(JedisDataException error) {
-    return beginsWith(error.getMessage(), List.of("OOM", "MISCONF"));
+    ServerError kind = ServerError.of(error);
+    return kind == ServerError.OOM || kind == ServerError.MISCONF;
   }
 
   public static NodeFault trouble(RuntimeException failure) {
@@ -169,7 +170,7 @@ public final class FailureClassifier {
       return NodeFault.FULL;
     }
     if (failure instanceof JedisDataException) {
-      if (beginsWith(failure.getMessage(), NO_TIME)) {
+      if (NO_TIME.contains(ServerError.of(failure))) {
         return NodeFault.SLOW;
       }
       return isRefusal(failure.getMessage()) ? NodeFault.GONE : NodeFault.OWN;
@@ -210,20 +211,6 @@ public final class FailureClassifier {
   }
 
   public static boolean isRefusal(String message) {
-    return beginsWith(message, REFUSALS);
-  }
-
-  /** The first word decides: {@code LOADINGX} is no refusal. */
-  private static boolean beginsWith(String message, List<String> words) {
-    if (message == null) {
-      return false;
-    }
-    for (String word : words) {
-      if (message.startsWith(word)
-          && (message.length() == word.length() || message.charAt(word.length()) == ' ')) {
-        return true;
-      }
-    }
-    return false;
+    return REFUSALS.contains(ServerError.of(message));
   }
 }

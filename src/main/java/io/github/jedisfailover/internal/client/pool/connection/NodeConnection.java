@@ -2,7 +2,10 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
+import io.github.jedisfailover.internal.base.text.ServerError;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
@@ -17,7 +20,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** A connection that knows its pool, and that another thread can cut. */
 public final class NodeConnection extends Connection {
-  private static final List<String> SERVES_ALL_THE_SAME = List.of("MISCONF", "NOAUTH", "NOPERM");
+  private static final Set<ServerError> SERVES_ALL_THE_SAME =
+      EnumSet.of(ServerError.MISCONF, ServerError.NOAUTH, ServerError.NOPERM);
 
   /** {@code null} before Jedis 8. */
   private static final Protocol.Command HIMPORT =
@@ -316,8 +320,7 @@ public final class NodeConnection extends Connection {
     try {
       return super.ping();
     } catch (JedisDataException e) {
-      String reason = String.valueOf(e.getMessage());
-      if (SERVES_ALL_THE_SAME.stream().anyMatch(reason::startsWith)) {
+      if (SERVES_ALL_THE_SAME.contains(ServerError.of(e))) {
         return true;
       }
       throw e;

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.watch;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
@@ -15,9 +16,6 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 
 /** What comes of links: up, down, pings and their answers, and connections that only seem to be. */
 public final class LinkRule {
-  private static final String NO_DISK = "MISCONF";
-  private static final String NO_LOGIN = "NOAUTH";
-
   private final CoreState s;
   private final InfoRule infos;
   private final HelloRule hellos;
@@ -87,15 +85,16 @@ public final class LinkRule {
   }
 
   private void pong(WatchedNode n, CoreInput.Pong in) {
-    boolean refusesWrites = in.reply().startsWith(NO_DISK);
-    n.link.replied(s.now, in.reply().startsWith(NO_LOGIN), refusesWrites);
+    ServerError error = ServerError.of(in.reply());
+    boolean refusesWrites = error == ServerError.MISCONF;
+    n.link.replied(s.now, error == ServerError.NOAUTH, refusesWrites);
     boolean pong = in.reply().startsWith("PONG");
     if (pong && n.loads()) {
       s.askInfo(n); // what it has
     }
     if (refusesWrites || pong) {
       n.process().endReboot(); // it has loaded its data
-    } else if (in.reply().startsWith("BUSY") && n.sDown() && !n.progress().scriptKillSent()) {
+    } else if (error == ServerError.BUSY && n.sDown() && !n.progress().scriptKillSent()) {
       n.progress().killScript();
       s.act(new CoreAction.KillScript(n.target, in.reply().contains("FUNCTION KILL")));
     }
@@ -104,9 +103,9 @@ public final class LinkRule {
   /** As Sentinel: a node that loads its data, or has lost its master, is alive. */
   private boolean valid(String reply) {
     return reply.startsWith("PONG")
-        || reply.startsWith("LOADING")
-        || reply.startsWith("MASTERDOWN")
-        || reply.startsWith(NO_DISK) && s.departures.fullDisk();
+        || ServerError.of(reply) == ServerError.LOADING
+        || ServerError.of(reply) == ServerError.MASTERDOWN
+        || ServerError.of(reply) == ServerError.MISCONF && s.departures.fullDisk();
   }
 
   public void pingNodes(Group g) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli.settle;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedOutputStream;
@@ -112,7 +113,7 @@ final class DataFile implements AutoCloseable {
         write(bytes("FUNCTION"), bytes("RESTORE"), payload);
       }
     } catch (JedisDataException e) {
-      if (!String.valueOf(e.getMessage()).startsWith("ERR unknown command")) {
+      if (ServerError.of(e) != ServerError.UNKNOWN_COMMAND) {
         throw e;
       }
     }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
@@ -69,7 +70,8 @@ final class SettleRequest {
         return connections.ask(monitor, c -> settle(c, master));
       } catch (JedisDataException e) {
         String error = String.valueOf(e.getMessage());
-        boolean retry = error.startsWith("INPROG") && clock.millis() - start < RETRY_MILLIS;
+        boolean retry =
+            ServerError.of(error) == ServerError.INPROG && clock.millis() - start < RETRY_MILLIS;
         if (!retry || !DaemonThreads.pause(PAUSE_MILLIS)) {
           return error.matches("(?i)ERR unknown subcommand.*") ? unsupported(master) : error;
         }
