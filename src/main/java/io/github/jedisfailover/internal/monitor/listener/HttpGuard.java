@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,8 +20,7 @@ final class HttpGuard {
 
   private final String owner;
   private final MonotonicClock clock;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final WarnPace warnings = new WarnPace(); // under the lock
+  private final WarnPace warnings = new WarnPace();
 
   HttpGuard(String owner, MonotonicClock clock) {
     this.owner = owner;
@@ -36,7 +34,7 @@ final class HttpGuard {
    */
   boolean refuses(List<String> request, String client) {
     boolean http = HTTP_ONLY.contains(request.get(0).toLowerCase(Locale.ROOT));
-    if (http && due()) {
+    if (http && warnings.due(clock.millis())) {
       log.warn(
           "[{}] Closed the connection of {}, which sent an HTTP request to the monitor's"
               + " port. This may be a cross-protocol attack from a web page. Protect the port"
@@ -45,14 +43,5 @@ final class HttpGuard {
           client);
     }
     return http;
-  }
-
-  private boolean due() {
-    lock.lock();
-    try {
-      return warnings.due(clock.millis());
-    } finally {
-      lock.unlock();
-    }
   }
 }

@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -26,8 +25,7 @@ public final class InfoRefusals {
 
   private final MonotonicClock clock;
   private final String client;
-  private final ReentrantLock lock = new ReentrantLock();
-  private final WarnPace warnings = new WarnPace(); // under the lock
+  private final WarnPace warnings = new WarnPace();
   private final Map<NodeAddress, Long> replicas = new ConcurrentHashMap<>();
   private volatile boolean masterRefused;
   private volatile long masterRefusedAt;
@@ -40,7 +38,7 @@ public final class InfoRefusals {
   void byMaster(String reason) {
     masterRefusedAt = clock.nanos();
     masterRefused = true;
-    if (isWarningDue()) {
+    if (warnings.due(clock.millis())) {
       log.warn(
           "[{}] cannot read replication offsets (INFO replication: {}). Reads go to the master for"
               + " {} s after each write. Grant +info to the Redis user",
@@ -52,7 +50,7 @@ public final class InfoRefusals {
 
   void byReplica(NodeAddress node, String reason) {
     replicas.put(node, clock.nanos());
-    if (isWarningDue()) {
+    if (warnings.due(clock.millis())) {
       log.warn(
           "[{}] cannot read the replication offset of {} (INFO replication: {}). Reads go to other"
               + " nodes for {} s after each write. Grant +info to the Redis user",
@@ -60,15 +58,6 @@ public final class InfoRefusals {
           node,
           reason,
           UNPROVEN_NANOS / 1_000_000_000);
-    }
-  }
-
-  private boolean isWarningDue() {
-    lock.lock();
-    try {
-      return warnings.due(clock.millis());
-    } finally {
-      lock.unlock();
     }
   }
 

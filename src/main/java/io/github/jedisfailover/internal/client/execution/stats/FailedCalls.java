@@ -23,7 +23,7 @@ final class FailedCalls {
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final Deque<CallWatch.Failed> last = new ArrayDeque<>(); // under the lock
-  private final WarnPace pace = new WarnPace(); // under the lock
+  private final WarnPace pace = new WarnPace();
   private long unlogged; // under the lock
 
   FailedCalls(String client, MonotonicClock clock) {
