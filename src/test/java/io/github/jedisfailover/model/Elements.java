@@ -16,13 +16,32 @@ final class Elements {
   private final Map<String, Observation> pushes = new HashMap<>();
   private final Set<String> seen = new HashSet<>();
 
+  /** Pops of a retried pipeline whose element a later command of that pipeline must push. */
+  private final Map<String, Observation> earlyPops = new HashMap<>();
+
   Elements(Guarantees guarantees, Trail trail) {
     this.guarantees = guarantees;
     this.trail = trail;
   }
 
   void pushed(Observation push) {
-    pushes.put(push.command().valueText(), push);
+    String element = push.command().valueText();
+    Observation pop = earlyPops.get(element);
+    pushes.put(element, push);
+    if (pop != null && pop.step().equals(push.step())) {
+      earlyPops.remove(element);
+      popped(element);
+    }
+  }
+
+  /** The second run of a pipeline can pop what the first run has pushed further down. */
+  void popped(Observation pop) {
+    boolean mayRunTwice = guarantees.mayRepeat(pop) && pop.step().form() == Step.Form.PIPELINE;
+    if (mayRunTwice && !pushes.containsKey(pop.reply())) {
+      earlyPops.put(pop.reply(), pop);
+    } else {
+      popped(pop.reply());
+    }
   }
 
   void popped(String element) {
@@ -33,6 +52,7 @@ final class Elements {
   }
 
   void audit(List<String> content) {
+    earlyPops.keySet().forEach(this::reportForeign);
     content.forEach(element -> check(element));
   }
 
@@ -43,11 +63,15 @@ final class Elements {
         .toList();
   }
 
+  private void reportForeign(String element) {
+    trail.report(
+        Violation.Kind.FOREIGN_REPLY, "yields " + element + ", which was never pushed to it");
+  }
+
   private void check(String element) {
     Observation push = pushes.get(element);
     if (push == null) {
-      trail.report(
-          Violation.Kind.FOREIGN_REPLY, "yields " + element + ", which was never pushed to it");
+      reportForeign(element);
     } else if (push.wasRefused()) {
       trail.report(Violation.Kind.APPLIED_DESPITE_REFUSAL, "holds the element of " + push);
     } else if (!seen.add(element) && !guarantees.mayRepeat(push)) {

@@ -85,7 +85,7 @@ final class Tally implements KeyModel {
       return;
     }
     if (observation.hasReply() && !isEmpty) {
-      elements.orElseThrow().popped(observation.reply());
+      elements.orElseThrow().popped(observation);
       highest -= mayRollBack ? 0 : 1;
     }
     lowest = mayRepeat ? 0 : Math.max(0, lowest - 1);
