@@ -1,7 +1,11 @@
 package io.github.jedisfailover.internal.base.text;
 
+import java.util.regex.Pattern;
+
 /** Tells addresses in numbers from names, without looking anything up. */
 public final class IpText {
+  private static final Pattern OCTET = Pattern.compile("[0-9]{1,3}");
+
   private IpText() {}
 
   /** Four numbers up to 255, or groups of hex digits with at least two colons. */
@@ -15,7 +19,7 @@ public final class IpText {
       return false;
     }
     for (String p : part) {
-      if (!p.matches("[0-9]{1,3}") || Integer.parseInt(p) > 255) {
+      if (!OCTET.matcher(p).matches() || Integer.parseInt(p) > 255) {
         return false;
       }
     }
