@@ -66,9 +66,9 @@ class SiteIT {
   void theDiagramIsDrawnWithAllItsWords() throws IOException {
     String page = Files.readString(Path.of("src/site/markdown/architecture.md"));
     String text = page.substring(page.indexOf("```text") + 7);
-    Set<String> drawn = words(Files.readString(SITE.resolve("images/rooms.svg")));
+    Set<String> drawn = words(Files.readString(SITE.resolve("images/parts.svg")));
     assertThat(drawn).containsAll(words(text.substring(0, text.indexOf("```"))));
-    assertThat(Files.readString(SITE.resolve("css/site.css"))).contains("images/rooms.svg");
+    assertThat(Files.readString(SITE.resolve("css/site.css"))).contains("images/parts.svg");
     assertThat(Files.readString(SITE.resolve("architecture.html"))).contains("id=\"Packages\"");
   }
 
