@@ -171,6 +171,23 @@ class DurableDoorsIT {
     }
   }
 
+  /** Jedis asks for the replies again when it closes a pipeline whose {@code sync()} has thrown. */
+  @Test
+  void aFailedPipelineDoesNotWaitForRepliesThatWereRead() {
+    try (JedisFailoverPool pool = pool();
+        Jedis jedis = pool.getResource()) {
+      jedis.sadd("set", "x");
+      freezeReplicas();
+      Pipeline pipeline = jedis.pipelined();
+      pipeline.sadd("set", "y");
+      assertThatThrownBy(pipeline::sync).isInstanceOf(NotReplicatedException.class);
+
+      assertThatThrownBy(pipeline::close).hasMessageContaining("broken connection").hasNoCause();
+    } finally {
+      thawReplicas();
+    }
+  }
+
   @Test
   void nothingIsSentWithoutThePromise() {
     try (RedisFailoverClient redis =

@@ -341,17 +341,17 @@ public final class NodeConnection extends Connection {
 
   @Override
   public List<Object> getMany(int count) {
-    return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
+    try {
+      return checked == null ? getUnchecked(count) : checked.whole(() -> getUnchecked(count));
+    } catch (RuntimeException e) {
+      setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
+      throw e;
+    }
   }
 
   private List<Object> getUnchecked(int count) {
     if (unanswered != null) {
-      try {
-        return unanswered.replies(count, this::getAll);
-      } catch (RuntimeException e) {
-        setBroken(); // Jedis asks again when it closes: there is nothing left to wait for
-        throw e;
-      }
+      return unanswered.replies(count, this::getAll);
     }
     boolean asks = count > 0 && server.hasQuestions();
     return asks ? server.askBehind(count, super::getMany) : super.getMany(count);
