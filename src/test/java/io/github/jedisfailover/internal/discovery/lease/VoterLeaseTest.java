@@ -59,11 +59,11 @@ class VoterLeaseTest {
 
   @Test
   void nobodyIsAskedBeforeSomebodyWantsToKnow() {
-    one.names = OLD;
-    two.names = OLD;
     lease.before(s -> {}).accept(snapshot(1, OLD));
     assertThat(one.questions).hasValue(0);
     assertThat(lease.leftNanos()).isNotPositive().isNotEqualTo(Long.MIN_VALUE);
+    one.names = OLD; // Only now, because the first check has started the polling.
+    two.names = OLD;
     await().until(() -> lease.leftNanos() > 0);
     assertThat(one.questions).hasPositiveValue();
   }
