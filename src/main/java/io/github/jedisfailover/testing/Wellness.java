@@ -5,7 +5,6 @@ import io.github.jedisfailover.internal.testkit.Await;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
@@ -82,9 +81,9 @@ final class Wellness {
   }
 
   private boolean hasAllInStep(RedisNode master) {
-    OptionalLong offset = master.offset();
+    long offset = master.offset().orElse(Long.MAX_VALUE); // Writers may add to it meanwhile.
     return group.replicas().stream()
-        .allMatch(r -> r.isInSyncWith(master.address()) && offset.equals(r.offset()));
+        .allMatch(r -> r.isInSyncWith(master.address()) && r.offset().orElse(-1) >= offset);
   }
 
   private boolean isWell(RedisNode master) {
