@@ -57,8 +57,8 @@
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <unit.jvm>${test.jvm}</unit.jvm>
     <!-- Integration test classes that run at the same time, for two processors. One only waits for the simulations. -->
-    <it.forks>7</it.forks>
-    <it.apart>alone,heavy</it.apart>
+    <it.forks>5</it.forks>
+    <it.apart>alone</it.apart>
     <it.named>false</it.named>
     <lint.skip>false</lint.skip>
     <jacoco.agent/>
@@ -599,19 +599,7 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Their load would disturb the others, but they tolerate each other. -->
-            <id>heavy</id>
-            <goals>
-              <goal>integration-test</goal>
-            </goals>
-            <configuration>
-              <skip>${it.named}</skip>
-              <groups>heavy</groups>
-              <forkCount>2</forkCount>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- They measure time, and need the machine for themselves. -->
+            <!-- They measure time, or their load would disturb the others. -->
             <id>alone</id>
             <goals>
               <goal>integration-test</goal>

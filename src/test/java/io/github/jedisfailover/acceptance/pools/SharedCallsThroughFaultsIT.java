@@ -28,7 +28,7 @@ import redis.clients.jedis.ConnectionPoolConfig;
  * Through time-outs, interrupts, stalls, killed connections and three failovers each reply is its
  * caller's own, nothing is applied twice, and nobody hangs. {@code -Dcalls=10000000} for more.
  */
-@Tag("heavy") // its load would disturb the others
+@Tag("alone") // its load would disturb the others
 class SharedCallsThroughFaultsIT {
   private static final long CALLS = Long.getLong("calls", 600_000);
   private static final int THREADS = 64;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The first command of the README, in a process of its own as there. */
-@Tag("heavy") // its load would disturb the others
+@Tag("alone") // its load would disturb the others
 class DemoIT {
   @TempDir Path scratch;
 
