@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
@@ -9,6 +10,7 @@ import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.CursorLostException;
+import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -138,6 +140,10 @@ class CursorsIT {
         Named.of("zscan", (redis, cursor) -> redis.zscan("zset", cursor, SOME)));
   }
 
+  private static int tag(RedisNode node) {
+    return Cursors.mark(node.info("server").get("run_id"));
+  }
+
   private void fillCollections(RedisFailoverClient redis) {
     fill(redis);
     try (AbstractPipeline pipeline = redis.pipelined()) {
@@ -154,6 +160,7 @@ class CursorsIT {
   @MethodSource("scans")
   void aCursorIsNotUsedOnTheNextMaster(
       BiFunction<RedisFailoverClient, String, ScanResult<?>> scan) {
+    assumeTrue(tag(stage.master) != tag(stage.one), "both run IDs have the same 15-bit tag");
     try (RedisFailoverClient redis = stage.client()) {
       fillCollections(redis);
       String cursor = scan.apply(redis, "0").getCursor();
