@@ -20,7 +20,7 @@ public final class SharedCall {
     QUEUED,
     SENT,
     ANSWERED,
-    /** There was no room in the queue. */
+    /** The queue was full. */
     REFUSED,
     /** The caller withdrew the call before it was sent. */
     WITHDRAWN,
