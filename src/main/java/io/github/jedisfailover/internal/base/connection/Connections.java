@@ -96,7 +96,7 @@ public final class Connections {
   /** As {@link #reason(JedisException)}. A TLS handshake with a plaintext port times out. */
   public static String reason(JedisException e, JedisClientConfig config) {
     String reason = reason(e);
-    return TlsProbe.isEnabled(config) && reason.equals("Read timed out")
+    return TlsLayer.isAskedFor(config) && reason.equals("Read timed out")
         ? reason + ", possibly because the port does not use TLS"
         : reason;
   }

@@ -14,18 +14,14 @@ import java.util.Optional;
  * @param tls empty: they are plain
  */
 public record LinkOutlet(Optional<String> source, Optional<TlsSide> tls) {
-  /** A TCP connection, before any handshake. */
-  Socket dial(NodeAddress address, int connectMillis) throws IOException {
+  /** A socket that is not connected yet. */
+  Socket newSocket() throws IOException {
     Socket socket = new Socket();
     try {
-      socket.setReuseAddress(true);
-      socket.setTcpNoDelay(true);
-      socket.setKeepAlive(true);
-      socket.setSoLinger(true, 0);
       if (source.isPresent()) {
         socket.bind(new InetSocketAddress(InetAddress.getByName(source.get()), 0));
       }
-      socket.connect(new InetSocketAddress(address.host(), address.port()), connectMillis);
+
       return socket;
     } catch (IOException | RuntimeException e) {
       socket.close();

@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.JedisSocketFactory;
@@ -71,21 +71,20 @@ public final class LinkSocket {
         throw new JedisConnectionException("the connection to " + address + " was dropped");
       }
       given = true;
-      return outlet.isPresent() ? throughOutlet(outlet.get()) : asConfigured();
-    }
-
-    private Socket asConfigured() {
-      HostAndPort target = new HostAndPort(address.host(), address.port());
-      Socket socket = new DefaultJedisSocketFactory(target, config).createSocket();
-      remember(socket);
-      return socket;
+      HostAndPort target = Dialer.target(address, config);
+      Socket raw = Dialer.connect(target, config, this::newSocket);
+      return outlet.isPresent() ? secure(outlet.get(), raw) : Dialer.secure(raw, target, config);
     }
 
     /** What can be cut is the plain socket: one with TLS would wait for its peer's farewell. */
-    private Socket throughOutlet(LinkOutlet way) {
+    private Socket newSocket(InetSocketAddress server) throws IOException {
+      Socket raw = outlet.isPresent() ? outlet.get().newSocket() : new Socket();
+      remember(raw);
+      return raw;
+    }
+
+    private Socket secure(LinkOutlet way, Socket raw) {
       try {
-        Socket raw = way.dial(address, config.getConnectionTimeoutMillis());
-        remember(raw);
         raw.setSoTimeout(config.getConnectionTimeoutMillis());
         Socket socket = way.secure(raw, address);
         raw.setSoTimeout(config.getSocketTimeoutMillis());
@@ -100,7 +99,7 @@ public final class LinkSocket {
       dropped = false;
       current = socket;
       if (cut) {
-        LinkSocket.close(socket);
+        Dialer.close(socket);
         throw new JedisConnectionException("link to " + address + " is closed");
       }
     }
@@ -109,7 +108,9 @@ public final class LinkSocket {
   /** Our own address on the current connection, in numbers. */
   public String localHost() {
     Socket socket = current;
-    return socket == null ? "127.0.0.1" : socket.getLocalAddress().getHostAddress();
+    return socket == null || !socket.isConnected()
+        ? "127.0.0.1"
+        : socket.getLocalAddress().getHostAddress();
   }
 
   /** Wakes whoever reads or writes; later connects fail. */
@@ -123,21 +124,13 @@ public final class LinkSocket {
     Socket socket = current;
     if (socket != null) {
       dropped = true;
-      close(socket);
+      Dialer.close(socket);
     }
   }
 
   /** Whether the current connection was ended from this side. */
   public boolean isDropped() {
     return dropped;
-  }
-
-  private static void close(Socket socket) {
-    try {
-      socket.close();
-    } catch (IOException e) {
-      // it was broken already, which is what is wanted
-    }
   }
 
   @Override

@@ -11,7 +11,6 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.HostAndPort;
-import redis.clients.jedis.HostAndPortMapper;
 import redis.clients.jedis.JedisClientConfig;
 
 /**
@@ -25,14 +24,9 @@ public final class TlsProbe {
 
   private TlsProbe() {}
 
-  /** Whether the client is configured for TLS. */
-  static boolean isEnabled(JedisClientConfig config) {
-    return config.isSsl() || config.getSslOptions() != null;
-  }
-
   /** Whether the client uses TLS and the server answers a plaintext PING. */
   public static boolean serverLacksTls(NodeAddress server, JedisClientConfig config) {
-    if (!isEnabled(config)) {
+    if (!TlsLayer.isAskedFor(config)) {
       return false;
     }
     try (Socket socket = new Socket()) {
@@ -47,7 +41,7 @@ public final class TlsProbe {
 
   /** Whether the client does not use TLS and the server answers a TLS handshake. */
   public static boolean serverRequiresTls(NodeAddress server, JedisClientConfig config) {
-    if (isEnabled(config)) {
+    if (TlsLayer.isAskedFor(config)) {
       return false;
     }
     SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
@@ -68,10 +62,7 @@ public final class TlsProbe {
 
   private static void connect(Socket socket, NodeAddress server, JedisClientConfig config)
       throws IOException {
-    HostAndPort announced = new HostAndPort(server.host(), server.port());
-    HostAndPortMapper mapper = config.getHostAndPortMapper();
-    HostAndPort mapped = mapper == null ? null : mapper.getHostAndPort(announced);
-    HostAndPort target = mapped == null ? announced : mapped;
+    HostAndPort target = Dialer.target(server, config);
     socket.setSoTimeout(TIMEOUT_MILLIS);
     socket.connect(new InetSocketAddress(target.getHost(), target.getPort()), TIMEOUT_MILLIS);
   }

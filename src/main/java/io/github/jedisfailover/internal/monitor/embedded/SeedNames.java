@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -14,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
-import redis.clients.jedis.JedisClientConfig;
 
 /**
  * Where the seeds are: by IP address, as INFO names the nodes. With TLS a seed keeps its name,
@@ -43,8 +43,7 @@ final class SeedNames {
   }
 
   SeedNames(FailoverConfig group, Lookup lookup) {
-    JedisClientConfig config = group.clientConfig();
-    tls = config.isSsl() || config.getSslOptions() != null;
+    tls = TlsLayer.isAskedFor(group.clientConfig());
     given = group.nodes();
     this.lookup = lookup;
   }

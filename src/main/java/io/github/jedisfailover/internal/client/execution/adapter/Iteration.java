@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -89,7 +90,7 @@ final class Iteration extends Connection {
 
   /** A broken connection is no lost node: within the deadline the same process may answer. */
   private Object goOn(CommandArguments command) {
-    long start = context.clock().nanos();
+    Deadline deadline = context.deadline(context.clock().nanos());
     for (int attempt = 1; ; attempt++) {
       try (NodeConnection connection = home.lane().pool().borrow()) {
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
@@ -102,12 +103,12 @@ final class Iteration extends Connection {
 
         boolean there = !home.lane().pool().isRetired() && !context.closed().getAsBoolean();
         boolean again = repeatable(command, e) && there;
-        if (!again || context.deadline(start).hasPassed()) {
+        if (!again || deadline.hasPassed()) {
           throw CursorSteps.lost(command, "was lost with the connection to " + address(), e);
         }
         context.trouble().accept(home.lane().pool().address());
         TopologySnapshot.Version seen = context.topology().current().version();
-        context.topology().awaitNewerThan(seen, search.pause(attempt));
+        deadline.awaitTopology(seen, search.pause(attempt).toNanos());
       }
     }
   }

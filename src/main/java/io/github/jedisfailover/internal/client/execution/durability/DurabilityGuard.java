@@ -171,7 +171,7 @@ public final class DurabilityGuard {
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
         parked.waits();
-        context.topology().awaitNewerThan(context.routes().table().version(), POLL_INTERVAL);
+        deadline.awaitTopology(context.routes().table().version(), POLL_INTERVAL.toNanos());
         obstacle = obstacles.get();
       }
     }

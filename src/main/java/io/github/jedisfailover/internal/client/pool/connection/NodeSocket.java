@@ -1,16 +1,15 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
-import io.github.jedisfailover.internal.client.pool.socket.TlsLayer;
+import io.github.jedisfailover.internal.base.connection.Dialer;
+import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketOption;
-import java.security.GeneralSecurityException;
 import java.util.Optional;
 import java.util.Set;
 import redis.clients.jedis.DefaultJedisSocketFactory;
@@ -53,25 +52,16 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
           null);
     }
     used = true;
-    Socket plain = connect();
-    Socket made = TlsLayer.isAskedFor(config) ? overTls(plain) : plain;
+    HostAndPort target = getSocketHostAndPort();
+    Socket made = Dialer.secure(Dialer.connect(target, config, this::newSocket), target, config);
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
-      closeQuietly(made);
+      Dialer.close(made);
       throw new JedisConnectionException("Connection to " + getHostAndPort() + " was aborted");
     }
     live.reached(made.getRemoteSocketAddress());
     outer = made;
     return made;
-  }
-
-  private Socket overTls(Socket plain) {
-    try {
-      return TlsLayer.over(plain, getSocketHostAndPort(), config);
-    } catch (IOException | GeneralSecurityException e) {
-      closeQuietly(plain);
-      throw new JedisConnectionException("TLS handshake with " + getHostAndPort() + " failed", e);
-    }
   }
 
   /** Whether the process at the other end has just ended; waits for signs of it for a moment. */
@@ -125,49 +115,24 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** Closes the socket, below TLS; a thread that connects, reads or writes on it fails at once. */
   void cut() {
     cut = true;
-    closeQuietly(socket);
+    Dialer.close(socket);
   }
 
-  /** As Jedis connects, but with the socket in sight before it is connected. */
-  private Socket connect() {
-    HostAndPort target = getSocketHostAndPort();
-    JedisConnectionException failure =
-        new JedisConnectionException("Failed to connect to " + target);
-    try {
-      for (InetAddress address : InetAddress.getAllByName(target.getHost())) {
-        Socket made = publish(live.newSocket());
-        if (cut || live.isRetired()) {
-          break;
-        }
-        try {
-          configure(made);
-          InetSocketAddress node = new InetSocketAddress(address, target.getPort());
-          live.reaches(node);
-          made.connect(node, config.getConnectionTimeoutMillis());
-          return made;
-        } catch (IOException e) {
-          closeQuietly(made);
-          failure.addSuppressed(e);
-        }
-      }
-    } catch (IOException e) {
-      failure.addSuppressed(e);
+  private Socket newSocket(InetSocketAddress node) throws IOException {
+    WatchedSocket made = live.newSocket();
+    socket = made;
+    if (cut || live.isRetired()) {
+      Dialer.close(made);
+      throw new JedisConnectionException("Failed to connect to " + getHostAndPort());
     }
-    closeQuietly(socket);
-    throw failure;
-  }
-
-  private void configure(Socket made) throws IOException {
-    made.setReuseAddress(true);
     keepAlive(made);
-    made.setTcpNoDelay(true);
-    made.setSoLinger(true, 0); // close() never waits for unsent bytes
-    made.setSoTimeout(config.getSocketTimeoutMillis());
+    live.reaches(node);
+    return made;
   }
 
   /** A firewall forgets connections that are silent for long, and tells nobody. */
   private static void keepAlive(Socket made) throws IOException {
-    made.setKeepAlive(true);
+
     for (SocketOption<?> option : made.supportedOptions()) {
       if (KEEP_ALIVE.contains(option.name())) {
         setSeconds(made, option);
@@ -178,20 +143,5 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   @SuppressWarnings("unchecked") // by their names, since a run-time image may lack their class
   private static void setSeconds(Socket made, SocketOption<?> option) throws IOException {
     made.setOption((SocketOption<Integer>) option, KEEP_ALIVE_SECONDS);
-  }
-
-  private Socket publish(WatchedSocket made) {
-    socket = made;
-    return made;
-  }
-
-  private static void closeQuietly(Socket socket) {
-    try {
-      if (socket != null) {
-        socket.close();
-      }
-    } catch (IOException e) {
-      // Closing is all we want; a socket that cannot be closed is as good as closed.
-    }
   }
 }

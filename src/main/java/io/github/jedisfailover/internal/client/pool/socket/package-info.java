@@ -1,2 +1,2 @@
-/** The sockets of pooled connections: timeouts, TLS, and the detection of a closed peer. */
+/** The sockets of pooled connections: timeouts and the detection of a closed peer. */
 package io.github.jedisfailover.internal.client.pool.socket;

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool.socket;
+package io.github.jedisfailover.internal.base.connection;
 
 import java.io.IOException;
 import java.net.Socket;

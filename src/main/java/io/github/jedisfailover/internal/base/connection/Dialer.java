@@ -1,0 +1,93 @@
+package io.github.jedisfailover.internal.base.connection;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.security.GeneralSecurityException;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.HostAndPortMapper;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+
+/**
+ * Connects sockets as Jedis does, but the caller creates each socket. Another thread can therefore
+ * close it while it connects or performs the TLS handshake.
+ */
+@NullMarked
+public final class Dialer {
+  private Dialer() {}
+
+  /** Creates the socket for one attempt to connect. */
+  public interface Sockets {
+    /**
+     * Returns a socket that is not connected yet.
+     *
+     * @throws JedisConnectionException if the owner no longer wants the connection
+     */
+    Socket create(InetSocketAddress server) throws IOException;
+  }
+
+  /** Returns the address to connect to, after the application's address mapping. */
+  public static HostAndPort target(NodeAddress server, JedisClientConfig config) {
+    HostAndPort announced = new HostAndPort(server.host(), server.port());
+    HostAndPortMapper mapper = config.getHostAndPortMapper();
+    HostAndPort mapped = mapper == null ? null : mapper.getHostAndPort(announced);
+    return mapped == null ? announced : mapped;
+  }
+
+  /**
+   * Tries each address of the host in turn, and returns the first socket that connects.
+   *
+   * @throws JedisConnectionException with one suppressed exception for each address
+   */
+  public static Socket connect(HostAndPort target, JedisClientConfig config, Sockets sockets) {
+    JedisConnectionException failure =
+        new JedisConnectionException("Failed to connect to " + target);
+    try {
+      for (InetAddress address : InetAddress.getAllByName(target.getHost())) {
+        InetSocketAddress server = new InetSocketAddress(address, target.getPort());
+        Socket socket = sockets.create(server);
+        try {
+          socket.setReuseAddress(true);
+          socket.setKeepAlive(true);
+          socket.setTcpNoDelay(true);
+          socket.setSoLinger(true, 0); // Closing never waits for unsent bytes.
+          socket.setSoTimeout(config.getSocketTimeoutMillis());
+          socket.connect(server, config.getConnectionTimeoutMillis());
+          return socket;
+        } catch (IOException e) {
+          close(socket);
+          failure.addSuppressed(e);
+        }
+      }
+    } catch (IOException e) {
+      failure.addSuppressed(e);
+    }
+    throw failure;
+  }
+
+  /** Adds TLS if the configuration enables it. A failed handshake closes the socket. */
+  public static Socket secure(Socket plain, HostAndPort target, JedisClientConfig config) {
+    try {
+      return TlsLayer.isAskedFor(config) ? TlsLayer.over(plain, target, config) : plain;
+    } catch (IOException | GeneralSecurityException e) {
+      close(plain);
+      throw new JedisConnectionException("TLS handshake with " + target + " failed", e);
+    }
+  }
+
+  /** Closes the socket, which wakes every thread that is blocked on it. */
+  public static void close(@Nullable Socket socket) {
+    try {
+      if (socket != null) {
+        socket.close();
+      }
+    } catch (IOException e) {
+      // The socket is unusable either way.
+    }
+  }
+}
