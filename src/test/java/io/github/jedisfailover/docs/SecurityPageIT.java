@@ -83,9 +83,14 @@ class SecurityPageIT {
             .build()) {
       use(redis, 1);
       assertThat(operator("status").out()).contains("master");
-      assertThat(operator("doctor").out())
-          .contains("examined")
-          .doesNotContain("NOPERM", "settings-unseen", "failover-limited", "failover-prevented");
+      // A monitor that was asked before it watched the group counts as a voter a second later.
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(operator("doctor").out())
+                      .contains("examined")
+                      .doesNotContain(
+                          "NOPERM", "settings-unseen", "failover-limited", "failover-prevented"));
       assertThat(operator("settle").out()).contains("Nothing was changed");
 
       RedisNode first = group.master();
