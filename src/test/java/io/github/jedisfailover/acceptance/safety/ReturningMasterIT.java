@@ -167,7 +167,8 @@ class ReturningMasterIT {
   @CsvSource({"yes, false", "no, false", "yes, true", "no, true"})
   void everythingRestartsAtOnce(String appendOnly, boolean older) {
     RedisServers servers = older ? RedisServers.carried() : RedisServers.open();
-    try (Shop shop = new Shop(servers, "--appendonly", appendOnly)) {
+    // The master would delete a snapshot that is saved in the second after a synchronization.
+    try (Shop shop = new Shop(servers, "--appendonly", appendOnly, "--rdb-del-sync-files", "no")) {
       shop.write(KEYS);
       if (appendOnly.equals("no")) {
         shop.group.nodes().forEach(n -> n.command("SAVE"));
