@@ -1,5 +1,6 @@
 package io.github.jedisfailover;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.event.FailoverEvent;
@@ -79,6 +80,10 @@ public final class EmbeddedMonitor implements AutoCloseable {
     JedisVersion.check();
     Objects.requireNonNull(config, "config");
     Objects.requireNonNull(metrics, "metrics");
+    if (config.election() == ElectionMode.NODES) {
+      throw new IllegalArgumentException(
+          "election must be voters for an EmbeddedMonitor, was nodes. With node election each client runs its own monitor, so pass the MonitorConfig to the client's builder");
+    }
     if (config.listen().isEmpty() && !config.listenAuto()) {
       throw new IllegalArgumentException(
           "listen must be set to start a monitor, was not set. Set it to auto or to one of the monitors "

@@ -2,6 +2,7 @@ package io.github.jedisfailover;
 
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
@@ -328,8 +329,21 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
-   * Follows a monitor of this client's own: a voter if it listens, else an observer. It ends with
-   * the client.
+   * Sets how the monitors agree on a failover. With {@link ElectionMode#NODES}, the {@link #nodes}
+   * are all that automatic failover needs. For other monitor settings than the defaults, add a
+   * {@link #preset} or {@link #settings(Map)}, or call {@link #monitor(MonitorConfig)} instead.
+   *
+   * @param election the mode
+   * @return this builder
+   */
+  public final B election(ElectionMode election) {
+    named.add(Map.of("election", Objects.requireNonNull(election, "election").name()));
+    return self();
+  }
+
+  /**
+   * Follows a monitor of this client's own: a voter if it listens, a participant in node election
+   * with {@link ElectionMode#NODES}, else an observer. It ends with the client.
    *
    * @param monitor the monitor's configuration
    * @return this builder

@@ -106,6 +106,20 @@ class ArchitectureTest {
   }
 
   @Test
+  void nodeElectionIsPure() {
+    pure(
+        "internal.monitor.election",
+        List.of(
+            HA + ".topology",
+            HA + ".internal.monitor.core..",
+            HA + ".internal.monitor.wire",
+            HA + ".internal.base.text",
+            "java.nio.charset",
+            "java.util.zip"),
+        List.of());
+  }
+
+  @Test
   void theDoctorsRulesArePure() {
     pure(
         "internal.program.doctor",
@@ -253,6 +267,7 @@ class ArchitectureTest {
             HA + ".internal.client.pool..",
             HA + ".internal.client.execution..",
             HA + ".internal.client.subscription..",
+            HA + ".internal.discovery.election..",
             HA + ".internal.discovery.lease..",
             HA + ".internal.discovery.observer..",
             HA + ".internal.discovery.staticnodes..")

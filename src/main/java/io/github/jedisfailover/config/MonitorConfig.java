@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import redis.clients.jedis.DefaultRedisCredentials;
+import redis.clients.jedis.RedisCredentials;
 
 /**
  * The embedded monitors of one master group, with the settings and meanings of Redis Sentinel.
@@ -22,11 +25,16 @@ import javax.net.ssl.SSLContext;
  * {@link Builder#listen listen} to one of them runs that voter; every other JVM is an observer that
  * follows the voters. The list fixes the majority: processes that come and go do not change it.
  *
+ * <p>With {@link ElectionMode#NODES} there are no voters. Every JVM runs a monitor without a port
+ * or a state directory, and the Redis nodes elect one of them as the leader.
+ *
  * <p>Immutable and thread-safe.
  */
 public final class MonitorConfig {
   private static final String AUTO = "auto";
 
+  private final ElectionMode election;
+  private final Supplier<RedisCredentials> credentials;
   private final List<NodeAddress> voters;
   private final NodeAddress listen;
   private final boolean listenAuto;
@@ -45,6 +53,8 @@ public final class MonitorConfig {
   private final Set<SentinelDeparture> without;
 
   private MonitorConfig(Builder b) {
+    this.election = b.election;
+    this.credentials = b.credentials;
     this.voters = b.voters;
     this.listen = b.listen;
     this.listenAuto = b.listenAuto;
@@ -71,6 +81,24 @@ public final class MonitorConfig {
    */
   public static Builder builder() {
     return new Builder();
+  }
+
+  /**
+   * Returns how the monitors agree on a failover.
+   *
+   * @return the mode
+   */
+  public ElectionMode election() {
+    return election;
+  }
+
+  /**
+   * Returns the credentials with which the monitor connects to the Redis nodes.
+   *
+   * @return empty if it uses the client's credentials
+   */
+  public Optional<Supplier<RedisCredentials>> credentials() {
+    return Optional.ofNullable(credentials);
   }
 
   /**
@@ -221,6 +249,8 @@ public final class MonitorConfig {
 
   /** Collects the settings; each setter checks its own value. Not thread-safe. */
   public static final class Builder {
+    private ElectionMode election = ElectionMode.VOTERS;
+    private Supplier<RedisCredentials> credentials;
     private List<NodeAddress> voters = List.of();
     private NodeAddress listen;
     private boolean listenAuto;
@@ -248,6 +278,44 @@ public final class MonitorConfig {
      */
     public Builder preset(Preset preset) {
       preset.apply(this);
+      return this;
+    }
+
+    /**
+     * Sets how the monitors agree on a failover; default {@link ElectionMode#VOTERS}. {@link
+     * ElectionMode#NODES} excludes the settings for voters and their ports.
+     *
+     * @param election the mode
+     * @return this builder
+     */
+    public Builder election(ElectionMode election) {
+      this.election = Objects.requireNonNull(election, "election");
+      return this;
+    }
+
+    /**
+     * Sets the credentials with which the monitor connects to the Redis nodes, so that the
+     * application's user needs no administrative permissions. By default the monitor uses the
+     * client's credentials. It always uses the client's TLS settings.
+     *
+     * @param user the ACL user; {@code null} for the default user
+     * @param password the password
+     * @return this builder
+     */
+    public Builder credentials(String user, String password) {
+      RedisCredentials fixed =
+          new DefaultRedisCredentials(user, Objects.requireNonNull(password, "password"));
+      return credentials(() -> fixed);
+    }
+
+    /**
+     * As {@link #credentials(String, String)}, for credentials that are rotated.
+     *
+     * @param provider is called for each new connection
+     * @return this builder
+     */
+    public Builder credentials(Supplier<RedisCredentials> provider) {
+      this.credentials = Objects.requireNonNull(provider, "credentials");
       return this;
     }
 
@@ -515,6 +583,15 @@ public final class MonitorConfig {
      * @throws IllegalArgumentException naming the setting, the rule and the value
      */
     public MonitorConfig build() {
+      if (election == ElectionMode.NODES) {
+        checkUnset("monitors (in Java, voters)", !voters.isEmpty());
+        checkUnset("listen", listen != null || listenAuto);
+        checkUnset("stateDirectory", stateDirectory != null);
+        checkUnset("quorum", quorum != 0);
+        checkUnset("listener", listener != ListenerConfig.DEFAULT);
+        checkUnset("voterTls", voterTls != null);
+        return new MonitorConfig(this);
+      }
       if (voters.isEmpty()) {
         throw new IllegalArgumentException("voters must be set to the addresses of all monitors");
       }
@@ -537,6 +614,14 @@ public final class MonitorConfig {
         voters.forEach(this::checkTlsPort); // any of them may become ours
       }
       return new MonitorConfig(this);
+    }
+
+    private static void checkUnset(String setting, boolean isSet) {
+      if (isSet) {
+        throw new IllegalArgumentException(
+            setting
+                + " must not be set when election is nodes, because that mode has no voters. Remove one of the two settings");
+      }
     }
 
     private void checkTlsPort(NodeAddress own) {

@@ -5,6 +5,7 @@
  *   <li>{@code calls}: commands, pipelines, transactions and subscriptions behave as in Jedis.
  *   <li>{@code diagnostics}: events, health and the log report what happened.
  *   <li>{@code durability}: an acknowledged durable write is never lost.
+ *   <li>{@code election}: clients that the nodes elect need no voters, port or disk.
  *   <li>{@code failover}: a failed master is replaced, a healthy one is not, and calls continue.
  *   <li>{@code observers}: a client without a monitor of its own finds the master.
  *   <li>{@code pools}: pooled and shared connections stay clean and bounded.

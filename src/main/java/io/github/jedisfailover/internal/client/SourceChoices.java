@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.client;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.discovery.election.ElectionSource;
 import io.github.jedisfailover.internal.discovery.embedded.EmbeddedSource;
 import io.github.jedisfailover.internal.discovery.observer.NodeDirectory;
 import io.github.jedisfailover.internal.discovery.observer.ObserverSource;
@@ -28,6 +30,7 @@ public final class SourceChoices {
   private static final int MAX_SENTINELS = 15;
 
   private final Map<Way, ClientRuntime.SourceChoice> chosen = new EnumMap<>(Way.class);
+  private MonitorConfig ownMonitor;
   private List<NodeAddress> sentinels = List.of();
   private JedisClientConfig sentinelConfig = DefaultJedisClientConfig.builder().build();
 
@@ -35,6 +38,7 @@ public final class SourceChoices {
   private enum Way {
     OWN_MONITOR("monitor(MonitorConfig)"),
     SHARED_MONITOR("monitor(EmbeddedMonitor)"),
+    NODE_ELECTION("election"),
     NAMED_MONITOR("monitors"),
     SENTINELS("sentinels"),
     STATIC_NODES("staticNodes"),
@@ -54,6 +58,7 @@ public final class SourceChoices {
 
   /** The same setter twice is no contradiction: the last value counts. */
   public void monitor(MonitorConfig monitor) {
+    ownMonitor = monitor;
     chosen.put(Way.OWN_MONITOR, own(monitor));
   }
 
@@ -94,8 +99,18 @@ public final class SourceChoices {
     sentinelConfig = config;
   }
 
-  private static ClientRuntime.SourceChoice own(MonitorConfig monitor) {
-    return (group, events, figures) -> monitored(group, monitor, events, figures);
+  private ClientRuntime.SourceChoice own(MonitorConfig monitor) {
+    return (group, events, figures) ->
+        monitor.election() == ElectionMode.NODES
+            ? new ElectionSource(
+                group, monitor, voters(group, sentinelConfig).login(), events, figures)
+            : monitored(group, monitor, events, figures);
+  }
+
+  /** With node election, the Sentinels' credentials are used during a migration. */
+  private boolean mayUseSentinels() {
+    return chosen.containsKey(Way.SENTINELS)
+        || ownMonitor != null && ownMonitor.election() == ElectionMode.NODES;
   }
 
   /** A source with its own voter or observer, which closes with the source. */
@@ -120,9 +135,21 @@ public final class SourceChoices {
     } else if (chosen.containsKey(Way.SENTINELS)) {
       all.sentinels(sentinels.toArray(NodeAddress[]::new));
     }
+    if (ownMonitor != null) {
+      all.monitor(ownMonitor);
+    }
+    named
+        .monitor()
+        .ifPresent(
+            m -> {
+              all.ownMonitor = m;
+              all.chosen.put(
+                  m.election() == ElectionMode.NODES ? Way.NODE_ELECTION : Way.NAMED_MONITOR,
+                  all.own(m));
+            });
     named
         .sentinelSetting()
-        .filter(name -> !all.chosen.containsKey(Way.SENTINELS))
+        .filter(name -> !all.mayUseSentinels())
         .ifPresent(
             name -> {
               throw new IllegalArgumentException("sentinels must be set when " + name + " is set");
@@ -130,14 +157,15 @@ public final class SourceChoices {
     if (named.staticNodes()) {
       all.staticNodes();
     }
-    named.monitor().ifPresent(m -> all.chosen.put(Way.NAMED_MONITOR, own(m)));
+
     return all;
   }
 
   public ClientRuntime.SourceChoice only() {
     if (chosen.isEmpty()) {
       throw new IllegalArgumentException(
-          "No failover mode is configured. Set 'monitors' (embedded monitors; in Java,"
+          "No failover mode is configured. Set 'election' to nodes (automatic failover with at"
+              + " least three nodes and nothing else), 'monitors' (voting monitors; in Java,"
               + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
               + " automatic failover).");
     }

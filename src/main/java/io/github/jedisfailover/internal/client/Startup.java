@@ -7,6 +7,8 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
+import io.github.jedisfailover.internal.discovery.BuiltInSource;
+import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.startup.DatabaseCheck;
 import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
 import io.github.jedisfailover.internal.discovery.startup.StartupDiagnosis;
@@ -15,6 +17,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisException;
@@ -74,8 +77,13 @@ final class Startup {
       while (now.master().isEmpty()) {
         long spent = clock.millis() - start;
         StartupDiagnosis diagnosis = servers.diagnosis();
+        String refusal = source instanceof BuiltInSource builtIn ? builtIn.refusal() : "";
+        if (!refusal.isEmpty()) {
+          throw failed(refusal + ".", null);
+        }
         if (spent >= limitMillis || diagnosis.isPermanent()) {
-          throw failed(diagnosis.message(config.startTimeout().toMillis()), diagnosis.cause());
+          throw failed(
+              diagnosis.message(config.startTimeout().toMillis()) + obstacles(), diagnosis.cause());
         }
         if (!diagnosing && spent >= Math.min(USUAL_MILLIS, limitMillis / 2)) {
           diagnosing = true;
@@ -87,6 +95,16 @@ final class Startup {
       }
       return now.master().orElseThrow().address();
     }
+  }
+
+  /** With node election, healthy nodes may lack the state that a leader needs. */
+  private String obstacles() {
+    Opinions opinions = Opinions.of(source);
+    return opinions.electedByNodes()
+        ? opinions.outlook().obstacles().stream()
+            .map(o -> " " + o + ".")
+            .collect(Collectors.joining())
+        : "";
   }
 
   private MasterUnavailableException failed(String reason, @Nullable JedisException cause) {

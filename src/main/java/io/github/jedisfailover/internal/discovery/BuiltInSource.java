@@ -29,6 +29,16 @@ public interface BuiltInSource extends TopologySource {
    */
   default void awaitProcess() {}
 
+  /**
+   * Explains why this source cannot work until a setting or a server is changed. Thread-safe, and
+   * does no I/O.
+   *
+   * @return empty if waiting may help
+   */
+  default String refusal() {
+    return "";
+  }
+
   /** The monitors that this source queries instead of running one. */
   default RemoteMonitors monitors() {
     return RemoteMonitors.NONE;

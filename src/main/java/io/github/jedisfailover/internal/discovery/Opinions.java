@@ -14,6 +14,7 @@ import java.util.List;
  * @param dissents who says another thing than the snapshot
  * @param outlook of the next failover
  * @param dangers of a failover that would go wrong though everybody answers; a sentence each
+ * @param electedByNodes whether failovers are automatic although there are no voters
  */
 public record Opinions(
     String by,
@@ -21,11 +22,24 @@ public record Opinions(
     List<Voter> voters,
     List<Dissent> dissents,
     Outlook outlook,
-    List<String> dangers) {
+    List<String> dangers,
+    boolean electedByNodes) {
+
   public Opinions {
     voters = List.copyOf(voters);
     dissents = List.copyOf(dissents);
     dangers = List.copyOf(dangers);
+  }
+
+  /** Of a source without node election. */
+  public Opinions(
+      String by,
+      int quorum,
+      List<Voter> voters,
+      List<Dissent> dissents,
+      Outlook outlook,
+      List<String> dangers) {
+    this(by, quorum, voters, dissents, outlook, dangers, false);
   }
 
   /** Where no voter is in another one's way. */

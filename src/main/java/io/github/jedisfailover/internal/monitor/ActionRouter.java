@@ -68,18 +68,12 @@ final class ActionRouter implements ActionSink {
   }
 
   private void toLink(CoreAction action) {
-    if (action instanceof CoreAction.Ping ping) {
-      links.offer(ping.target(), ping);
-    } else if (action instanceof CoreAction.AskInfo ask) {
-      links.offer(ask.target(), ask);
-    } else if (action instanceof CoreAction.SayHello hello) {
-      links.offer(hello.target(), hello);
+    if (action instanceof CoreAction.ToLink command) {
+      links.offer(command.target(), command);
     } else if (action instanceof CoreAction.AskPeer ask) {
       links.offer(ask.peer(), ask);
     } else if (action instanceof CoreAction.AskMembers ask) {
       links.offer(ask.peer(), ask);
-    } else if (action instanceof CoreAction.TryOrders order) {
-      links.offer(order.target(), order);
     } else if (action instanceof CoreAction.AskDoubts ask) {
       links.offer(ask.peer(), ask);
     } else if (action instanceof CoreAction.AskEpoch ask) {
@@ -88,29 +82,6 @@ final class ActionRouter implements ActionSink {
       links.offer(ask.peer(), ask);
     } else if (action instanceof CoreAction.AskAttach ask) {
       links.offer(ask.peer(), ask);
-    } else if (action instanceof CoreAction.Detach order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.KillScript order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.PauseWrites order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.ResumeWrites order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.Follow order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.AskSavePoints order) {
-      links.offer(order.target(), order);
-
-    } else if (action instanceof CoreAction.StepDown order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.DismissClients order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.TakeWrites order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.MakeMaster order) {
-      links.offer(order.target(), order);
-    } else if (action instanceof CoreAction.MakeReplicaOf order) {
-      links.offer(order.target(), order);
     }
   }
 }

@@ -33,7 +33,7 @@ import java.util.concurrent.atomic.AtomicLong;
 final class CoreLoop implements AutoCloseable {
   private static final Log log = Log.of(CoreLoop.class);
   private static final int CAPACITY = 10_000;
-  private static final int FIGURES = 1_000;
+
   private static final long FULL_WAIT_MILLIS = 1_000;
   private static final long LATE_WARN_MILLIS = 1_000;
 
@@ -43,13 +43,10 @@ final class CoreLoop implements AutoCloseable {
   private final String owner;
   private final MonitorCore core;
   private final MonotonicClock clock;
-  private final FailoverMetrics metrics;
+  private final MetricsQueue figures;
   private final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(CAPACITY);
   private final Set<CoreInput.Hint> pendingHints = ConcurrentHashMap.newKeySet();
   private final AtomicLong dropped = new AtomicLong();
-
-  /** They go to code of the application's, which may hang. */
-  private final BlockingQueue<Runnable> figures = new ArrayBlockingQueue<>(FIGURES);
 
   private final WarnPace storeWarnings = new WarnPace();
   private ActionSink sink; // set before the thread starts
@@ -63,7 +60,7 @@ final class CoreLoop implements AutoCloseable {
     this.owner = owner;
     this.core = core;
     this.clock = clock;
-    this.metrics = metrics;
+    this.figures = new MetricsQueue(metrics);
   }
 
   /** Keeps {@link #glimpse} up to date, which costs time for each group. Call before the start. */
@@ -73,9 +70,7 @@ final class CoreLoop implements AutoCloseable {
 
   void start(DaemonThreads threads, ActionSink sink) {
     this.sink = sink;
-    if (metrics != FailoverMetrics.NONE) {
-      threads.startLasting("figures", this::tellFigures);
-    }
+    figures.start(threads);
     threads.startLasting("core", this::run);
   }
 
@@ -179,7 +174,7 @@ final class CoreLoop implements AutoCloseable {
           owner,
           lost);
     }
-    tell(() -> metrics.monitorDelay(lateMillis));
+    figures.add(metrics -> metrics.monitorDelay(lateMillis));
     guarded(() -> step(new CoreInput.Tick()));
     if (glimpsesEnabled) {
       guarded(this::look);
@@ -188,23 +183,7 @@ final class CoreLoop implements AutoCloseable {
 
   /** As {@link FailoverMetrics#measured}. Never blocks. */
   void measured(MeterDefinition meter, long amount, String... tags) {
-    tell(() -> metrics.measured(meter, amount, tags));
-  }
-
-  private void tell(Runnable figure) {
-    if (metrics != FailoverMetrics.NONE) {
-      figures.offer(figure); // what does not fit is as old as what the metrics have not read
-    }
-  }
-
-  private void tellFigures() {
-    try {
-      while (!closed) {
-        guarded(figures.take());
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    figures.add(metrics -> metrics.measured(meter, amount, tags));
   }
 
   private boolean processOne(long waitMillis) {

@@ -75,10 +75,15 @@ public final class OpenMonitor implements AutoCloseable {
    * @param copies that the groups count
    */
   public void rehearse(int copies) {
-    threads.start("rehearsal", () -> playFailovers(copies));
+    rehearse(threads, clock, copies);
   }
 
-  private void playFailovers(int copies) {
+  /** As {@link #rehearse(int)}, for a monitor without a port. */
+  public static void rehearse(DaemonThreads threads, MonotonicClock clock, int copies) {
+    threads.start("rehearsal", () -> playFailovers(threads, clock, copies));
+  }
+
+  private static void playFailovers(DaemonThreads threads, MonotonicClock clock, int copies) {
     boolean goesOn = DaemonThreads.pause(STARTED_MILLIS);
     long end = clock.millis() + REHEARSED_MILLIS;
     for (int i = 0; goesOn && i < REHEARSALS; i++) {

@@ -113,6 +113,15 @@ public final class LinkSocket {
         : socket.getLocalAddress().getHostAddress();
   }
 
+  /** Lets reads on the current connection wait without a limit. */
+  public void disableReadTimeout() {
+    try {
+      current.setSoTimeout(0);
+    } catch (IOException e) {
+      throw new JedisConnectionException(e);
+    }
+  }
+
   /** Wakes whoever reads or writes; later connects fail. */
   public void cut() {
     cut = true;

@@ -202,6 +202,12 @@ public enum FailoverMeter implements MeterDefinition {
       "bytes",
       "Upper bound of the unreplicated writes that were lost when a monitor demoted a former master",
       Tags.GROUP),
+  ELECTION_LEADER(
+      "jedis.failover.election.leader",
+      Kind.GAUGE,
+      "",
+      "1 if this client leads node election, else 0. The sum over all clients should be 1",
+      Tags.GROUP),
   MASTERS_DOWN(
       "jedis.failover.masters.down",
       Kind.COUNTER,

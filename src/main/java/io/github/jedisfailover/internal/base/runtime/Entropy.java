@@ -4,7 +4,9 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.LongSupplier;
 
 /** The only door to chance: seeds and identities are drawn here and passed on as values. */
 public final class Entropy {
@@ -14,6 +16,11 @@ public final class Entropy {
 
   public static long seed() {
     return new SecureRandom().nextLong();
+  }
+
+  /** A fast source of random numbers for one thread. */
+  public static LongSupplier generator() {
+    return new SplittableRandom(seed())::nextLong;
   }
 
   /** A number from {@code low} to {@code high}, both included. */

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -41,6 +42,7 @@ final class Draft {
   private ListenerConfig.Builder listener;
   private PubSubBuffer pubSubBuffer = PubSubBuffer.DEFAULT;
   private boolean votersSet;
+  private ElectionMode election = ElectionMode.VOTERS;
   private String monitorNeeds;
 
   Draft(FailoverConfig.Builder client) {
@@ -53,6 +55,19 @@ final class Draft {
     if (monitor != null) {
       monitor.preset(chosen);
     }
+  }
+
+  void election(ElectionMode chosen) {
+    monitor("election").election(chosen);
+    election = chosen;
+  }
+
+  /**
+   * @param setting whose value goes there
+   */
+  LoginDraft monitorLogin(String setting) {
+    monitor(setting);
+    return login;
   }
 
   void voters(NodeAddress... voters) {
@@ -145,8 +160,13 @@ final class Draft {
   }
 
   MonitorConfig buildMonitor() {
-    if (!votersSet) {
-      throw new IllegalArgumentException("monitors must be set when " + monitorNeeds + " is set");
+    if (!votersSet && election != ElectionMode.NODES) {
+      throw new IllegalArgumentException(
+          "monitors must be set when " + monitorNeeds + " is set, unless election is nodes");
+    }
+    Needs.check("monitorPassword", login.monitorPassword, "monitorUser", login.monitorUser);
+    if (login.monitorPassword != null) {
+      monitor.credentials(login.monitorUser, login.monitorPassword);
     }
     voterTls.check();
     if (voterTls.isSet()) {

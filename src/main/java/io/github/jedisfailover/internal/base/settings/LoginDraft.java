@@ -17,6 +17,8 @@ final class LoginDraft {
   final StoresDraft stores = new StoresDraft("");
   String user;
   String password;
+  String monitorUser;
+  String monitorPassword;
   String sentinelUser;
   String sentinelPassword;
   Boolean tls;

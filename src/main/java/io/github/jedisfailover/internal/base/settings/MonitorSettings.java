@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.settings;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.PubSubBuffer;
 import io.github.jedisfailover.config.SentinelDeparture;
@@ -35,6 +36,26 @@ final class MonitorSettings {
 
   private static List<Setting> own() {
     return List.of(
+        Setting.of(
+                "election",
+                ElectionMode.class,
+                (d, t) -> d.election(t.oneOf(List.of(ElectionMode.values()), Enum::name)))
+            .about(
+                "How the monitors agree on a failover. The value nodes needs no list of monitors, no port and no disk.",
+                "voters"),
+        Setting.of(
+                "monitorUser",
+                String.class,
+                (d, t) -> d.monitorLogin(t.name()).monitorUser = t.value())
+            .secret()
+            .about("The monitor's ACL user on the Redis servers. It requires a monitor password."),
+        Setting.of(
+                "monitorPassword",
+                String.class,
+                (d, t) -> d.monitorLogin(t.name()).monitorPassword = t.value())
+            .secret()
+            .about(
+                "The monitor's password on the Redis servers. By default it uses the client's credentials."),
         Setting.ofList(
                 "monitors", String.class, (d, t) -> d.voters(t.addresses(15, Addresses::monitor)))
             .about(

@@ -152,11 +152,12 @@ final class HealthRule {
   }
 
   private String outlook() {
-    if (seen.opinions().voters().isEmpty()) {
+    boolean needsVoters = !seen.opinions().electedByNodes();
+    if (needsVoters && seen.opinions().voters().isEmpty()) {
       return "No monitor is known that could replace it. Restart the master, or promote"
           + " a replica manually.";
     }
-    if (voting() < needed()) {
+    if (needsVoters && voting() < needed()) {
       return "Too few monitors can vote for a failover. Start the missing monitors, or"
           + " choose the master with jedis-failover settle.";
     }

@@ -23,6 +23,7 @@ import io.github.jedisfailover.internal.monitor.core.quorum.DuplicateIdRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.Election;
 import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.PeerRule;
+import io.github.jedisfailover.internal.monitor.core.quorum.SuspicionRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.VoterWatch;
 import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
 import io.github.jedisfailover.internal.monitor.core.safety.MasterRule;
@@ -60,6 +61,7 @@ public final class SentinelCore implements MonitorCore {
   private final CoreState s;
   private final Detection detection;
   private final CrashDetectionRule evidence;
+  private final SuspicionRule suspicions;
   private final Election election;
   private final HelloRule hellos;
   private final HandoverRule handovers;
@@ -121,8 +123,25 @@ public final class SentinelCore implements MonitorCore {
     return new SentinelCore(new CoreState(myId, me, none, stored, true, departures, seed), none);
   }
 
+  /**
+   * A monitor that the nodes have elected, and that therefore decides alone.
+   *
+   * @param current whether a majority of the nodes has proven that {@code stored} is the last state
+   * @param seed for everything random
+   */
+  public static SentinelCore elected(
+      PersistentState stored, boolean current, Departures departures, long seed) {
+    List<NodeAddress> alone = List.of(CoreAction.Detach.NOBODY); // It has no address.
+    CoreState state =
+        new CoreState(stored.myId(), alone.get(0), alone, stored, true, departures, seed);
+    state.elected = true;
+    state.storedIsCurrent = current;
+    return new SentinelCore(state, alone);
+  }
+
   private SentinelCore(CoreState state, List<NodeAddress> voters) {
     s = state;
+    suspicions = new SuspicionRule(s);
     for (NodeAddress voter : voters) {
       if (!voter.equals(s.me)) {
         s.peers.put(voter, new PeerNode(new Target.Peer(voter), 0));
@@ -263,6 +282,8 @@ public final class SentinelCore implements MonitorCore {
       readiness.onReply(g, in);
     } else if (input instanceof CoreInput.Hint in) {
       links.hint(g, in);
+    } else if (input instanceof CoreInput.LeasesExpired) {
+      g.suspicion.leasesExpired = true;
     }
   }
 
@@ -283,6 +304,9 @@ public final class SentinelCore implements MonitorCore {
       }
       detection.checkObjectively(g);
       flow.advance(g);
+    }
+    if (s.elected) {
+      suspicions.afterInput(g);
     }
   }
 

@@ -3,12 +3,9 @@ package io.github.jedisfailover.internal.monitor.embedded;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
-import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
-import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.monitor.MonitorHost;
 import io.github.jedisfailover.internal.monitor.OpenMonitor;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -19,7 +16,6 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
-import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.link.LinkAccess;
 import io.github.jedisfailover.internal.monitor.listener.ListenerAccess;
@@ -35,7 +31,6 @@ import java.net.BindException;
 import java.nio.channels.OverlappingFileLockException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -52,8 +47,6 @@ import org.jspecify.annotations.NullMarked;
 final class ApplicationHost implements MonitorHost, AutoCloseable {
   /** Shorter than Redis' 300 s, because each dead connection holds a thread of the application. */
   private static final int KEEP_ALIVE_SECONDS = 60;
-
-  private static final Log log = Log.of(ApplicationHost.class);
 
   private final MonitorSetup setup;
   private final OwnVoter voter;
@@ -214,20 +207,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
    */
   void watch(FailoverConfig group, MonitorConfig settings) {
     String name = group.masterName();
-    MasterSettings masterSettings =
-        new MasterSettings(
-                name,
-                settings.quorum(),
-                settings.downAfter().toMillis(),
-                settings.failoverTimeout().toMillis(),
-                settings.parallelSyncs())
-            .with(MasterOption.REBOOT_DOWN_AFTER, settings.masterRebootDownAfterPeriod().toMillis())
-            .with(MasterOption.COPIES, settings.copies())
-            .with(
-                MasterOption.PROMOTE_UNCERTAIN,
-                settings.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)
-            .with(MasterOption.RESTART_GRACE, settings.restartGrace().toMillis())
-            .withRenamed(settings.renamedCommands());
+    MasterSettings masterSettings = MonitorConfigs.settings(name, settings);
     SeedNames names = new SeedNames(group);
     SeedScan.Found found =
         (master, addresses, certain) -> {
@@ -287,19 +267,8 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   public void carryOut(CoreAction action) {
     if (action instanceof CoreAction.UseSettings use) {
       masters.put(use.settings().name(), use.settings());
-    } else if (action instanceof CoreAction.CalledDown down) {
-      String by = down.by().name().toLowerCase(Locale.ROOT);
-      monitor.measured(FailoverMeter.MASTERS_DOWN, 1, down.master().master(), by);
-    } else if (action instanceof CoreAction.Discarded d) {
-      monitor.measured(FailoverMeter.WRITES_DISCARDED, d.bytes(), d.masterName());
-      log.warn(
-          "[{}] Demoting former master {}: up to {} bytes of unreplicated writes and"
-              + " monitor messages are discarded (possible data loss)",
-          setup.owner(),
-          d.old(),
-          d.bytes());
     } else {
-      log.debug("An embedded monitor ignores the action {}", action);
+      reports.measure(action, monitor::measured);
     }
   }
 

@@ -142,8 +142,10 @@ public final class MonitorRuntime implements AutoCloseable {
     if (phase.get() != Phase.RUNNING) {
       throw new IllegalStateException("Monitor " + setup.owner() + " is not running");
     }
-    if (groups.add(group)) {
-      open.watch(group, settings);
+    FailoverConfig asMonitor =
+        group.toBuilder().clientConfig(MonitorConfigs.login(group, settings)).build();
+    if (groups.add(asMonitor)) {
+      open.watch(asMonitor, settings);
     } else {
       log.debug("[{}] {} is already monitored", setup.owner(), group.masterName());
     }

@@ -27,9 +27,9 @@ final class LinkQueue {
         });
   }
 
-  private record Kind(Class<?> type, String master) {}
+  record Kind(Class<?> type, String master) {}
 
-  private static Kind kind(CoreAction action) {
+  static Kind kind(CoreAction action) {
     if (action instanceof CoreAction.SayHello hello) {
       return new Kind(CoreAction.SayHello.class, hello.hello().masterName());
     }

@@ -33,11 +33,25 @@ final class NodeDialogue implements CommandLink.Dialogue {
 
   private final LateWrites lateWrites;
   private final CommandPermissionCheck trial;
+  private final boolean savesPromotion;
 
   /** Each is told once, and not with each attempt. */
   private String refusedBefore = "";
 
   NodeDialogue(String owner, Target.Redis target, LinkAccess access, Consumer<CoreInput> core) {
+    this(owner, target, access, core, true);
+  }
+
+  /**
+   * @param savesPromotion whether a promotion includes {@code CONFIG REWRITE}
+   */
+  NodeDialogue(
+      String owner,
+      Target.Redis target,
+      LinkAccess access,
+      Consumer<CoreInput> core,
+      boolean savesPromotion) {
+    this.savesPromotion = savesPromotion;
     this.owner = owner;
     this.target = target;
     this.access = access;
@@ -76,6 +90,8 @@ final class NodeDialogue implements CommandLink.Dialogue {
     } else if (action instanceof CoreAction.DismissClients) {
       new RoleChange(this::called, connection).dismissClients();
       lateWrites.endRefusal(connection);
+    } else if (action instanceof CoreAction.DropMasterLink) {
+      Connections.ask(connection, called(Command.CLIENT), "KILL", "TYPE", "master");
     } else if (action instanceof CoreAction.TakeWrites) {
       lateWrites.endRefusal(connection);
     }
@@ -90,7 +106,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
    * which a restart does not bring the old role back.
    */
   private void lead(Connection connection, List<Order> rest) {
-    if (changeRole(connection, "NO", "ONE", rest, change -> {})) {
+    if (changeRole(connection, "NO", "ONE", rest, change -> {}) && savesPromotion) {
       new RoleChange(this::called, connection).keep();
     }
   }

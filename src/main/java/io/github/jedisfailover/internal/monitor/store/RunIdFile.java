@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.store;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.wire.NodeLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

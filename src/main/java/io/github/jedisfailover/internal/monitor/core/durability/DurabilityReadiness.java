@@ -65,8 +65,12 @@ public final class DurabilityReadiness {
     if (missing.size() >= copies) {
       (waits ? obstacles : limits)
           .add(
-              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, send SENTINEL RESET %s to each monitor"
-                  .formatted(missing, g.name()));
+              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, %s"
+                  .formatted(
+                      missing,
+                      s.elected
+                          ? "remove them from 'nodes' in every application"
+                          : "send SENTINEL RESET " + g.name() + " to each monitor"));
     }
   }
 

@@ -228,8 +228,15 @@ public final class ReadinessRule {
     boolean unconfirmed = !g.term().isConfirmed() && g.master().info() != null;
     if (unconfirmed && s.now - g.term().unconfirmedSince() >= Times.JUDGEMENT) {
       return Optional.of(
-          "%s%s may have replaced the stored master %s, and no majority of the monitors has confirmed it. Start the other monitors, or %s"
-              .formatted(CLIENTS_WAIT, StoredMasterRule.rivals(g), shown(g.master()), SETTLE));
+          "%s%s may have replaced the stored master %s, and %s, or %s"
+              .formatted(
+                  CLIENTS_WAIT,
+                  StoredMasterRule.rivals(g),
+                  shown(g.master()),
+                  s.elected
+                      ? "the nodes have lost their latest state in a restart. Make all but one of them replicas"
+                      : "no majority of the monitors has confirmed it. Start the other monitors",
+                  SETTLE));
     }
     return Optional.empty();
   }

@@ -18,25 +18,30 @@ public sealed interface CoreAction {
   /** Promises nothing to other monitors, and the core assumes that it was done. */
   sealed interface Unconditional extends CoreAction {}
 
+  /** Is sent over the link to its target. */
+  sealed interface ToLink extends CoreAction {
+    Target target();
+  }
+
   /** Connect and keep connecting; report {@code LinkUp} and {@code LinkDown}. */
   record OpenLink(Target target) implements Unconditional {}
 
   /** Forget the link; nothing more is reported of it. */
   record CloseLink(Target target) implements Unconditional {}
 
-  record Ping(Target target) implements CoreAction {}
+  record Ping(Target target) implements ToLink {}
 
   /**
    * @param number comes back with the answer; 0 if nobody needs it
    */
-  record AskInfo(Target target, long number) implements CoreAction {
+  record AskInfo(Target target, long number) implements ToLink {
     public AskInfo(Target target) {
       this(target, 0);
     }
   }
 
   /** PUBLISH the hello on the target. */
-  record SayHello(Target target, Hello hello) implements CoreAction {}
+  record SayHello(Target target, Hello hello) implements ToLink {}
 
   /** {@code SENTINEL IS-MASTER-DOWN-BY-ADDR}; {@code candidate} is our id, or {@code *}. */
   record AskPeer(
@@ -96,7 +101,7 @@ public sealed interface CoreAction {
       implements CoreAction {}
 
   /** {@code SCRIPT KILL}, or {@code FUNCTION KILL}: one of them keeps the node from answering. */
-  record KillScript(Target.Redis target, boolean function) implements CoreAction {}
+  record KillScript(Target.Redis target, boolean function) implements ToLink {}
 
   /** Runs a program of the operator's; it may fail, and be repeated, without the core's notice. */
   record RunScript(Kind kind, String path, List<String> arguments) implements Unconditional {
@@ -115,14 +120,14 @@ public sealed interface CoreAction {
    * Find out, without a change to the node, which of a failover's orders it would refuse; {@link
    * CoreInput.OrdersTried} tells.
    */
-  record TryOrders(Target.Redis target) implements Unconditional {}
+  record TryOrders(Target.Redis target) implements Unconditional, ToLink {}
 
   /**
    * {@code SLAVEOF NO ONE}, kept over a restart.
    *
    * @param dismisses whether all clients are thrown out
    */
-  record MakeMaster(Target.Redis target, boolean dismisses) implements CoreAction {}
+  record MakeMaster(Target.Redis target, boolean dismisses) implements ToLink {}
 
   /**
    * {@code SLAVEOF host port}, kept over a restart.
@@ -130,53 +135,65 @@ public sealed interface CoreAction {
    * @param dismisses whether all clients are thrown out, since some may take it for a master
    */
   record MakeReplicaOf(Target.Redis target, NodeAddress master, boolean dismisses)
-      implements CoreAction {}
+      implements ToLink {}
 
   /**
    * {@code SLAVEOF host port} and nothing else: a replica copies another node or, with an address
    * where nobody is, none. Clients stay, the configuration too.
    */
-  record Follow(Target.Redis target, NodeAddress master) implements CoreAction {}
+  record Follow(Target.Redis target, NodeAddress master) implements ToLink {}
 
   /**
    * As {@link Follow} with an address where nobody is; {@link CoreInput.Detached} tells what the
    * node holds then.
    */
-  record Detach(Target.Redis target) implements CoreAction {
+  record Detach(Target.Redis target) implements ToLink {
     /** Nothing listens there. */
     public static final NodeAddress NOBODY = new NodeAddress("127.0.0.1", 1);
   }
 
   /** {@code CONFIG GET save}; {@link CoreInput.SavePointsRead} has the result. */
-  record AskSavePoints(Target.Redis target) implements CoreAction {}
+  record AskSavePoints(Target.Redis target) implements ToLink {}
 
   /**
    * {@code CLIENT PAUSE millis WRITE}; {@link CoreInput.WritesPaused} tells what came of it, and an
    * INFO that was read after it follows.
    */
-  record PauseWrites(Target.Redis target, long millis) implements CoreAction {}
+  record PauseWrites(Target.Redis target, long millis) implements ToLink {}
 
   /** {@code CLIENT UNPAUSE}. */
-  record ResumeWrites(Target.Redis target) implements Unconditional {}
+  record ResumeWrites(Target.Redis target) implements Unconditional, ToLink {}
 
   /**
    * {@code SLAVEOF host port} that spares the clients, and the end of the pause: what waited in it
    * is refused as by any replica.
    */
-  record StepDown(Target.Redis target, NodeAddress master) implements CoreAction {}
+  record StepDown(Target.Redis target, NodeAddress master) implements ToLink {}
 
   /**
    * {@code CLIENT KILL}, as in the other changes of a role, but after the clients were answered.
    */
-  record DismissClients(Target.Redis target) implements CoreAction {}
+  record DismissClients(Target.Redis target) implements ToLink {}
 
   /** The end of what keeps a node from taking late writes since it stepped down. */
-  record TakeWrites(Target.Redis target) implements CoreAction {}
+  record TakeWrites(Target.Redis target) implements ToLink {}
 
   /**
    * Store before any later action of this step is carried out; on failure drop those that need it.
    */
   record Persist(PersistentState state) implements CoreAction {}
+
+  /** {@code CLIENT KILL TYPE master}, after which the replica reconnects to its master. */
+  record DropMasterLink(Target.Redis target) implements ToLink {}
+
+  /**
+   * Stores on the nodes whether the master may be replaced soon. Clients get no lease while it may.
+   * {@link CoreInput.LeasesExpired} follows.
+   */
+  record Suspect(boolean suspected) implements CoreAction {}
+
+  /** The replicas reach the master and this monitor does not, so another monitor should lead. */
+  record YieldLeadership() implements CoreAction {}
 
   /** A quorum has called the master down, this monitor among them. */
   record CalledDown(Target.Redis master, Evidence by) implements Unconditional {

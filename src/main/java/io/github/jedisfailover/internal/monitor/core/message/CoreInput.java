@@ -226,6 +226,9 @@ public sealed interface CoreInput {
    */
   record PersistFailed() implements CoreInput {}
 
+  /** No client has a lease any more, after a {@link CoreAction.Suspect} that still applies. */
+  record LeasesExpired(String masterName) implements CoreInput {}
+
   /** A caller had trouble with this node: look now. */
   record Hint(String masterName, NodeAddress node) implements CoreInput {}
 }

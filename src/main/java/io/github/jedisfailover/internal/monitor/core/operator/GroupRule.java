@@ -75,8 +75,11 @@ public final class GroupRule {
     stored.ifPresent(
         known -> {
           g.beginEpoch(known.configEpoch());
-          if (s.departures.confirmedStart()) {
+          if (s.departures.confirmedStart() && !s.storedIsCurrent) {
             g.term().awaitConfirmation(false, s.now);
+          }
+          if (s.elected) {
+            g.master().link.inherit();
           }
           g.election.skipEpochs(known.leaderEpoch());
           known.replicas().forEach(a -> s.watch(g, a).join());

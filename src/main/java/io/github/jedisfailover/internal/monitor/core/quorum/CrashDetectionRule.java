@@ -7,6 +7,8 @@ import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.List;
+import java.util.OptionalLong;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -17,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
  * master by another path, so each reachable replica must have lost its link too, and one of them
  * just now. A master that does not respond, has a full disk or is unreachable may still be running,
  * so it is left to the timeout.
+ *
+ * <p>A monitor that the nodes elect after the crash has had no connection that could close. It
+ * relies on refused connections and on the replicas, whenever they lost their links.
  */
 @NullMarked
 public final class CrashDetectionRule {
@@ -40,9 +45,25 @@ public final class CrashDetectionRule {
     } else if (!term.hasExited() && s.departures.endedMaster() && !term.isSilent()) {
       long since = g.master().link.vacantSince(s.now);
       if (since != NEVER && replicasConfirm(g, since)) {
-        term.exit(since);
+        boolean unobserved = g.master().link.isInherited();
+        term.exit(unobserved ? Math.min(since, lastLinkLoss(g).orElse(since)) : since);
       }
     }
+  }
+
+  /** When the last replica lost the master; empty if one still has it or has not reported yet. */
+  static OptionalLong lastLinkLoss(Group g) {
+    boolean unknown =
+        g.replicas.values().stream().anyMatch(r -> r.member() && r.usable() && r.info() == null);
+    List<WatchedNode> replicas = SuspicionRule.replicas(g);
+    if (unknown || replicas.stream().anyMatch(r -> r.info().linkUp() || r.info().syncing())) {
+      return OptionalLong.empty();
+    }
+    return replicas.stream()
+        .filter(r -> r.info().linkDownSeconds() >= 0)
+        .mapToLong(
+            r -> r.infoAt() - Math.max(0, r.info().linkDownSeconds() * 1_000 - ROUNDING_MILLIS))
+        .max();
   }
 
   private boolean replicasConfirm(Group g, long since) {
@@ -53,6 +74,7 @@ public final class CrashDetectionRule {
         continue;
       }
       boolean fresh = r.infoAt() >= since;
+      lost |= fresh && g.master().link.isInherited();
       if (fresh && !replicatesFromMaster(g, r)) {
         continue;
       }

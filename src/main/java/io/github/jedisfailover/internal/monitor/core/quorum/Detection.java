@@ -108,7 +108,8 @@ public final class Detection {
       return;
     }
     long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
-    boolean down = g.master().sDown() && agreeing >= g.settings.quorum();
+    boolean agreed = s.elected ? SuspicionRule.permitsFailover(g) : agreeing >= g.settings.quorum();
+    boolean down = g.master().sDown() && agreed;
     if (down == g.term().isObjectivelyDown()) {
       return;
     }

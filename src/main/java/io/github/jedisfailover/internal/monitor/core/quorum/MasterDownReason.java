@@ -33,7 +33,7 @@ public final class MasterDownReason {
     } else if (m.sDown() && !m.link.takesWrites()) {
       why = "cannot save its data and rejects writes";
     }
-    if (g.term().isObjectivelyDown()) {
+    if (g.term().isObjectivelyDown() && !s.elected) {
       long agreeing = 1 + g.opinions.values().stream().filter(o -> o.masterDown).count();
       details.add(agreeing + " of " + s.voters(g) + " monitors agree");
     }

@@ -47,7 +47,7 @@ public final class StoredMasterRule {
             .filter(o -> o.direct != null && o.direct.configEpoch() <= g.configEpoch())
             .filter(o -> g.isMaster(s.names, o.direct.master()))
             .count();
-    return 1 + agreeing >= s.majority(g);
+    return !s.elected && 1 + agreeing >= s.majority(g);
   }
 
   /** The members that may have been elected master in a later epoch. */

@@ -57,6 +57,15 @@ public record MasterSettings(
     return number(MasterOption.DOWN_AFTER);
   }
 
+  /** How long a client's lease lasts with node election. A failover may have to wait that long. */
+  public long leaseMillis() {
+    return leaseMillis(downAfterMillis());
+  }
+
+  public static long leaseMillis(long downAfterMillis) {
+    return Math.min(2_000, downAfterMillis / 2);
+  }
+
   public long failoverTimeoutMillis() {
     return number(MasterOption.FAILOVER_TIMEOUT);
   }

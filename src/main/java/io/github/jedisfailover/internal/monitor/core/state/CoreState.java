@@ -57,6 +57,12 @@ public final class CoreState {
   /** Whether peers are discovered, as a Sentinel does, or configured. */
   public final boolean discovers;
 
+  /** Whether the nodes have elected this monitor, which then has no peers. */
+  public boolean elected;
+
+  /** Whether the stored master is known to be the latest one, so that it needs no confirmation. */
+  public boolean storedIsCurrent;
+
   public Periods periods = Periods.DEFAULT;
   public GlobalSettings global;
   public int simulated;

@@ -68,6 +68,9 @@ public final class Group {
   public final ElectionState election = new ElectionState();
   public final ReplIdHistory lineage = new ReplIdHistory();
 
+  /** Used only by a monitor that the nodes have elected. */
+  public final Suspicion suspicion = new Suspicion();
+
   /** Masters that stepped down, and when their clients are to have left. */
   public final Map<NodeAddress, Long> dismissals = new TreeMap<>();
 
@@ -143,6 +146,7 @@ public final class Group {
     term = next;
     nodes().forEach(n -> n.beginTerm(n == master, now));
     election.reset();
+    suspicion.reachedAt = NEVER;
     opinions.values().forEach(PeerNode.Opinion::forget);
   }
 

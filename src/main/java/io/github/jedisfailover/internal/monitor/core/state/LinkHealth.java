@@ -27,6 +27,9 @@ public final class LinkHealth {
   /** The far end has closed the last connection that stood. */
   private boolean closed;
 
+  /** An earlier monitor watched the far end, and this one has not reached it yet. */
+  private boolean inherited;
+
   /** How often the attempts since then were refused, one after the other. */
   private int refusals;
 
@@ -64,7 +67,23 @@ public final class LinkHealth {
     return connectedAt;
   }
 
+  /** The far end may have closed its connection to the previous monitor. */
+  public void inherit() {
+    inherited = true;
+    closed = true;
+  }
+
+  public boolean isInherited() {
+    return inherited;
+  }
+
+  /** Others have not heard from the far end since this time. */
+  public void silentSince(long time) {
+    actPing = Math.min(actPing, time);
+  }
+
   public void connected(long now) {
+    inherited = false;
     up = true;
     connectedAt = now;
   }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.store;
+package io.github.jedisfailover.internal.monitor.wire;
 
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord.Member;
@@ -22,7 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * {@code master} line at another address than the master's represents a former master or replica.
  */
 @NullMarked
-final class NodeLines {
+public final class NodeLines {
   private static final Map<Role, String> ROLES =
       Map.of(Role.REPLICA, "replica", Role.FORMER, "master", Role.RESTARTED, "restarted");
 
@@ -38,7 +38,7 @@ final class NodeLines {
 
   private NodeLines() {}
 
-  static List<String> encode(NodeAddress master, PersistentState.Nodes nodes) {
+  public static List<String> encode(NodeAddress master, PersistentState.Nodes nodes) {
     GroupRecord record = nodes.record();
     List<String> lines = new ArrayList<>();
     addIfSet(lines, "master " + hostAndPort(master), record.runId());
@@ -70,7 +70,7 @@ final class NodeLines {
     }
   }
 
-  static PersistentState.Nodes decode(NodeAddress master, List<String> lines) {
+  public static PersistentState.Nodes decode(NodeAddress master, List<String> lines) {
     NodeLines read = new NodeLines();
     for (String line : lines) {
       String[] fields = line.split(" ");

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.store;
+package io.github.jedisfailover.internal.monitor.wire;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

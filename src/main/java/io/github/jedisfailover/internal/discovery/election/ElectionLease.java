@@ -1,0 +1,108 @@
+package io.github.jedisfailover.internal.discovery.election;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
+import io.github.jedisfailover.internal.discovery.lease.RemoteVoter;
+import io.github.jedisfailover.internal.discovery.lease.VoterLease;
+import io.github.jedisfailover.topology.MasterLease;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import io.github.jedisfailover.topology.WritePromise;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.JedisClientConfig;
+
+/**
+ * The lease of a client that takes part in node election. It comes from the nodes or, while
+ * Sentinels or voters manage the group, from them. Only the participant's thread changes it.
+ */
+@NullMarked
+final class ElectionLease implements MasterLease, AutoCloseable {
+  private static final long USE_INTERVAL_MILLIS = 1_000;
+  private static final long NEVER = Long.MIN_VALUE / 4;
+  private static final WritePromise UNREPORTED =
+      new WritePromise(0, "the monitors that manage the group have not sent a hello message yet");
+
+  private final FailoverConfig group;
+  private final JedisClientConfig sentinelLogin;
+  private final Runnable onUse;
+  private final MonotonicClock clock = MonotonicClock.SYSTEM;
+  private List<NodeAddress> managers = List.of();
+  private TopologySnapshot snapshot = TopologySnapshot.UNKNOWN;
+  private volatile @Nullable VoterLease fromManagers;
+  private volatile long untilMillis = NEVER;
+  private volatile long usedAt = NEVER;
+
+  /**
+   * @param onUse is called about once a second while writes check the lease
+   */
+  ElectionLease(FailoverConfig group, JedisClientConfig sentinelLogin, Runnable onUse) {
+    this.group = group;
+    this.sentinelLogin = sentinelLogin;
+    this.onUse = onUse;
+  }
+
+  @Override
+  public long leftNanos() {
+    long now = clock.millis();
+    if (now - usedAt >= USE_INTERVAL_MILLIS) {
+      usedAt = now;
+      onUse.run();
+    }
+    VoterLease delegate = fromManagers;
+    return delegate != null
+        ? delegate.leftNanos()
+        : TimeUnit.MILLISECONDS.toNanos(Math.max(-1, untilMillis - now - 1));
+  }
+
+  WritePromise managersPromise() {
+    VoterLease delegate = fromManagers;
+    return delegate == null ? UNREPORTED : delegate.promise();
+  }
+
+  void extend(long endMillis) {
+    untilMillis = endMillis;
+  }
+
+  /** Hands the snapshot to the sink. No lease for the previous master is valid meanwhile. */
+  void offer(TopologySnapshot next, Consumer<TopologySnapshot> sink) {
+    snapshot = next;
+    VoterLease delegate = fromManagers;
+    (delegate == null ? sink : delegate.before(sink)).accept(next);
+  }
+
+  /**
+   * @param addresses the Sentinels or voters; empty if the nodes grant the lease
+   */
+  void follow(List<NodeAddress> addresses) {
+    if (addresses.equals(managers)) {
+      return;
+    }
+    managers = addresses;
+    VoterLease next = null;
+    if (!addresses.isEmpty()) {
+      List<LeaseVoter> voters =
+          addresses.stream()
+              .<LeaseVoter>map(a -> new RemoteVoter(a, group.masterName(), sentinelLogin))
+              .toList();
+      next = new VoterLease(group.clientName(), voters, clock);
+      next.before(known -> {}).accept(snapshot);
+    }
+    VoterLease previous = fromManagers;
+    untilMillis = NEVER;
+    fromManagers = next;
+    if (previous != null) {
+      previous.close();
+    }
+  }
+
+  @Override
+  public void close() {
+    follow(List.of());
+    untilMillis = NEVER;
+  }
+}

@@ -1,0 +1,147 @@
+package io.github.jedisfailover.internal.discovery.election;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
+import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.SwitchoverSource;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.embedded.ElectionRuntime;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.topology.MasterLease;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import io.github.jedisfailover.topology.WritePromise;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.JedisClientConfig;
+
+/** The topology source of a client that takes part in node election. Thread-safe. */
+@NullMarked
+public final class ElectionSource implements SwitchoverSource {
+  private static final int FEWEST_NODES = 3;
+
+  private final String masterName;
+  private final int copies;
+  private final FailoverMetrics metrics;
+  private final ElectionRuntime runtime;
+  private final ElectionLease lease;
+  private volatile Consumer<TopologySnapshot> sink = snapshot -> {};
+  private volatile ElectionAction.Status status = ElectionAction.Status.STARTING;
+  private volatile MasterProcess process = MasterProcess.ANY;
+  private volatile String trouble = "";
+
+  /**
+   * @param sentinelLogin for the Sentinels or voters that manage the group during a migration
+   * @throws IllegalArgumentException if fewer than three nodes are configured
+   */
+  public ElectionSource(
+      FailoverConfig group,
+      MonitorConfig config,
+      JedisClientConfig sentinelLogin,
+      EventDispatcher events,
+      FailoverMetrics metrics) {
+    if (group.nodes().size() < FEWEST_NODES) {
+      throw new IllegalArgumentException(
+          "nodes must have at least three addresses when election is nodes, because a failover needs a majority of them, was "
+              + group.nodes()
+              + ". Add a replica, or use 'monitors' or 'sentinels'");
+    }
+    masterName = group.masterName();
+    copies = config.copies();
+    this.metrics = metrics;
+    runtime = new ElectionRuntime(group, config, events, metrics, this::take);
+    lease =
+        new ElectionLease(group, sentinelLogin, () -> runtime.feed(new ElectionInput.LeaseUsed()));
+  }
+
+  @Override
+  public void start(Consumer<TopologySnapshot> receiver) {
+    sink = receiver;
+    metrics.gauge(FailoverMeter.ELECTION_LEADER, () -> status.leads() ? 1 : 0, masterName);
+    runtime.start();
+  }
+
+  /** Runs on the participant's thread. */
+  private void take(ElectionAction action) {
+    if (action instanceof ElectionAction.Tell tell
+        && tell.action() instanceof CoreAction.PublishTopology topology) {
+      process = topology.process();
+      trouble = topology.trouble();
+      lease.offer(topology.snapshot(), sink);
+    } else if (action instanceof ElectionAction.Lease until) {
+      lease.extend(until.untilMillis());
+    } else if (action instanceof ElectionAction.Status next) {
+      lease.follow(next.managers());
+      status = next;
+    }
+  }
+
+  @Override
+  public MasterProcess masterProcess() {
+    return process;
+  }
+
+  @Override
+  public WritePromise writePromise() {
+    ElectionAction.Status now = status;
+    if (now.managed()) {
+      return lease.managersPromise();
+    } else if (now.copies() < copies) {
+      return new WritePromise(copies, "no leader has applied 'copies' yet");
+    }
+    return now.copies() == 0 ? WritePromise.NONE : new WritePromise(now.copies(), "");
+  }
+
+  @Override
+  public MasterLease lease() {
+    return lease;
+  }
+
+  @Override
+  public String trouble(NodeAddress master) {
+    return trouble;
+  }
+
+  @Override
+  public String refusal() {
+    return status.refusal();
+  }
+
+  @Override
+  public void hint(NodeAddress node) {
+    runtime.feed(new ElectionInput.Hint(node));
+  }
+
+  @Override
+  public void nodes(List<NodeAddress> nodes) {
+    runtime.nodes(nodes);
+  }
+
+  @Override
+  public Optional<String> switchover(Optional<NodeAddress> to, Duration limit) {
+    return runtime.order(new Order.Switchover(masterName, to), limit);
+  }
+
+  @Override
+  public Opinions opinions() {
+    ElectionAction.Status now = status;
+    Opinions.Outlook outlook =
+        new Opinions.Outlook(now.readiness().obstacles(), now.readiness().limits());
+    return new Opinions(now.summary(), 0, List.of(), List.of(), outlook, List.of(), true);
+  }
+
+  @Override
+  public void close() {
+    runtime.close();
+    lease.close();
+  }
+}

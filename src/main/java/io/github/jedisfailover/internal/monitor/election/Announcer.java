@@ -1,0 +1,103 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the leader's heartbeats. A new core knows nothing about the nodes at first, so its topology
+ * is withheld until it has examined them. A change of the leader is then invisible to the clients.
+ */
+@NullMarked
+final class Announcer {
+  private static final long SETTLE_MILLIS = 1_000;
+
+  private final Context context;
+
+  private final Consumer<Heartbeat> own;
+  private final Set<NodeAddress> unexamined = new HashSet<>();
+  private CoreAction.@Nullable PublishTopology topology;
+  private Readiness readiness = Readiness.FULL;
+  private boolean settled;
+  private boolean changed;
+  private long unsettledAt;
+  private long unsettledEpoch;
+  private long sentAt = Context.NEVER;
+  private long number;
+  private long participants = 1;
+
+  Announcer(Context context, ElectionRecord first, Consumer<Heartbeat> own) {
+    this.context = context;
+
+    this.own = own;
+    unsettle(first);
+  }
+
+  boolean isSettled() {
+    return settled;
+  }
+
+  long participants() {
+    return participants;
+  }
+
+  /** The core knows nothing about the nodes but this record. */
+  void unsettle(ElectionRecord record) {
+    settled = false;
+    unsettledAt = context.now;
+    unsettledEpoch = record.group().configEpoch();
+    unexamined.add(record.master());
+  }
+
+  void awaitNode(NodeAddress node) {
+    if (!settled) {
+      unexamined.add(node);
+    }
+  }
+
+  void noteInput(CoreInput input) {
+    if (input instanceof CoreInput.InfoRead || input instanceof CoreInput.LinkDown) {
+      unexamined.remove(((CoreInput.FromLink) input).target().address());
+    }
+  }
+
+  void change(CoreAction.PublishTopology next) {
+    topology = next;
+    changed = true;
+  }
+
+  /**
+   * @param coreReadiness is evaluated only for the periodic heartbeats, which no client waits for
+   */
+  void announceIfDue(
+      ElectionRecord committed, LeaderLinks links, Supplier<Readiness> coreReadiness) {
+    CoreAction.PublishTopology current = topology;
+    if (!settled && current != null) {
+      boolean examined = unexamined.isEmpty() && !current.process().held();
+      boolean failedOver = current.snapshot().version().configEpoch() != unsettledEpoch;
+      settled = examined || failedOver || context.isDue(unsettledAt + SETTLE_MILLIS);
+      changed = true;
+    }
+    boolean periodic = context.isDue(sentAt + Heartbeat.PERIOD_MILLIS);
+    if (periodic) {
+      sentAt = context.now;
+      readiness = settled ? links.withAbsentMembers(coreReadiness.get(), committed) : readiness;
+    }
+    if (periodic || settled && changed) {
+      changed = false;
+      Heartbeat heartbeat =
+          new Heartbeat(committed, ++number, participants, settled ? current : null, readiness);
+      links.publish(heartbeat, count -> participants = Math.max(1, count));
+      own.accept(heartbeat);
+    }
+  }
+}

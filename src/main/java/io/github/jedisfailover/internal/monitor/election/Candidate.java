@@ -1,0 +1,269 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.Members;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One attempt to become the leader: seizes the nodes, chooses the record to continue from, and
+ * promises a new term. The promise keeps two leaders from using the same term.
+ */
+@NullMarked
+final class Candidate implements Seizure.Owner {
+  private static final long TIMEOUT_MILLIS = 3_000;
+
+  /** A term that an operator forces must exceed those that the unreachable nodes have used. */
+  private static final long FORCED_TERM_GAP = 1_000;
+
+  private final Context context;
+  private final Mandate mandate;
+  private final Map<NodeAddress, Seizure> seizures = new TreeMap<>();
+  private final Set<Seizure> promised = new HashSet<>();
+  private final long deadline;
+  private @Nullable ElectionRecord first;
+  private long inheritedLeaseMillis;
+  private boolean needsAll;
+  private String failure = "";
+  private String lastLoss = "";
+  private String refusal = "";
+
+  /**
+   * Why and from what a participant stands.
+   *
+   * @param surveyed the registers as they were just before
+   * @param known the last committed record that the participant remembers
+   * @param lastHello what Sentinels or voters reported last, if they managed the group since then
+   * @param order the operator's command that needs the lead
+   */
+  record Mandate(
+      Registers surveyed,
+      @Nullable ElectionRecord known,
+      @Nullable Hello lastHello,
+      @Nullable Order order) {}
+
+  Candidate(Context context, Mandate mandate) {
+    this.context = context;
+    this.mandate = mandate;
+    deadline = context.now + TIMEOUT_MILLIS;
+    for (NodeReport node : mandate.surveyed().own()) {
+      seizures.put(node.address(), new Seizure(context, node.address(), this));
+    }
+  }
+
+  @Override
+  public String rank() {
+    return (insists() ? "0" : "1") + context.id;
+  }
+
+  @Override
+  public boolean insists() {
+    return mandate.order() != null;
+  }
+
+  @Override
+  public String objection(NodeReport node) {
+    return mandate.surveyed().whyForeign(node);
+  }
+
+  @Override
+  public Collection<Seizure> seizures() {
+    return seizures.values();
+  }
+
+  @Override
+  public void lost(Seizure seizure, ElectionInput.LinkLost loss) {
+    lastLoss = " (" + seizure.channel.node() + ": " + loss.reason() + ")";
+  }
+
+  /** Returns the new leader, once the promise is stored. */
+  Optional<Leader> advance(Consumer<Heartbeat> own) {
+    boolean late = context.isDue(deadline);
+    boolean seizing = seizures.values().stream().anyMatch(s -> s.channel.isOpen() && !s.isSeized());
+    if (first == null && (!seizing || context.isDue(deadline - TIMEOUT_MILLIS / 2))) {
+      promise();
+    }
+    ElectionRecord record = first;
+    if (record != null && failure.isEmpty()) {
+      if (suffice(record, s -> s.isSeized() && promised.contains(s.carrier()))) {
+        return Optional.of(
+            new Leader(context, rank(), record, inheritedLeaseMillis, seizures.values(), own));
+      } else if (late || !suffice(record, Seizure::isSeized)) {
+        failure = "too few nodes have stored the new term" + lastLoss;
+      }
+    }
+    if (!failure.isEmpty()) {
+      close();
+    }
+    return Optional.empty();
+  }
+
+  private boolean suffice(ElectionRecord record, Predicate<Seizure> condition) {
+    List<NodeReport> nodes = reports(condition);
+    return needsAll
+        ? addresses(nodes).containsAll(record.members().all())
+        : record.members().hasMajority(nodes);
+  }
+
+  private List<NodeReport> reports(Predicate<Seizure> condition) {
+    return seizures.values().stream().filter(condition).map(Seizure::report).toList();
+  }
+
+  private static Set<NodeAddress> addresses(List<NodeReport> nodes) {
+    return nodes.stream().map(NodeReport::address).collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  private void promise() {
+    Registers registers =
+        new Registers(
+            reports(Seizure::isSeized), context.settings.name(), context.seeds(), mandate.known());
+    needsAll = registers.proven().isEmpty();
+    Optional<ElectionRecord> previous = registers.proven().or(registers::newest);
+    Optional<Members> members =
+        registers.proven().map(ElectionRecord::members).or(() -> recoveredMembers(registers));
+    Optional<PersistentState.Group> group = members.flatMap(any -> group(previous, registers));
+    if (members.isEmpty() || group.isEmpty()) {
+      failure = failure.isEmpty() ? "too few nodes could be taken over" + lastLoss : failure;
+      return;
+    }
+    boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
+    long term =
+        Math.max(registers.highestTerm(), mandate.surveyed().highestTerm())
+            + (needsAll && forcedMaster().isPresent() ? FORCED_TERM_GAP : 1);
+    inheritedLeaseMillis = previous.map(ElectionRecord::leaseMillis).orElse(0L);
+    first =
+        new ElectionRecord(
+            previous.map(ElectionRecord::groupId).orElse(context.id),
+            term,
+            0,
+            members.get(),
+            Math.max(context.settings.copies(), previous.map(ElectionRecord::copies).orElse(0)),
+            context.settings.downAfterMillis(),
+            previous.filter(ElectionRecord::suspect).isPresent(),
+            continues && !needsAll && previous.orElseThrow().confirmed(),
+            Math.max(
+                group.get().configEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L)),
+            group.get());
+    for (Seizure seizure : List.copyOf(seizures.values())) {
+      if (!seizure.isSeized()
+          || !members.get().all().contains(seizure.channel.node())
+              && !carriesMember(seizure, members.get())
+          || !needsAll && !seizure.report().isValid()) {
+        seizure.channel.close(); // The leader lets it join later.
+      } else if (!seizure.isAlias()) {
+        // The previous run ID stays, because a promise must not make a blank register count.
+        NodeReport node = seizure.report();
+        seizure.write(
+            node.register().runId(),
+            term,
+            registers.recordOf(node).orElse(null),
+            error -> stored(seizure, error));
+      }
+    }
+  }
+
+  private boolean carriesMember(Seizure seizure, Members members) {
+    return seizures.values().stream()
+        .anyMatch(s -> s.carrier() == seizure && members.all().contains(s.channel.node()));
+  }
+
+  private void stored(Seizure seizure, String error) {
+    if (error.isEmpty()) {
+      promised.add(seizure);
+    } else {
+      String reason = "it rejects CONFIG SET " + Register.SETTING + ": " + error;
+      refusal =
+          error.startsWith("ERR")
+              ? "Node "
+                  + seizure.channel.node()
+                  + " cannot store the election state, because "
+                  + reason
+              : refusal;
+      seizure.channel.fail(reason);
+    }
+  }
+
+  /** Without a proven record, all required nodes are needed, unless an operator overrules that. */
+  private Optional<Members> recoveredMembers(Registers registers) {
+    Set<NodeAddress> seized = addresses(registers.own());
+    Set<NodeAddress> members = registers.required(context.nodes.seeds());
+    if (registers.newest().isEmpty()) {
+      members.addAll(seized); // Participants with different lists then share a member.
+    }
+    if (forcedMaster().isPresent()) {
+      members.retainAll(seized);
+      forcedMaster().filter(seized::contains).ifPresent(members::add);
+    }
+    if (members.isEmpty() || !seized.containsAll(members)) {
+      return Optional.empty();
+    }
+    Set<String> processes = new HashSet<>();
+    members.removeIf(
+        node -> !processes.add(Objects.requireNonNull(seizures.get(node)).report().runId()));
+    return Optional.of(Members.of(members));
+  }
+
+  private Optional<NodeAddress> forcedMaster() {
+    return mandate.order() instanceof Order.Settle settle
+        ? Optional.of(context.asConfigured(settle.node()))
+        : Optional.empty();
+  }
+
+  /** The core's first state. A record from before other monitors managed the group is outdated. */
+  private Optional<PersistentState.Group> group(
+      Optional<ElectionRecord> previous, Registers registers) {
+    Hello hello = mandate.lastHello();
+    if (hello != null) {
+      long epoch =
+          1 + Math.max(hello.currentEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L));
+      return Optional.of(newGroup(context.asConfigured(hello.master()), epoch));
+    } else if (previous.isPresent()) {
+      return previous.map(ElectionRecord::group);
+    }
+    BootRule.Decision decision = Survey.masterByRoles(registers.own());
+    Optional<NodeAddress> master =
+        Optional.ofNullable(decision.master()).map(context::asConfigured).or(this::forcedMaster);
+    failure = master.isEmpty() ? decision.reason() : "";
+    return master.map(node -> newGroup(node, 0));
+  }
+
+  private PersistentState.Group newGroup(NodeAddress master, long epoch) {
+    return new PersistentState.Group(
+        context.settings.name(), master, epoch, epoch, List.of(), List.of());
+  }
+
+  /** Why the attempt has failed; empty while it continues. */
+  String failure() {
+    return failure;
+  }
+
+  /** A failure that another attempt will repeat; empty if there was none. */
+  String refusal() {
+    return refusal;
+  }
+
+  void close() {
+    seizures.values().forEach(s -> s.channel.close());
+  }
+}

@@ -1,0 +1,86 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+
+/** What all parts of one {@link Participant} share: its settings, the time and its connections. */
+@NullMarked
+final class Context {
+  /** A time in the distant past. Differences with it do not overflow. */
+  static final long NEVER = Long.MIN_VALUE / 4;
+
+  final MasterSettings settings;
+  final Departures departures;
+  final LongSupplier random;
+
+  /** Names this participant's connections, and a group that it founds. */
+  final String id;
+
+  final List<ElectionAction> actions = new ArrayList<>();
+  final Map<Long, NodeChannel> channels = new TreeMap<>();
+  ElectionInput.Nodes nodes;
+  long now;
+  long wakeAt;
+  private long lastLink;
+
+  Context(MasterSettings settings, Departures departures, LongSupplier random) {
+    this.settings = settings;
+    this.departures = departures;
+    this.random = random;
+    this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
+    this.nodes =
+        new ElectionInput.Nodes(
+            new CoreInput.Seeds(settings.name(), List.of(), Map.of()), Map.of());
+  }
+
+  List<NodeAddress> seeds() {
+    return nodes.seeds().seeds();
+  }
+
+  /** Returns the seed that a server or a Sentinel means by this address, or else the address. */
+  NodeAddress asConfigured(NodeAddress told) {
+    return seeds().stream()
+        .filter(
+            seed ->
+                seed.port() == told.port() && told.host().equals(nodes.hosts().get(seed.host())))
+        .findFirst()
+        .orElse(nodes.seeds().names().getOrDefault(told, told));
+  }
+
+  NodeChannel connect(NodeAddress node, Consumer<ElectionInput.LinkLost> onLoss) {
+    NodeChannel channel = new NodeChannel(this, ++lastLink, node, onLoss);
+    channels.put(lastLink, channel);
+    actions.add(new ElectionAction.Connect(lastLink, node));
+    return channel;
+  }
+
+  /** Whether the time has come. If it has not, the participant is woken then. */
+  boolean isDue(long time) {
+    if (now < time) {
+      wakeAt = Math.min(wakeAt, time);
+    }
+    return now >= time;
+  }
+
+  long randomBelow(long bound) {
+    return Math.floorMod(random.getAsLong(), bound);
+  }
+
+  void tell(CoreAction action) {
+    actions.add(new ElectionAction.Tell(action));
+  }
+
+  void log(CoreAction.Level level, String text) {
+    tell(new CoreAction.Note(level, text));
+  }
+}

@@ -1,0 +1,59 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** What the driver of a {@link Participant} must do, in the order given. */
+@NullMarked
+public sealed interface ElectionAction {
+  /** Opens one connection. Commands may follow at once, and are sent in order. */
+  record Connect(long link, NodeAddress node) implements ElectionAction {}
+
+  /** Sends the commands as a pipeline. */
+  record Send(long link, List<List<String>> commands) implements ElectionAction {}
+
+  /** Executes a command of the core. A promotion must not include {@code CONFIG REWRITE}. */
+  record Execute(long link, CoreAction.ToLink action) implements ElectionAction {}
+
+  /** Closes the connection, and discards what was not sent. */
+  record Close(long link) implements ElectionAction {}
+
+  /** Keeps a subscription on exactly these nodes. */
+  record Subscribe(Set<NodeAddress> nodes) implements ElectionAction {}
+
+  /** Replaces a subscription whose connection may be half-open. */
+  record Resubscribe(NodeAddress node) implements ElectionAction {}
+
+  /** A topology, an event, a log message, a measurement or a reply to an operator. */
+  record Tell(CoreAction action) implements ElectionAction {}
+
+  /** Sets the end of the lease for the master of the last topology. */
+  record Lease(long untilMillis) implements ElectionAction {}
+
+  /**
+   * The state for health reports and metrics.
+   *
+   * @param leads whether this participant is the leader
+   * @param summary how the master is found, in words
+   * @param copies what the leader applies; -1 if that is not known
+   * @param managed whether Sentinels or voters manage the group
+   * @param managers those that have sent a hello message
+   * @param refusal why node election cannot work with these settings; empty if it may
+   */
+  record Status(
+      boolean leads,
+      String summary,
+      Readiness readiness,
+      int copies,
+      boolean managed,
+      List<NodeAddress> managers,
+      String refusal)
+      implements ElectionAction {
+    public static final Status STARTING =
+        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "");
+  }
+}

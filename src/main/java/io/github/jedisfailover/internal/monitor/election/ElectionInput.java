@@ -1,0 +1,62 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.NullMarked;
+
+/** Everything that can happen to a {@link Participant}. */
+@NullMarked
+public sealed interface ElectionInput {
+  /** The time of {@link Participant#wakeAt()} has come. */
+  record Tick() implements ElectionInput {}
+
+  /**
+   * The configured nodes were resolved. Nothing happens before this input, which repeats on each
+   * change.
+   *
+   * @param hosts the IP address of each host name
+   */
+  record Nodes(CoreInput.Seeds seeds, Map<String, String> hosts) implements ElectionInput {}
+
+  /**
+   * The replies to one {@link ElectionAction.Send}.
+   *
+   * @param replies each a {@code String}, {@code Long}, {@code List} or {@link ErrorReply}
+   */
+  record Replies(long link, List<Object> replies) implements ElectionInput {}
+
+  /** An error reply of a node. */
+  record ErrorReply(String message) {}
+
+  /** A result of an {@link ElectionAction.Execute}. */
+  record FromNode(long link, CoreInput.FromLink input) implements ElectionInput {}
+
+  /** The connection broke or could not be opened. It is never reopened. */
+  record LinkLost(long link, String reason, CoreInput.LinkDown.Sign sign)
+      implements ElectionInput {}
+
+  /**
+   * A node has replied to the subscription.
+   *
+   * @param error empty if the subscription works
+   */
+  record Subscribed(NodeAddress node, String error) implements ElectionInput {}
+
+  /** A node has closed a subscription that worked. */
+  record SubscriptionLost(NodeAddress node) implements ElectionInput {}
+
+  /** A heartbeat or a hello message has arrived. */
+  record Message(NodeAddress node, String channel, String text) implements ElectionInput {}
+
+  /** A write has checked the lease. */
+  record LeaseUsed() implements ElectionInput {}
+
+  /** A call has failed at this node. */
+  record Hint(NodeAddress node) implements ElectionInput {}
+
+  /** An operator's command, for which the participant takes the lead. It is answered once. */
+  record Operator(long ticket, Order order) implements ElectionInput {}
+}

@@ -1,0 +1,222 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the client its topology: from heartbeats, and from surveys while there are none. */
+@NullMarked
+final class Follower {
+  /** Two heartbeats may be missed. */
+  private static final long PATIENCE_MILLIS = 5 * Heartbeat.PERIOD_MILLIS / 2;
+
+  /** The first of any number of participants is expected to react after this time. */
+  private static final long SPREAD_MILLIS = 10;
+
+  private static final long MAX_SPREAD_MILLIS = 5_000;
+
+  /** A change of the leader takes less, and does not affect the topology. */
+  private static final long LEADERLESS_MILLIS = 2_000;
+
+  final HeartbeatSubscriptions subscriptions;
+  final LeasePoll lease;
+  final OtherManagers managers = new OtherManagers();
+  private final Context context;
+  private final Readers readers;
+  private @Nullable ElectionRecord known;
+  private @Nullable Heartbeat last;
+  private @Nullable Survey survey;
+  private CoreAction.PublishTopology published;
+  private long heardAt = Context.NEVER;
+  private long surveyAt = Context.NEVER;
+
+  /** Whether a survey has shown that the participant can use the nodes. */
+  private boolean admitted;
+
+  Follower(Context context) {
+    this.context = context;
+    readers = new Readers(context);
+    subscriptions = new HeartbeatSubscriptions(context);
+    lease = new LeasePoll(context, readers);
+    published =
+        new CoreAction.PublishTopology(
+            context.settings.name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
+  }
+
+  /** The last committed record that this participant has seen. */
+  @Nullable ElectionRecord known() {
+    return known;
+  }
+
+  /** The last heartbeat, unless the leader has been silent for long. */
+  Optional<Heartbeat> heartbeat() {
+    return Optional.ofNullable(last).filter(any -> context.now - heardAt < LEADERLESS_MILLIS);
+  }
+
+  /** The nodes that belong to the group, as far as this participant knows. */
+  Set<NodeAddress> members() {
+    return known == null ? new TreeSet<>(context.seeds()) : known.members().all();
+  }
+
+  private Set<NodeAddress> nodes() {
+    Set<NodeAddress> nodes = members();
+    nodes.addAll(context.seeds());
+    return nodes;
+  }
+
+  /** Returns whether the heartbeat is the newest one of this group. */
+  boolean heard(Heartbeat heartbeat) {
+    ElectionRecord record = heartbeat.record();
+    ElectionRecord before = known;
+    boolean repeated =
+        last != null
+            && last.record().term() == record.term()
+            && last.number() >= heartbeat.number();
+    if (!admitted
+        || before == null
+        || !before.groupId().equals(record.groupId())
+        || repeated
+        || ElectionRecord.AGE.compare(record, before) < 0) {
+      return false; // Only the registers show which group the nodes belong to.
+    }
+    accept(heartbeat);
+    return true;
+  }
+
+  /** Takes a heartbeat that is known to be this group's. */
+  void accept(Heartbeat heartbeat) {
+    if (known != null && known.suspect() && !heartbeat.record().suspect()) {
+      lease.pollSoon();
+    }
+    known = heartbeat.record();
+    last = heartbeat;
+    heardAt = context.now;
+    if (managers.arePresent(context.now)) {
+      return;
+    }
+    managers.succeeded(context.now);
+    survey = null;
+    surveyAt = context.now + PATIENCE_MILLIS + spread();
+    Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
+    subscriptions.replaceSilent(heartbeat.record());
+    if (!lease.isUsed()) {
+      readers.close();
+    }
+  }
+
+  private long spread() {
+    long participants = last == null ? 1 : last.participants();
+    return context.randomBelow(
+        1 + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, participants) * SPREAD_MILLIS);
+  }
+
+  /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
+  void surveyIn(long millis) {
+    surveyAt = Math.min(surveyAt, context.now + millis + spread());
+  }
+
+  void surveyNow() {
+    surveyAt = context.now;
+  }
+
+  /** Maintains the subscriptions and the lease, whichever role the participant has. */
+  void advance() {
+    subscriptions.keep(nodes());
+    if (known != null && !managers.arePresent(context.now)) {
+      lease.advance(known);
+    }
+  }
+
+  /**
+   * Runs the surveys of a participant that neither leads nor stands. Returns one that has ended.
+   */
+  Optional<Survey> survey() {
+    if (survey == null && context.isDue(surveyAt)) {
+      Set<NodeAddress> nodes = nodes();
+      Optional.ofNullable(managers.latest())
+          .ifPresent(hello -> nodes.add(context.asConfigured(hello.master())));
+      survey = new Survey(context, readers, nodes, known, !admitted);
+      surveyAt = Long.MAX_VALUE;
+    }
+    Survey running = survey;
+    if (running == null || !running.advance(node -> !admitted && subscriptions.isAwaited(node))) {
+      return Optional.empty();
+    }
+    survey = null;
+    subscriptions.addProblems(running.problems);
+    // A committed record counts even if it is older, which shows that all registers were lost.
+    running
+        .registers()
+        .committed()
+        .ifPresent(
+            record -> {
+              last = last != null && last.record().term() > record.term() ? null : last;
+              known = record;
+              subscriptions.replaceSilent(record);
+            });
+    if (running.showsManagerOn(members())) {
+      managers.seen(context.now);
+    }
+    return Optional.of(running);
+  }
+
+  void admit() {
+    admitted = true;
+  }
+
+  /** Gives the client what the survey shows, unless a leader has told it more. */
+  void show(Survey ended) {
+    SurveyTopology topology = new SurveyTopology(context, ended);
+    Optional<NodeAddress> master = published.snapshot().master().map(NodeView::address);
+    Hello hello = managers.latest();
+    boolean managed = managers.arePresent(context.now) || hello != null;
+    Optional<CoreAction.PublishTopology> next = Optional.empty();
+    if (managed) {
+      next =
+          Optional.ofNullable(hello)
+              .flatMap(topology::of)
+              .or(() -> master.map(same -> topology.of(same, MasterProcess.ANY, 0)));
+    } else if (known != null
+        && (heartbeat().isEmpty() || !master.equals(Optional.of(known.master())))) {
+      next = Optional.of(topology.of(known));
+    } else if (known == null) {
+      next = master.map(same -> topology.of(same, published.process(), 0));
+    }
+    next.or(() -> master.isEmpty() ? topology.byRoles(managed) : Optional.empty())
+        .filter(any -> admitted)
+        .ifPresent(this::publish);
+  }
+
+  /** The client orders snapshots by their version, which therefore never decreases here. */
+  private void publish(CoreAction.PublishTopology next) {
+    TopologySnapshot before = published.snapshot();
+    long epoch = Math.max(before.version().configEpoch(), next.snapshot().version().configEpoch());
+    boolean same =
+        epoch == before.version().configEpoch()
+            && next.process().equals(published.process())
+            && Set.copyOf(next.snapshot().nodes()).equals(Set.copyOf(before.nodes()));
+    if (same && next.trouble().equals(published.trouble())) {
+      return;
+    }
+    TopologySnapshot snapshot =
+        same
+            ? before
+            : new TopologySnapshot(
+                new TopologySnapshot.Version(epoch, before.version().sequence() + 1),
+                next.snapshot().nodes());
+    published =
+        new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
+    lease.follow(snapshot.master().map(NodeView::address).orElse(null), next.process());
+    context.tell(published);
+  }
+}

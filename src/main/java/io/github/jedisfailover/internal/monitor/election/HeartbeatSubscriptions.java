@@ -1,0 +1,69 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Chooses the nodes on which a participant subscribes, and replaces subscriptions that are silent.
+ */
+@NullMarked
+final class HeartbeatSubscriptions {
+  private static final long SILENCE_MILLIS = 5_000;
+
+  private final Context context;
+  private final Map<NodeAddress, Long> heardAt = new TreeMap<>();
+  private final Map<NodeAddress, String> errors = new TreeMap<>();
+
+  HeartbeatSubscriptions(Context context) {
+    this.context = context;
+  }
+
+  void keep(Set<NodeAddress> nodes) {
+    if (!heardAt.keySet().equals(nodes)) {
+      heardAt.keySet().retainAll(nodes);
+      errors.keySet().retainAll(nodes);
+      nodes.forEach(node -> heardAt.putIfAbsent(node, context.now));
+      context.actions.add(new ElectionAction.Subscribe(nodes));
+    }
+  }
+
+  void replied(ElectionInput.Subscribed reply) {
+    errors.put(reply.node(), reply.error());
+    heard(reply.node());
+  }
+
+  void heard(NodeAddress node) {
+    heardAt.replace(node, context.now);
+  }
+
+  /** Whether the node has not replied to its first subscription yet. */
+  boolean isAwaited(NodeAddress node) {
+    return heardAt.containsKey(node) && !errors.containsKey(node);
+  }
+
+  /** Adds the nodes that reject the subscription. */
+  void addProblems(Map<NodeAddress, String> problems) {
+    errors.forEach(
+        (node, error) -> {
+          String problem = PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error);
+          if (!problem.isEmpty()) {
+            problems.putIfAbsent(node, problem);
+          }
+        });
+  }
+
+  /** Heartbeats are expected from every member except the master. */
+  void replaceSilent(ElectionRecord record) {
+    heard(record.master());
+    for (NodeAddress node : record.members().all()) {
+      if (context.now - heardAt.getOrDefault(node, context.now) > SILENCE_MILLIS) {
+        heard(node);
+        context.actions.add(new ElectionAction.Resubscribe(node));
+      }
+    }
+  }
+}

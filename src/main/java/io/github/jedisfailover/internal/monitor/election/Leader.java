@@ -1,0 +1,395 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.SentinelCore;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.Members;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One term: runs the core and commits its state on the nodes. While a commit is in progress the
+ * core waits, as a voter's does for its disk, and none of its actions takes effect. The core is
+ * discarded when the leader resigns.
+ */
+@NullMarked
+final class Leader implements LeaderLinks.Listener {
+  /**
+   * A core that has waited for longer would enter TILT mode, which a single monitor never leaves
+   * early.
+   */
+  private static final long STALL_MILLIS = 1_750;
+
+  /** Covers the rounding of clocks, and small differences in their rates. */
+  private static final long LEASE_MARGIN_MILLIS = 5;
+
+  /** How long no client must have asked for the record's {@code copies} before they are lowered. */
+  private static final long LOWER_COPIES_MILLIS = 60_000;
+
+  private static final long OWN_TICKET = -1;
+
+  private final Context context;
+  private final String name;
+  private final LeaderLinks links;
+  private final SentinelCore core;
+  private final Announcer announcer;
+  private final MembershipRule membership = new MembershipRule();
+  private final Deque<Runnable> inbox = new ArrayDeque<>();
+  private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
+  private final Set<Long> tickets = new TreeSet<>();
+  private final Set<NodeAddress> watched = new TreeSet<>();
+
+  /** The connection that the core takes for each node's. Its commands go to no later one. */
+  private final Map<NodeAddress, Seizure> coreLinks = new HashMap<>();
+
+  private final long inheritedLeaseMillis;
+  private ElectionRecord record;
+  private @Nullable ElectionRecord committed;
+  private List<CoreAction> awaitingCommit = List.of();
+  private long tickedAt;
+  private long copiesWantedAt;
+  private long leasesEndAt = Context.NEVER;
+  private boolean coreAwaitsLeases;
+  private String resignation = "";
+  private boolean yields;
+
+  /**
+   * @param first the record to commit first
+   * @param inheritedLeaseMillis the length of the leases that the previous record granted
+   * @param own hands each heartbeat to this participant's own client
+   */
+  Leader(
+      Context context,
+      String rank,
+      ElectionRecord first,
+      long inheritedLeaseMillis,
+      Collection<Seizure> elected,
+      Consumer<Heartbeat> own) {
+    this.context = context;
+    this.inheritedLeaseMillis = inheritedLeaseMillis;
+    name = context.settings.name();
+    record = first;
+    tickedAt = context.now;
+    copiesWantedAt = context.now;
+    links = new LeaderLinks(context, rank, first, elected, this);
+    announcer = new Announcer(context, first, own);
+    PersistentState state =
+        new PersistentState(first.groupId(), first.currentEpoch(), List.of(first.group()));
+    core =
+        SentinelCore.elected(
+            state, first.confirmed(), context.departures, context.random.getAsLong());
+    CoreInput.Seeds seeds = context.nodes.seeds();
+    feedHosts();
+    feed(
+        new CoreInput.Watch(
+            context.settings.with(MasterOption.COPIES, first.copies()),
+            first.master(),
+            seeds.seeds(),
+            true,
+            seeds.names()));
+  }
+
+  long term() {
+    return record.term();
+  }
+
+  /** Why this participant no longer leads; empty while it does. */
+  String resignation() {
+    return resignation;
+  }
+
+  /** Whether another participant should be the next leader. */
+  boolean yields() {
+    return yields;
+  }
+
+  void feed(CoreInput input) {
+    inbox.add(() -> step(input));
+  }
+
+  private void feedHosts() {
+    new TreeMap<>(context.nodes.hosts())
+        .forEach((host, ip) -> feed(new CoreInput.HostResolved(host, ip)));
+  }
+
+  void nodesChanged() {
+    feedHosts();
+    feed(context.nodes.seeds());
+  }
+
+  void fromNode(CoreInput.FromLink input) {
+    inbox.add(
+        () -> {
+          if (coreLinks.containsKey(input.target().address())) {
+            step(input);
+          }
+        });
+  }
+
+  /** A subscription notices a crash at once, and the command connection only at its next use. */
+  void subscriptionLost(NodeAddress node) {
+    links
+        .carrier(node)
+        .ifPresent(link -> link.execute(new CoreAction.Ping(new Target.Redis(name, node))));
+  }
+
+  void order(ElectionInput.Operator order) {
+    tickets.add(order.ticket());
+    orders.add(order);
+  }
+
+  @Override
+  public void linkDown(NodeAddress node, ElectionInput.LinkLost loss) {
+    inbox.add(
+        () -> {
+          coreLinks.remove(node);
+          step(new CoreInput.LinkDown(new Target.Redis(name, node), loss.reason(), loss.sign()));
+        });
+  }
+
+  private void linkUp(NodeAddress node) {
+    links
+        .carrier(node)
+        .map(LeaderLink::seizure)
+        .ifPresent(
+            seizure ->
+                inbox.add(
+                    () -> {
+                      if (watched.contains(node) && coreLinks.put(node, seizure) != seizure) {
+                        step(new CoreInput.LinkUp(new Target.Redis(name, node)));
+                      }
+                    }));
+  }
+
+  @Override
+  public void resign(String reason) {
+    resignation = resignation.isEmpty() ? reason : resignation;
+  }
+
+  /** Does all work that is due. */
+  void advance() {
+    if (context.isDue(tickedAt + STALL_MILLIS)) {
+      resign(
+          record == committed
+              ? "this JVM was paused"
+              : "too few nodes have stored a change in time");
+    } else if (!record.members().hasMajority(links.responsive())) {
+      resign("it no longer reaches a majority of the nodes");
+    } else if (links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager)) {
+      resign(OtherManagers.PRESENT);
+    }
+    boolean more = true;
+    while (more && resignation.isEmpty()) {
+      more = workOnce();
+    }
+    if (resignation.isEmpty()) {
+      Set<NodeAddress> nodes = record.members().all();
+      nodes.addAll(watched);
+      links.keep(nodes);
+      announce();
+    }
+  }
+
+  private boolean workOnce() {
+    links.write(record);
+    if (record != committed) {
+      if (!links.isCommitted(record)) {
+        return false;
+      }
+      finishCommit();
+    } else if (links.beginJoins()) {
+      record = record.next();
+    } else if (context.isDue(tickedAt + SentinelCore.TICK_MILLIS)) {
+      tickedAt = context.now;
+      inbox.add(this::maintain);
+      step(new CoreInput.Tick());
+    } else if (coreAwaitsLeases && context.isDue(leasesEndAt)) {
+      coreAwaitsLeases = false;
+      step(new CoreInput.LeasesExpired(name));
+    } else if (!inbox.isEmpty()) {
+      inbox.remove().run();
+    } else {
+      return false;
+    }
+    return true;
+  }
+
+  /** Commits the last state of a step before any of its actions, also before a new topology. */
+  private void step(CoreInput input) {
+    ElectionRecord next = record;
+    awaitingCommit = core.step(input, context.now);
+    for (CoreAction action : awaitingCommit) {
+      if (action instanceof CoreAction.Persist persist) {
+        next = next.with(persist.state());
+      } else if (action instanceof CoreAction.Suspect suspect) {
+        next = next.withFlags(suspect.suspected(), next.confirmed());
+        coreAwaitsLeases = suspect.suspected();
+      } else if (action instanceof CoreAction.PublishTopology topology
+          && !topology.process().held()) {
+        next = next.withFlags(next.suspect(), true);
+      }
+    }
+    announcer.noteInput(input);
+    if (next.equals(record)) {
+      carryOutActions();
+    } else {
+      record = next.next();
+    }
+  }
+
+  private void finishCommit() {
+    ElectionRecord before = committed;
+    committed = record;
+    if (before == null) {
+      leasesEndAt = context.now + inheritedLeaseMillis + LEASE_MARGIN_MILLIS;
+      context.log(
+          CoreAction.Level.NOTICE,
+          "This client now leads node election for '%s' (term %d, nodes %s)"
+              .formatted(name, record.term(), record.members().all()));
+    } else if (before.members().isChanging() && !record.members().isChanging()) {
+      links.release(before.members(), record.members());
+      context.log(
+          CoreAction.Level.NOTICE, "The nodes of node election are now " + record.members().all());
+    } else if (before.copies() != record.copies()) {
+      resign("'copies' has changed to " + record.copies()); // The next core starts with it.
+    }
+    if (record.suspect() && (before == null || !before.suspect())) {
+      leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
+    }
+    links.finishJoins().forEach(this::linkUp);
+    carryOutActions();
+  }
+
+  /** The clients hear of a new master before the commands that follow it occupy the nodes. */
+  private void carryOutActions() {
+    for (CoreAction action : awaitingCommit) {
+      if (action instanceof CoreAction.PublishTopology topology) {
+        announcer.change(topology);
+        announce();
+      } else {
+        carryOut(action);
+      }
+    }
+    awaitingCommit = List.of();
+  }
+
+  private void carryOut(CoreAction action) {
+    if (action instanceof CoreAction.SayHello) {
+      return; // A Sentinel would count this monitor as a peer, and need a larger majority.
+    }
+    if (action instanceof CoreAction.ToLink command) {
+      NodeAddress node = command.target().address();
+      links
+          .carrier(node)
+          .filter(link -> link.seizure == coreLinks.get(node))
+          .ifPresent(link -> link.execute(command));
+    } else if (action instanceof CoreAction.OpenLink open) {
+      watched.add(open.target().address());
+      announcer.awaitNode(open.target().address());
+      linkUp(open.target().address());
+    } else if (action instanceof CoreAction.CloseLink close) {
+      watched.remove(close.target().address());
+      coreLinks.remove(close.target().address());
+    } else if (action instanceof CoreAction.YieldLeadership && announcer.participants() > 1) {
+      yields = true;
+      resign("the replicas reach the master and this client does not");
+    } else if (action instanceof CoreAction.AnswerOperator answer) {
+      if (tickets.remove(answer.ticket())) {
+        context.tell(answer);
+      }
+    } else if (action instanceof CoreAction.Report
+        || action instanceof CoreAction.Note
+        || action instanceof CoreAction.CalledDown
+        || action instanceof CoreAction.Discarded) {
+      context.tell(action);
+    }
+  }
+
+  private void announce() {
+    ElectionRecord stored = committed;
+    if (stored != null) {
+      announcer.announceIfDue(
+          stored,
+          links,
+          () ->
+              core.view(context.now)
+                  .master(name)
+                  .map(CoreView.Master::readiness)
+                  .orElse(Readiness.FULL));
+    }
+  }
+
+  /** Makes at most one change that no input has asked for. */
+  private void maintain() {
+    Members members = record.members();
+    if (members.isChanging()) {
+      record = record.with(Members.of(members.next())).next();
+    } else if (announcer.isSettled() && !orders.isEmpty()) {
+      ElectionInput.Operator order = orders.remove();
+      step(new CoreInput.Operator(order.ticket(), order.order()));
+    } else if (announcer.isSettled() && !record.suspect() && tickets.isEmpty()) {
+      maintainGroup();
+    }
+  }
+
+  private void maintainGroup() {
+    List<NodeReport> responsive = links.responsive();
+    Members target =
+        new Members(
+            record.members().current(),
+            membership.target(record, responsive, context.seeds(), context.now));
+    int copies =
+        links
+            .subscribers(record.members())
+            .mapToInt(ElectionChannels::highestCopies)
+            .reduce(context.settings.copies(), Math::max);
+    copiesWantedAt = copies >= record.copies() ? context.now : copiesWantedAt;
+    if (target.isChanging() && target.hasMajority(responsive)) {
+      record = record.with(target).next();
+    } else if (copies > record.copies() || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
+      record = record.withCopies(copies).next();
+    } else if (isMasterHealthy()
+        && membership.forgetsReplicas(record, context.seeds(), context.now)) {
+      announcer.unsettle(record);
+      step(new CoreInput.Operator(OWN_TICKET, new Order.Reset(List.of(name))));
+    }
+  }
+
+  private boolean isMasterHealthy() {
+    return links
+        .carrier(record.master())
+        .filter(link -> link.seizure().report().runId().equals(record.masterRunId()))
+        .isPresent();
+  }
+
+  /** Closes the connections, and answers the commands that have not finished. */
+  void close() {
+    links.close();
+    String text = "ABORTED this client has lost the lead, because " + resignation;
+    tickets.forEach(
+        ticket ->
+            context.tell(new CoreAction.AnswerOperator(ticket, new OrderResult.Refused(text))));
+  }
+}

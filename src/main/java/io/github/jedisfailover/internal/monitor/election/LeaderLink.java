@@ -1,0 +1,160 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's connection to one address: seizes it again after a loss, and writes its register.
+ */
+@NullMarked
+final class LeaderLink {
+  private static final long RETRY_MILLIS = 100;
+  private static final long CHECK_MILLIS = 1_000;
+
+  /** The commit of a promotion must not wait for the node's disk. */
+  private static final long REWRITE_DELAY_MILLIS = 50;
+
+  /** A seized node joins after the next commit, which proves that no later leader exists. */
+  enum State {
+    SEIZING,
+    JOINING,
+    JOINED
+  }
+
+  final NodeAddress address;
+  @Nullable Seizure seizure;
+  State state = State.SEIZING;
+
+  /** Why the node takes no part in commits; empty if it does, or has not been tried yet. */
+  String problem = "";
+
+  /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
+  Object subscribers = List.of();
+
+  private final Context context;
+  private long connectAt;
+  private int failures;
+  private long stored = -1;
+  private String written = "";
+  private long writeAt;
+  private long checkAt;
+  private long rewriteAt = Long.MAX_VALUE;
+
+  LeaderLink(Context context, NodeAddress address) {
+    this.context = context;
+    this.address = address;
+    connectAt = context.now;
+    writeAt = context.now;
+    checkAt = context.now;
+  }
+
+  boolean isJoined() {
+    return state == State.JOINED;
+  }
+
+  Seizure seizure() {
+    return Objects.requireNonNull(seizure);
+  }
+
+  boolean hasStored(ElectionRecord record) {
+    return stored >= record.sequence();
+  }
+
+  /** Reconnects at once if the connection worked, so that the core detects a crash quickly. */
+  void lost(ElectionInput.LinkLost loss) {
+    failures = isJoined() ? 0 : failures + 1;
+    boolean soon = failures < CoreInput.LinkDown.SOON;
+    long pause = loss.sign() == CoreInput.LinkDown.Sign.NONE ? CHECK_MILLIS : RETRY_MILLIS;
+    connectAt = context.now + (failures == 0 ? 0 : soon ? CoreInput.LinkDown.SOON_MILLIS : pause);
+    seizure = null;
+    state = State.SEIZING;
+    problem = loss.reason();
+    subscribers = List.of();
+    stored = -1;
+    written = "";
+    writeAt = context.now;
+    checkAt = context.now;
+  }
+
+  void advance(Seizure.Owner owner) {
+    if (seizure == null && context.isDue(connectAt)) {
+      seizure = new Seizure(context, address, owner);
+    }
+    if (!isJoined() || seizure().isAlias()) {
+      return;
+    }
+    if (context.isDue(rewriteAt)) {
+      rewriteAt = Long.MAX_VALUE;
+      seizure().channel.send(List.of(List.of("CONFIG", "REWRITE")), replies -> {});
+    }
+    if (context.isDue(checkAt)) {
+      checkAt = Long.MAX_VALUE;
+      String expected = written;
+      seizure()
+          .channel
+          .send(
+              List.of(NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS),
+              replies -> checked(expected, replies));
+    }
+  }
+
+  /** An operator or a configuration tool may have overwritten the setting. */
+  private void checked(String expected, List<Object> replies) {
+    checkAt = context.now + CHECK_MILLIS;
+    subscribers = replies.get(1);
+    NodeReport.setting(replies.get(0))
+        .filter(value -> !value.equals(expected))
+        .ifPresent(
+            value -> {
+              seizure().reread(value);
+              if (!expected.isEmpty()) {
+                stored = -1;
+                context.log(
+                    CoreAction.Level.WARNING,
+                    "Another client has changed '%s' on %s. The election state is restored. Exclude this setting from configuration tools"
+                        .formatted(Register.SETTING, address));
+              }
+            });
+  }
+
+  /** Sends the record unless the node has it. At most one write is in flight. */
+  void write(ElectionRecord record) {
+    if (hasStored(record) || !context.isDue(writeAt)) {
+      return;
+    }
+    writeAt = Long.MAX_VALUE;
+    written =
+        seizure()
+            .write(
+                seizure().report().runId(),
+                record.term(),
+                record,
+                error -> {
+                  stored = error.isEmpty() ? record.sequence() : stored;
+                  written = error.isEmpty() ? written : "";
+                  problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
+                  writeAt = context.now + (error.isEmpty() ? 0 : RETRY_MILLIS);
+                });
+  }
+
+  void erase() {
+    written = "";
+    seizure().erase();
+  }
+
+  void execute(CoreAction.ToLink action) {
+    seizure().channel.execute(action);
+    if (action instanceof CoreAction.MakeMaster) {
+      rewriteAt = context.now + REWRITE_DELAY_MILLIS;
+    }
+  }
+}

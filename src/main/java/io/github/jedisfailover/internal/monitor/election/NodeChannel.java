@@ -1,0 +1,95 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * One connection to a node, with the callbacks for its outstanding replies. It is never reopened: a
+ * leader whose connection was closed must not continue over a new one.
+ */
+@NullMarked
+final class NodeChannel {
+  private final Context context;
+  private final long link;
+  private final NodeAddress node;
+  private final Consumer<ElectionInput.LinkLost> onLoss;
+  private final Deque<Request> requests = new ArrayDeque<>();
+
+  private record Request(long sentAt, Consumer<List<Object>> callback) {}
+
+  NodeChannel(
+      Context context, long link, NodeAddress node, Consumer<ElectionInput.LinkLost> onLoss) {
+    this.context = context;
+    this.link = link;
+    this.node = node;
+    this.onLoss = onLoss;
+  }
+
+  NodeAddress node() {
+    return node;
+  }
+
+  boolean isOpen() {
+    return context.channels.containsKey(link);
+  }
+
+  int outstanding() {
+    return requests.size();
+  }
+
+  /** How long the oldest request has waited for its replies. */
+  long waitingMillis() {
+    return requests.isEmpty() ? 0 : context.now - requests.getFirst().sentAt();
+  }
+
+  void send(List<List<String>> commands, Consumer<List<Object>> callback) {
+    if (isOpen()) {
+      requests.add(new Request(context.now, callback));
+      context.actions.add(new ElectionAction.Send(link, commands));
+    }
+  }
+
+  void execute(CoreAction.ToLink action) {
+    if (isOpen()) {
+      context.actions.add(new ElectionAction.Execute(link, action));
+    }
+  }
+
+  void receive(List<Object> replies) {
+    requests.remove().callback().accept(replies);
+  }
+
+  /** Closes the connection and notifies its owner. */
+  void fail(String reason, CoreInput.LinkDown.Sign sign) {
+    if (isOpen()) {
+      close();
+      onLoss.accept(new ElectionInput.LinkLost(link, reason, sign));
+    }
+  }
+
+  void fail(String reason) {
+    fail(reason, CoreInput.LinkDown.Sign.NONE);
+  }
+
+  void close() {
+    if (context.channels.remove(link) != null) {
+      context.actions.add(new ElectionAction.Close(link));
+    }
+  }
+
+  /** The first error among the replies; empty if there is none. */
+  static String error(List<Object> replies) {
+    for (Object reply : replies) {
+      if (reply instanceof ElectionInput.ErrorReply error) {
+        return error.message();
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,309 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One client's part in node election: inputs and the time go in, actions come out. It always
+ * follows, and it stands for election if the nodes show that no other participant leads.
+ */
+@NullMarked
+public final class Participant {
+  /** A connection that has not answered for this long may be half-open, and is replaced. */
+  private static final long REPLY_MILLIS = 10_000;
+
+  private static final long FIRST_RETRY_MILLIS = 20;
+  private static final long RETRY_MILLIS = 1_000;
+
+  /** How long a leader that cannot reach the master leaves the election to the others. */
+  private static final long YIELD_MILLIS = 3_000;
+
+  private static final int ORDER_ATTEMPTS = 5;
+
+  private final Context context;
+  private final Follower follower;
+  private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
+  private @Nullable Candidate candidate;
+  private @Nullable Leader leader;
+  private ElectionAction.Status status = ElectionAction.Status.STARTING;
+  private String obstacle = "";
+  private String refusal = "";
+  private long standAt = Context.NEVER;
+  private long orderAt = Context.NEVER;
+  private int attempts;
+  private int orderAttempts;
+
+  /**
+   * @param settings of the group, with a quorum of 1
+   * @param random supplies all randomness
+   */
+  public Participant(MasterSettings settings, Departures departures, LongSupplier random) {
+    context = new Context(settings, departures, random);
+    follower = new Follower(context);
+  }
+
+  /** The time by which the next input is needed, at least a {@link ElectionInput.Tick}. */
+  public long wakeAt() {
+    return context.wakeAt;
+  }
+
+  /**
+   * @param nowMillis from a monotonic clock
+   */
+  public List<ElectionAction> step(ElectionInput input, long nowMillis) {
+    context.now = nowMillis;
+    context.wakeAt = nowMillis + RETRY_MILLIS;
+    take(input);
+    if (context.seeds().isEmpty()) {
+      return List.of(); // The host names are not resolved yet.
+    }
+    for (NodeChannel channel : List.copyOf(context.channels.values())) {
+      if (channel.waitingMillis() > REPLY_MILLIS) {
+        channel.fail("no reply within " + REPLY_MILLIS + " ms");
+      }
+    }
+    stand();
+    lead();
+    if (leader == null && candidate == null) {
+      follower.survey().ifPresent(this::decide);
+    }
+    follower.advance();
+    report();
+    List<ElectionAction> actions = List.copyOf(context.actions);
+    context.actions.clear();
+    return actions;
+  }
+
+  /** Gives up the lead and all connections after a step has failed, and follows again. */
+  public void abandon() {
+    leader = null;
+    candidate = null;
+    List.copyOf(context.channels.values()).forEach(NodeChannel::close);
+    retry();
+  }
+
+  private void take(ElectionInput input) {
+    Optional<Leader> own = Optional.ofNullable(leader);
+    if (input instanceof ElectionInput.Replies in) {
+      channel(in.link()).ifPresent(channel -> channel.receive(in.replies()));
+    } else if (input instanceof ElectionInput.FromNode in) {
+      channel(in.link()).flatMap(open -> own).ifPresent(l -> l.fromNode(in.input()));
+    } else if (input instanceof ElectionInput.LinkLost in) {
+      channel(in.link()).ifPresent(channel -> channel.fail(in.reason(), in.sign()));
+    } else if (input instanceof ElectionInput.Message in) {
+      message(in);
+    } else if (input instanceof ElectionInput.Subscribed in) {
+      follower.subscriptions.replied(in);
+    } else if (input instanceof ElectionInput.SubscriptionLost in) {
+      own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), () -> follower.surveyIn(0));
+    } else if (input instanceof ElectionInput.Nodes in) {
+      context.nodes = in;
+      own.ifPresent(Leader::nodesChanged);
+    } else if (input instanceof ElectionInput.LeaseUsed) {
+      follower.lease.use();
+    } else if (input instanceof ElectionInput.Hint in) {
+      own.ifPresent(l -> l.feed(new CoreInput.Hint(context.settings.name(), in.node())));
+    } else if (input instanceof ElectionInput.Operator in) {
+      orders.add(in);
+    }
+  }
+
+  private Optional<NodeChannel> channel(long link) {
+    return Optional.ofNullable(context.channels.get(link));
+  }
+
+  private void message(ElectionInput.Message in) {
+    follower.subscriptions.heard(in.node());
+    if (!HelloCodec.CHANNEL.equals(in.channel())) {
+      Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
+    } else if (follower.members().contains(in.node())) {
+      HelloCodec.decode(in.text())
+          .filter(hello -> follower.managers.heard(hello, context.now))
+          .ifPresent(news -> follower.surveyNow());
+    }
+  }
+
+  private void heard(Heartbeat heartbeat) {
+    attempts = 0;
+    obstacle = "";
+    refusal = "";
+    if (leader != null && heartbeat.record().term() > leader.term()) {
+      leader.resign("another client has taken over");
+    } else if (candidate != null && orders.isEmpty()) {
+      candidate.close();
+      candidate = null;
+    }
+  }
+
+  private void stand() {
+    Candidate standing = candidate;
+    if (standing == null) {
+      return;
+    }
+    leader =
+        standing
+            .advance(
+                own -> {
+                  follower.accept(own);
+                  heard(own);
+                })
+            .orElse(null);
+    if (leader != null) {
+      candidate = null;
+    } else if (!standing.failure().isEmpty()) {
+      candidate = null;
+      refusal = standing.refusal();
+      // Two candidates often collide once, which is no reason for a report.
+      obstacle =
+          attempts < 3
+              ? ""
+              : "No failover is possible, because no leader was elected: " + standing.failure();
+      orderAt = context.now + context.randomBelow(RETRY_MILLIS / ORDER_ATTEMPTS);
+      if (!orders.isEmpty() && ++orderAttempts >= ORDER_ATTEMPTS) {
+        refuseOrders("NOQUORUM " + standing.failure());
+      }
+      context.isDue(orderAt);
+      retry();
+    }
+  }
+
+  private void retry() {
+    long limit = Math.min(RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts++, 10));
+    follower.surveyIn(limit / 2 + context.randomBelow(limit / 2));
+  }
+
+  private void lead() {
+    Leader leading = leader;
+    if (leading == null) {
+      if (candidate == null && !orders.isEmpty() && context.isDue(orderAt)) {
+        follower.surveyNow();
+      }
+      return;
+    }
+    orders.forEach(leading::order);
+    orders.clear();
+    orderAttempts = 0;
+    if (follower.managers.arePresent(context.now)) {
+      leading.resign(OtherManagers.PRESENT);
+    }
+    leading.advance();
+    if (!leading.resignation().isEmpty()) {
+      context.log(
+          CoreAction.Level.NOTICE,
+          "This client no longer leads node election, because " + leading.resignation());
+      leading.close();
+      leader = null;
+      standAt = leading.yields() ? context.now + YIELD_MILLIS : standAt;
+      retry();
+    }
+  }
+
+  private void decide(Survey survey) {
+    String rejection = SurveyVerdict.refusal(survey, context.seeds());
+    String shortage = SurveyVerdict.shortage(survey, context.nodes.seeds());
+    boolean managed = follower.managers.arePresent(context.now);
+    if (rejection.isEmpty()) {
+      follower.admit();
+    }
+    Order order = orders.isEmpty() ? null : orders.getFirst().order();
+    boolean able =
+        rejection.isEmpty() && !managed && (shortage.isEmpty() || order instanceof Order.Settle);
+    boolean interferes =
+        order instanceof Order.Switchover
+            && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
+    if (able && !interferes && (order != null || survey.isVacant() && context.now >= standAt)) {
+      candidate =
+          new Candidate(
+              context,
+              new Candidate.Mandate(
+                  survey.registers(), follower.known(), follower.managers.latest(), order));
+      stand();
+    } else {
+      refusal = rejection;
+      obstacle = managed ? "" : shortage;
+      refuseOrders(
+          managed
+              ? "ERR " + OtherManagers.PRESENT + ". Send the command to them"
+              : able
+                  ? "INPROG Failover already in progress"
+                  : "NOQUORUM " + (rejection.isEmpty() ? shortage : rejection));
+      retry();
+    }
+    // A first attempt shows whether the nodes accept the register, before the client starts.
+    if (refusal.isEmpty() && (candidate == null || attempts > 0)) {
+      follower.show(survey);
+    }
+  }
+
+  private void refuseOrders(String text) {
+    orders.forEach(
+        order ->
+            context.tell(
+                new CoreAction.AnswerOperator(order.ticket(), new OrderResult.Refused(text))));
+    orders.clear();
+    orderAttempts = 0;
+  }
+
+  private void report() {
+    boolean managed = follower.managers.arePresent(context.now);
+    ElectionRecord known = follower.known();
+    Optional<Heartbeat> heartbeat = follower.heartbeat();
+    String problem = refusal.isEmpty() ? obstacle : refusal;
+    Readiness readiness = heartbeat.map(Heartbeat::readiness).orElse(Readiness.FULL);
+    String leads =
+        leader != null
+            ? "this client leads"
+            : heartbeat.isPresent() ? "another client leads" : "no leader is known";
+    if (!problem.isEmpty()) {
+      readiness = new Readiness(List.of(problem), List.of(), List.of());
+    } else if (managed) {
+      leads = "suspended";
+      readiness =
+          new Readiness(
+              List.of(),
+              List.of(
+                  OtherManagers.PRESENT
+                      + ", so this client follows them and node election is suspended. To finish a migration, stop them"),
+              List.of());
+    }
+    ElectionAction.Status next =
+        new ElectionAction.Status(
+            leader != null,
+            "node election: "
+                + leads
+                + (known == null
+                    ? ""
+                    : " (term " + known.term() + ", nodes " + known.members().all() + ")"),
+            readiness,
+            known == null ? -1 : known.copies(),
+            managed,
+            follower.managers.senders(context.now),
+            refusal);
+    if (!next.equals(status)) {
+      if ((managed || !problem.isEmpty()) && !readiness.equals(status.readiness())) {
+        context.log(
+            CoreAction.Level.WARNING,
+            context.settings.name()
+                + ": "
+                + (problem.isEmpty() ? readiness.limits().get(0) : problem));
+      }
+      status = next;
+      context.actions.add(next);
+    }
+  }
+}

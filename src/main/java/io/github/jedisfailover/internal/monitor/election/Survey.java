@@ -1,0 +1,208 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reads each node once: its role, its register, and whether a leader or another manager uses it.
+ */
+@NullMarked
+final class Survey {
+  private static final long TIMEOUT_MILLIS = 1_500;
+
+  /** How long the other nodes may take once a majority has answered. */
+  private static final long GRACE_MILLIS = 50;
+
+  private static final int MAX_NODES = 128;
+  private static final List<List<String>> QUESTIONS =
+      List.of(NodeReport.INFO, NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS);
+
+  final Map<NodeAddress, NodeReport> reports = new TreeMap<>();
+
+  /** What rules a node out until an operator acts. Each text follows the node's address. */
+  final Map<NodeAddress, String> problems = new TreeMap<>();
+
+  private final Context context;
+  private final Readers readers;
+  private final @Nullable ElectionRecord known;
+  private final boolean checksPermissions;
+  private final Map<NodeAddress, String> failures = new TreeMap<>();
+  private final Map<NodeAddress, Readers.Reader> pending = new TreeMap<>();
+  private final Set<NodeAddress> asked = new TreeSet<>();
+  private final Set<NodeAddress> retried = new HashSet<>();
+  private final Set<NodeAddress> led = new HashSet<>();
+  private final Set<NodeAddress> managed = new HashSet<>();
+  private long deadline;
+  private boolean ended;
+
+  Survey(
+      Context context,
+      Readers readers,
+      Collection<NodeAddress> nodes,
+      @Nullable ElectionRecord known,
+      boolean checksPermissions) {
+    this.context = context;
+    this.readers = readers;
+    this.known = known;
+    this.checksPermissions = checksPermissions;
+    deadline = context.now + TIMEOUT_MILLIS;
+    nodes.forEach(this::include);
+  }
+
+  private void include(NodeAddress node) {
+    if (asked.size() < MAX_NODES && !CoreAction.Detach.NOBODY.equals(node) && asked.add(node)) {
+      ask(node);
+    }
+  }
+
+  private void ask(NodeAddress node) {
+    Readers.Reader reader = readers.of(node);
+    if (!reader.isBusy()) {
+      pending.put(node, reader);
+      send(reader, QUESTIONS, replies -> read(reader, replies));
+    }
+  }
+
+  private void send(
+      Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
+    reader.channel.send(
+        commands,
+        replies -> {
+          if (!ended) {
+            noteProblem(reader.channel.node(), PermissionCheck.problem(commands, replies));
+            next.accept(replies);
+          }
+        });
+  }
+
+  private void noteProblem(NodeAddress node, String problem) {
+    if (!problem.isEmpty()) {
+      problems.putIfAbsent(node, problem);
+    }
+  }
+
+  private void read(Readers.Reader reader, List<Object> replies) {
+    NodeAddress node = reader.channel.node();
+    NodeReport report = NodeReport.of(node, replies.get(0), replies.get(1)).orElse(null);
+    if (report == null) {
+      failures.put(node, NodeChannel.error(replies));
+      pending.remove(node);
+      return;
+    }
+    reader.report = report;
+    if (ElectionChannels.showsManager(replies.get(2))) {
+      managed.add(node);
+    }
+    related(report).forEach(this::include);
+    List<List<String>> commands = new ArrayList<>();
+    commands.add(
+        List.of("CLIENT", "LIST", "ID", Long.toString(Math.max(1, report.register().clientId()))));
+    commands.addAll(checksPermissions ? PermissionCheck.commands(report) : List.of());
+    send(
+        reader,
+        commands,
+        more -> {
+          if (Seizure.showsActiveLeader(more.get(0))) {
+            led.add(node);
+          }
+          reports.put(node, report);
+          pending.remove(node);
+        });
+  }
+
+  /** The configured nodes are only where the search begins. */
+  private Stream<NodeAddress> related(NodeReport node) {
+    ElectionRecord record = node.register().record();
+    if (record != null) {
+      boolean ours =
+          known == null
+              ? record.group().name().equals(context.settings.name())
+              : record.groupId().equals(known.groupId());
+      return ours ? record.members().all().stream() : Stream.empty();
+    }
+    return known != null
+        ? Stream.empty()
+        : Stream.concat(
+                Stream.ofNullable(node.info().masterAddress()), node.info().replicas().stream())
+            .map(context::asConfigured);
+  }
+
+  /**
+   * Returns whether the survey has ended.
+   *
+   * @param isAwaited whether something else is still expected from a node that has answered
+   */
+  boolean advance(Predicate<NodeAddress> isAwaited) {
+    new TreeMap<>(pending)
+        .forEach(
+            (node, reader) -> {
+              ElectionInput.LinkLost loss = reader.loss;
+              if (loss != null) {
+                pending.remove(node);
+                failures.put(node, loss.reason());
+                noteProblem(node, PermissionCheck.problem("AUTH", loss.reason()));
+                if (loss.sign() == CoreInput.LinkDown.Sign.CLOSED && retried.add(node)) {
+                  ask(node); // A change of its role closes the connections of a node's clients.
+                }
+              }
+            });
+    boolean awaits = reports.keySet().stream().anyMatch(isAwaited);
+    if (!awaits && registers().proven().isPresent()) {
+      deadline = Math.min(deadline, context.now + GRACE_MILLIS);
+    }
+    ended = pending.isEmpty() && !awaits || context.isDue(deadline);
+    return ended;
+  }
+
+  Registers registers() {
+    return new Registers(reports.values(), context.settings.name(), context.seeds(), known);
+  }
+
+  /** Why a node has not answered. */
+  String failure(NodeAddress node) {
+    String failure = failures.getOrDefault(node, "");
+    return failure.isEmpty() ? "no reply" : failure;
+  }
+
+  /** Whether no leader is at work. A stale answer is harmless, because the election is safe. */
+  boolean isVacant() {
+    Registers registers = registers();
+    List<NodeReport> free =
+        registers.where(node -> node.isValid() && !led.contains(node.address()));
+    return registers
+        .proven()
+        .map(record -> record.members().hasMajority(free))
+        .orElseGet(() -> registers.where(node -> led.contains(node.address())).isEmpty());
+  }
+
+  /** Whether a Sentinel or voter subscribes on one of these nodes. */
+  boolean showsManagerOn(Collection<NodeAddress> members) {
+    return !Collections.disjoint(managed, members);
+  }
+
+  static BootRule.Decision masterByRoles(Collection<NodeReport> nodes) {
+    return BootRule.decide(
+        nodes.stream().collect(Collectors.toMap(NodeReport::address, NodeReport::info)));
+  }
+}

@@ -1,0 +1,118 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Derives a topology from a survey while no leader sends one. It never decides on a failover: the
+ * master comes from a committed record, from the Sentinels or voters, or from the nodes' roles if
+ * they leave no doubt.
+ */
+@NullMarked
+final class SurveyTopology {
+  private final Context context;
+  private final Survey survey;
+  private final Registers registers;
+
+  SurveyTopology(Context context, Survey survey) {
+    this.context = context;
+    this.survey = survey;
+    registers = survey.registers();
+  }
+
+  CoreAction.PublishTopology of(ElectionRecord record) {
+    MasterProcess process =
+        record.confirmed() ? MasterProcess.of(record.masterRunId()) : MasterProcess.HELD;
+    return of(record.master(), process, record.group().configEpoch());
+  }
+
+  /** Empty until the node itself confirms that it is a master. */
+  Optional<CoreAction.PublishTopology> of(Hello hello) {
+    NodeAddress master = context.asConfigured(hello.master());
+    return masters()
+        .filter(node -> node.address().equals(master))
+        .findAny()
+        .map(any -> of(master, MasterProcess.ANY, hello.configEpoch()));
+  }
+
+  /** For a client that knows no master yet. A record that the nodes hold must agree. */
+  Optional<CoreAction.PublishTopology> byRoles(boolean ignoresRecord) {
+    Optional<ElectionRecord> record = registers.newest().filter(any -> !ignoresRecord);
+    BootRule.Decision decision = Survey.masterByRoles(registers.own());
+    return masters()
+        .filter(node -> decision.certain() && node.address().equals(decision.master()))
+        .filter(
+            node ->
+                record.map(r -> !r.suspect() && r.masterRunId().equals(node.runId())).orElse(true))
+        .findAny()
+        .map(
+            node ->
+                record
+                    .map(this::of)
+                    .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
+  }
+
+  private Stream<NodeReport> masters() {
+    return registers.where(node -> node.info().master()).stream();
+  }
+
+  /** Replicas with the master's replication ID serve reads, also while the master is down. */
+  CoreAction.PublishTopology of(NodeAddress master, MasterProcess process, long epoch) {
+    NodeReport own = survey.reports.get(master);
+    boolean serves = own != null && own.info().master() && process.admits(own.runId());
+    String history =
+        own != null && serves
+            ? own.info().data().history()
+            : registers.newest().map(r -> r.group().nodes().record().replicationId()).orElse("");
+    Map<NodeAddress, NodeView> nodes = new TreeMap<>();
+    registers
+        .newest()
+        .ifPresent(
+            r ->
+                r.group()
+                    .replicas()
+                    .forEach(
+                        a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false))));
+    Set<String> processes = new HashSet<>(own == null ? Set.of() : Set.of(own.runId()));
+    for (NodeReport node : registers.own()) {
+      InfoReport info = node.info();
+      if (processes.add(node.runId())) {
+        boolean linked =
+            !info.master() && info.data().history().equals(history) && (info.linkUp() || !serves);
+        nodes.put(
+            node.address(),
+            new NodeView(node.address(), NodeRole.REPLICA, true, linked, info.syncing()));
+      }
+    }
+    nodes.put(master, new NodeView(master, NodeRole.MASTER, serves, true, false));
+    String trouble =
+        serves
+            ? ""
+            : own == null
+                ? "does not answer (" + survey.failure(master) + ")"
+                : "has restarted or changed its role, and no monitor has checked it";
+    return new CoreAction.PublishTopology(
+        context.settings.name(),
+        new TopologySnapshot(new TopologySnapshot.Version(epoch, 0), List.copyOf(nodes.values())),
+        process,
+        trouble);
+  }
+}

@@ -1,0 +1,27 @@
+/**
+ * Node election: the monitors agree through the Redis nodes, so they need no address and no disk.
+ * The package is pure. {@link io.github.jedisfailover.internal.monitor.election.Participant} is its
+ * only entry point.
+ *
+ * <p>The protocol is single-register Paxos. Each node holds a {@code Register} in a configuration
+ * setting. Redis has no compare-and-set for it, so a new leader closes its predecessor's connection
+ * where a Paxos acceptor would compare ballots. The same step fences the predecessor's commands.
+ *
+ * <ol>
+ *   <li>A {@code Follower} receives the leader's {@code Heartbeat}. Without one, it runs a {@code
+ *       Survey} of the nodes. This timing does not matter for safety.
+ *   <li>A {@code Candidate} takes each node with a {@code Seizure}, reads the newest record that a
+ *       majority proves ({@code Registers}), and writes its term to a majority as a promise.
+ *   <li>The {@code Leader} commits the record in its term, and runs the same core as a voter. A
+ *       commit on a majority takes the place of the voter's disk.
+ *   <li>{@code LeaderLinks} lets a node join only after a commit on the others, and {@code
+ *       MembershipRule} changes the members in two commits.
+ *   <li>{@code LeasePoll} gets the lease for fenced writes from the registers, without the leader.
+ * </ol>
+ *
+ * <p>A restart empties a register or restores an older one, which the run ID reveals. The protocol
+ * assumes that a majority of the members never lacks a valid register at the same time. Beyond
+ * that, all members together recover from the newest record that is left, and the core judges the
+ * restarted nodes by their data.
+ */
+package io.github.jedisfailover.internal.monitor.election;

@@ -1,0 +1,61 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+
+/** The Pub/Sub channels that node election uses on the nodes. */
+@NullMarked
+public final class ElectionChannels {
+  public static final String HEARTBEAT = "__jedis_failover__:leader";
+
+  /** The ACL permissions of a monitor, for Redis 7.0 and later. */
+  public static final String ACL_RULES =
+      "&__jedis_failover__:* &__sentinel__:hello +multi +exec +discard +ping +info +slaveof"
+          + " +subscribe +psubscribe +publish +pubsub|numsub +config|get +config|set +config|rewrite"
+          + " +client|id +client|list +client|setname +client|kill +client|pause +client|unpause"
+          + " +script|kill";
+
+  public static final int MAX_COPIES = 10;
+
+  /** Counts the Sentinels and voters, and the clients that ask for each number of copies. */
+  public static final List<String> COUNT_SUBSCRIBERS =
+      Stream.concat(
+              Stream.of("PUBSUB", "NUMSUB", HelloCodec.CHANNEL),
+              IntStream.rangeClosed(1, MAX_COPIES).mapToObj(ElectionChannels::copies))
+          .toList();
+
+  private ElectionChannels() {}
+
+  /** The channels of a participant. Its subscription tells the leader its {@code copies}. */
+  public static List<String> of(int copies) {
+    return copies == 0 ? List.of(HEARTBEAT) : List.of(HEARTBEAT, copies(copies));
+  }
+
+  private static String copies(int copies) {
+    return "__jedis_failover__:copies:" + copies;
+  }
+
+  /**
+   * Whether a reply to {@link #COUNT_SUBSCRIBERS} shows a Sentinel or voter. Participants subscribe
+   * to hello messages by pattern, which that command does not count.
+   */
+  public static boolean showsManager(Object reply) {
+    return count(reply, 0) > 0;
+  }
+
+  /** The highest {@code copies} of the clients in a reply to {@link #COUNT_SUBSCRIBERS}. */
+  public static int highestCopies(Object reply) {
+    return IntStream.rangeClosed(1, MAX_COPIES).filter(i -> count(reply, i) > 0).max().orElse(0);
+  }
+
+  private static long count(Object reply, int channel) {
+    return reply instanceof List<?> pairs
+            && pairs.size() > 2 * channel + 1
+            && pairs.get(2 * channel + 1) instanceof Long count
+        ? count
+        : 0;
+  }
+}

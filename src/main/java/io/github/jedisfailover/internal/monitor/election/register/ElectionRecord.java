@@ -1,0 +1,141 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * The state that a leader commits on the nodes.
+ *
+ * @param groupId tells this group from another one with the same name
+ * @param term the leader's number, which is higher than that of every earlier leader
+ * @param sequence the number of the commit within the term
+ * @param copies the setting that the leader applies; the highest one of all clients
+ * @param downAfterMillis the leader's setting, which determines the length of a lease
+ * @param suspect whether the master may be replaced soon, so that no lease is granted
+ * @param confirmed {@code false} after a first start or a recovery, until the nodes have shown that
+ *     no other node has replaced the master
+ * @param currentEpoch the core's epoch
+ * @param group the core's state, without settings and peers
+ */
+@NullMarked
+public record ElectionRecord(
+    String groupId,
+    long term,
+    long sequence,
+    Members members,
+    int copies,
+    long downAfterMillis,
+    boolean suspect,
+    boolean confirmed,
+    long currentEpoch,
+    PersistentState.Group group) {
+
+  public static final Comparator<ElectionRecord> AGE =
+      Comparator.comparingLong(ElectionRecord::term).thenComparingLong(ElectionRecord::sequence);
+
+  public NodeAddress master() {
+    return group.master();
+  }
+
+  /** The run ID of the accepted master process; empty if it is not known yet. */
+  public String masterRunId() {
+    return group.nodes().record().runId();
+  }
+
+  public long leaseMillis() {
+    return MasterSettings.leaseMillis(downAfterMillis);
+  }
+
+  public boolean hasSameMaster(ElectionRecord other) {
+    return master().equals(other.master())
+        && masterRunId().equals(other.masterRunId())
+        && group.configEpoch() == other.group.configEpoch();
+  }
+
+  public ElectionRecord next() {
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence + 1,
+        members,
+        copies,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        currentEpoch,
+        group);
+  }
+
+  public ElectionRecord with(Members changed) {
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        changed,
+        copies,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        currentEpoch,
+        group);
+  }
+
+  public ElectionRecord withCopies(int changed) {
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        members,
+        changed,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        currentEpoch,
+        group);
+  }
+
+  public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        members,
+        copies,
+        downAfterMillis,
+        isSuspect,
+        isConfirmed,
+        currentEpoch,
+        group);
+  }
+
+  public ElectionRecord with(PersistentState state) {
+    PersistentState.Group g = state.groups().get(0);
+    PersistentState.Group stored =
+        new PersistentState.Group(
+            g.name(),
+            g.master(),
+            g.configEpoch(),
+            g.leaderEpoch(),
+            g.replicas(),
+            List.of(),
+            Optional.empty(),
+            g.nodes(),
+            g.attached());
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        members,
+        copies,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        state.currentEpoch(),
+        stored);
+  }
+}

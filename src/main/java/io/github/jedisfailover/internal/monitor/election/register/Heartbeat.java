@@ -1,0 +1,109 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the leader publishes on the replicas at each change and four times a second.
+ *
+ * @param record the last committed record
+ * @param number orders the heartbeats of one term
+ * @param participants about how many participants listen
+ * @param topology {@code null} until the leader has examined the nodes
+ */
+@NullMarked
+public record Heartbeat(
+    ElectionRecord record,
+    long number,
+    long participants,
+    CoreAction.@Nullable PublishTopology topology,
+    Readiness readiness) {
+
+  public static final long PERIOD_MILLIS = 250;
+  private static final int MAX_LENGTH = 64 * 1024;
+
+  public String text() {
+    List<String> lines = new ArrayList<>();
+    lines.add("heartbeat " + number + " " + participants + " " + RecordText.encode(record));
+
+    readiness.obstacles().forEach(remark -> lines.add("obstacle " + remark));
+    readiness.limits().forEach(remark -> lines.add("limit " + remark));
+    if (topology != null) {
+      lines.add(
+          "process "
+              + topology.process().judged()
+              + " "
+              + String.join(" ", topology.process().runIds()));
+      lines.add("trouble " + topology.trouble());
+      for (NodeView n : topology.snapshot().nodes()) {
+        lines.add(
+            "node "
+                + n.address()
+                + " "
+                + n.role()
+                + " "
+                + n.reachable()
+                + " "
+                + n.linkUp()
+                + " "
+                + n.syncing());
+      }
+    }
+    return lines.stream().map(line -> line.replace('\n', ' ')).collect(Collectors.joining("\n"));
+  }
+
+  /** Empty if the message is not a heartbeat. */
+  public static Optional<Heartbeat> parse(String message) {
+    try {
+      RecordText.Lines lines = new RecordText.Lines(message.length() > MAX_LENGTH ? "" : message);
+      ElectionRecord record = RecordText.decode(lines.word("heartbeat", 2));
+      return Optional.of(
+          new Heartbeat(
+              record,
+              lines.number("heartbeat", 0),
+              lines.number("heartbeat", 1),
+              lines.all("process").isEmpty() ? null : topology(record, lines),
+              new Readiness(lines.all("obstacle"), lines.all("limit"), List.of())));
+    } catch (IllegalArgumentException e) {
+      return Optional.empty();
+    }
+  }
+
+  private static CoreAction.PublishTopology topology(
+      ElectionRecord record, RecordText.Lines lines) {
+    boolean judged = Boolean.parseBoolean(lines.word("process", 0));
+    Set<String> runIds = lines.words("process").stream().skip(1).collect(Collectors.toSet());
+    return new CoreAction.PublishTopology(
+        record.group().name(),
+        new TopologySnapshot(
+            new TopologySnapshot.Version(record.group().configEpoch(), 0),
+            lines.all("node").stream().map(Heartbeat::node).toList()),
+        new MasterProcess(judged, runIds),
+        String.join(" ", lines.all("trouble")));
+  }
+
+  private static NodeView node(String line) {
+    String[] f = line.split(" ");
+    if (f.length < 5) {
+      throw new IllegalArgumentException("a node has too few fields");
+    }
+    return new NodeView(
+        NodeAddress.parse(f[0]),
+        NodeRole.valueOf(f[1]),
+        Boolean.parseBoolean(f[2]),
+        Boolean.parseBoolean(f[3]),
+        Boolean.parseBoolean(f[4]));
+  }
+}

@@ -1,0 +1,43 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/** What one node replied to {@code INFO} and to a read of its register, over one connection. */
+@NullMarked
+public record NodeReport(NodeAddress address, InfoReport info, Register register) {
+  public static final List<String> INFO = List.of("INFO");
+  public static final List<String> READ = List.of("CONFIG", "GET", Register.SETTING);
+
+  /** Returns the setting's value in a reply to {@link #READ}; empty if the node has none. */
+  public static Optional<String> setting(Object reply) {
+    return reply instanceof List<?> pair && pair.size() == 2 && pair.get(1) instanceof String value
+        ? Optional.of(value)
+        : Optional.empty();
+  }
+
+  /** Empty if the node rejected a command, or hides its run ID. */
+  public static Optional<NodeReport> of(NodeAddress address, Object infoReply, Object readReply) {
+    InfoReport info = InfoParser.parse(infoReply instanceof String text ? text : "");
+    return setting(readReply)
+        .filter(value -> !info.runId().isEmpty())
+        .map(value -> new NodeReport(address, info, Register.parse(value)));
+  }
+
+  public NodeReport with(String setting) {
+    return new NodeReport(address, info, Register.parse(setting));
+  }
+
+  public String runId() {
+    return info.runId();
+  }
+
+  /** Whether the register was written to this very process. Only then it counts for a majority. */
+  public boolean isValid() {
+    return register.runId().equals(runId());
+  }
+}

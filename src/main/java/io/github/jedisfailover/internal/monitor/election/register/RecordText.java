@@ -1,0 +1,164 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.wire.NodeLines;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.zip.DataFormatException;
+import java.util.zip.Deflater;
+import java.util.zip.Inflater;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Encodes an {@link ElectionRecord} as one word: lines of text, compressed and in Base64. Readers
+ * skip lines that they do not know.
+ */
+@NullMarked
+final class RecordText {
+  private static final int MAX_TEXT_BYTES = 64 * 1024;
+
+  private RecordText() {}
+
+  static String encode(ElectionRecord record) {
+    PersistentState.Group g = record.group();
+    List<String> lines = new ArrayList<>();
+    lines.add("group " + g.name() + " " + record.groupId());
+    lines.add("term " + record.term() + " " + record.sequence());
+    lines.add("settings " + record.copies() + " " + record.downAfterMillis());
+    lines.add("flags " + record.suspect() + " " + record.confirmed());
+    lines.add("epochs " + record.currentEpoch() + " " + g.configEpoch() + " " + g.leaderEpoch());
+    lines.add(addresses("master", List.of(g.master())));
+    lines.add(addresses("members", record.members().current()));
+    lines.add(addresses("next", record.members().next()));
+    lines.add(addresses("replicas", g.replicas()));
+    lines.add(addresses("attached", g.attached()));
+    NodeLines.encode(g.master(), g.nodes()).forEach(line -> lines.add("node " + line));
+    byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+    return Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
+  }
+
+  private static String addresses(String key, Collection<NodeAddress> nodes) {
+    return nodes.stream().map(node -> " " + node).collect(Collectors.joining("", key, ""));
+  }
+
+  /**
+   * @throws IllegalArgumentException if the word is not a record
+   */
+  static ElectionRecord decode(String word) {
+    Lines lines = new Lines(inflate(Base64.getUrlDecoder().decode(word)));
+    NodeAddress master = NodeAddress.parse(lines.word("master", 0));
+    Members members =
+        new Members(Set.copyOf(lines.addresses("members")), Set.copyOf(lines.addresses("next")));
+    if (members.current().isEmpty() || members.next().isEmpty()) {
+      throw new IllegalArgumentException("it has no members");
+    }
+    return new ElectionRecord(
+        lines.word("group", 1),
+        lines.number("term", 0),
+        lines.number("term", 1),
+        members,
+        (int) Math.min(lines.number("settings", 0), ElectionChannels.MAX_COPIES),
+        lines.number("settings", 1),
+        Boolean.parseBoolean(lines.word("flags", 0)),
+        Boolean.parseBoolean(lines.word("flags", 1)),
+        lines.number("epochs", 0),
+        new PersistentState.Group(
+            lines.word("group", 0),
+            master,
+            lines.number("epochs", 1),
+            lines.number("epochs", 2),
+            lines.addresses("replicas"),
+            List.of(),
+            Optional.empty(),
+            NodeLines.decode(master, lines.all("node")),
+            lines.addresses("attached")));
+  }
+
+  private static byte[] deflate(byte[] text) {
+    Deflater deflater = new Deflater();
+    try {
+      deflater.setInput(text);
+      deflater.finish();
+      byte[] packed = new byte[2 * text.length + 64];
+      return Arrays.copyOf(packed, deflater.deflate(packed));
+    } finally {
+      deflater.end();
+    }
+  }
+
+  private static String inflate(byte[] packed) {
+    Inflater inflater = new Inflater();
+    try {
+      inflater.setInput(packed);
+      byte[] text = new byte[Math.min(MAX_TEXT_BYTES, 32 * packed.length)];
+      int length = inflater.inflate(text);
+      if (!inflater.finished()) {
+        throw new IllegalArgumentException("it is truncated or too long");
+      }
+      return new String(text, 0, length, StandardCharsets.UTF_8);
+    } catch (DataFormatException e) {
+      throw new IllegalArgumentException("it cannot be decompressed", e);
+    } finally {
+      inflater.end();
+    }
+  }
+
+  /** Lines that each begin with a key. A missing value is an {@link IllegalArgumentException}. */
+  static final class Lines {
+    private final Map<String, List<String>> values = new HashMap<>();
+
+    Lines(String text) {
+      for (String line : text.split("\n")) {
+        String[] parts = line.split(" ", 2);
+        values
+            .computeIfAbsent(parts[0], key -> new ArrayList<>())
+            .add(parts.length == 2 ? parts[1] : "");
+      }
+    }
+
+    List<String> all(String key) {
+      return values.getOrDefault(key, List.of());
+    }
+
+    List<String> words(String key) {
+      return all(key).isEmpty() || all(key).get(0).isEmpty()
+          ? List.of()
+          : List.of(all(key).get(0).split(" "));
+    }
+
+    String word(String key, int index) {
+      List<String> words = words(key);
+      if (index >= words.size()) {
+        throw new IllegalArgumentException("'" + key + "' is missing");
+      }
+      return words.get(index);
+    }
+
+    long number(String key, int index) {
+      return RecordText.number(word(key, index));
+    }
+
+    List<NodeAddress> addresses(String key) {
+      return words(key).stream().map(NodeAddress::parse).toList();
+    }
+  }
+
+  /** Reads a counter, which must leave room to count on. */
+  static long number(String word) {
+    long number = Long.parseLong(word);
+    if (number < 0 || number > Long.MAX_VALUE / 4) {
+      throw new IllegalArgumentException(word + " is out of range");
+    }
+    return number;
+  }
+}

@@ -1,0 +1,112 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.CRC32;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The value of one node's {@code ignore-warnings} setting. Redis reads that setting only at startup
+ * and does not replicate it. The register is one word in it, after the operator's own words.
+ *
+ * @param operatorWords the rest of the setting, which every write preserves
+ * @param runId the process to which the register was written. In any other process the register
+ *     comes from an older configuration file, and is only a hint
+ * @param clientId the connection that wrote it
+ * @param promised the highest term that a leader or candidate has written
+ * @param record {@code null} if there is none, or if it cannot be read
+ */
+@NullMarked
+public record Register(
+    Kind kind,
+    String operatorWords,
+    String runId,
+    long clientId,
+    long promised,
+    @Nullable ElectionRecord record) {
+
+  public static final String SETTING = "ignore-warnings";
+
+  /**
+   * {@code CONFIG REWRITE} of older servers reads a file in pieces of 1,024 bytes. It discards a
+   * line of two pieces, but keeps the middle of a longer one, and the server then does not start.
+   */
+  public static final int MAX_LENGTH = 2_000;
+
+  private static final String PREFIX = "jedis-failover:";
+  private static final String FORMAT = PREFIX + "1:";
+  private static final String NONE = "-";
+
+  /** What the setting contains. */
+  public enum Kind {
+    BLANK,
+    READABLE,
+    /** It counts as blank, and the leader overwrites it. */
+    DAMAGED,
+    /** A later version wrote it. It is never overwritten. */
+    OTHER_FORMAT
+  }
+
+  /** Never fails. */
+  public static Register parse(String value) {
+    Map<Boolean, List<String>> words =
+        Stream.of(value.split("\\s+"))
+            .filter(word -> !word.isEmpty())
+            .collect(Collectors.partitioningBy(word -> word.startsWith(PREFIX)));
+    String others = String.join(" ", words.getOrDefault(false, List.of()));
+    List<String> own = words.getOrDefault(true, List.of());
+    if (own.isEmpty()) {
+      return without(Kind.BLANK, others);
+    }
+    String word = own.get(0);
+    int end = word.lastIndexOf(':');
+    if (own.size() > 1 || !word.substring(end + 1).equals(checksum(word.substring(0, end)))) {
+      return without(Kind.DAMAGED, others);
+    }
+    if (!word.startsWith(FORMAT)) {
+      return without(Kind.OTHER_FORMAT, others);
+    }
+    String[] fields = word.substring(FORMAT.length()).split(":");
+    try {
+      return fields.length != 5
+          ? without(Kind.DAMAGED, others)
+          : new Register(
+              Kind.READABLE,
+              others,
+              fields[0],
+              RecordText.number(fields[1]),
+              RecordText.number(fields[2]),
+              NONE.equals(fields[3]) ? null : RecordText.decode(fields[3]));
+    } catch (IllegalArgumentException e) {
+      return without(Kind.DAMAGED, others);
+    }
+  }
+
+  private static Register without(Kind kind, String operatorWords) {
+    return new Register(kind, operatorWords, NONE, 0, 0, null);
+  }
+
+  /** The value to write. */
+  public String text() {
+    String body =
+        FORMAT
+            + runId
+            + ":"
+            + clientId
+            + ":"
+            + promised
+            + ":"
+            + (record == null ? NONE : RecordText.encode(record));
+    return (operatorWords.isEmpty() ? "" : operatorWords + " ") + body + ":" + checksum(body);
+  }
+
+  private static String checksum(String text) {
+    CRC32 crc = new CRC32();
+    crc.update(text.getBytes(StandardCharsets.UTF_8));
+    return Long.toHexString(crc.getValue());
+  }
+}

@@ -1,0 +1,168 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Determines what the registers of several nodes prove. */
+@NullMarked
+public final class Registers {
+  private final String name;
+  private final String groupId;
+  private final @Nullable ElectionRecord known;
+  private final List<NodeReport> reports;
+
+  /**
+   * @param name the group's name
+   * @param seeds the configured nodes
+   * @param known the last committed record that the reader remembers, if any
+   */
+  public Registers(
+      Collection<NodeReport> reports,
+      String name,
+      Collection<NodeAddress> seeds,
+      @Nullable ElectionRecord known) {
+    this.name = name;
+    this.reports = List.copyOf(reports);
+    this.groupId = chooseGroup(seeds, known);
+    this.known = known != null && known.groupId().equals(groupId) ? known : null;
+  }
+
+  /**
+   * A server of another group with the same name can appear at a node's address. The reader leaves
+   * the group that it knows only if no valid register has it, and most seeds have another one.
+   */
+  private String chooseGroup(Collection<NodeAddress> seeds, @Nullable ElectionRecord remembered) {
+    Map<String, Integer> weights = new TreeMap<>();
+    Map<String, Integer> validSeeds = new TreeMap<>();
+    for (NodeReport node : reports) {
+      ElectionRecord record = node.register().record();
+      if (record != null && record.group().name().equals(name)) {
+        int seed = seeds.contains(node.address()) ? 1 : 0;
+        weights.merge(record.groupId(), (1 + 9 * seed) * (node.isValid() ? 100 : 1), Integer::sum);
+        if (node.isValid()) {
+          validSeeds.merge(record.groupId(), seed, Integer::sum);
+        }
+      }
+    }
+    String most =
+        weights.entrySet().stream()
+            .max(Map.Entry.comparingByValue())
+            .map(Map.Entry::getKey)
+            .orElse("");
+    boolean replaced =
+        remembered == null
+            || !validSeeds.containsKey(remembered.groupId())
+                && 2 * validSeeds.getOrDefault(most, 0) > seeds.size();
+    return replaced || remembered == null ? most : remembered.groupId();
+  }
+
+  /** Why the node must be neither counted nor written to; empty if it may be. */
+  public static String whyForeign(NodeReport node, String name, String groupId) {
+    ElectionRecord record = node.register().record();
+    if (node.register().kind() == Register.Kind.OTHER_FORMAT) {
+      return "a later version of this library has written its election state";
+    } else if (record != null && !record.group().name().equals(name)) {
+      return "its election state belongs to the master name '" + record.group().name() + "'";
+    } else if (record != null && node.isValid() && !record.groupId().equals(groupId)) {
+      return "its election state belongs to another group with the same name";
+    }
+    return "";
+  }
+
+  public String whyForeign(NodeReport node) {
+    return whyForeign(node, name, groupId);
+  }
+
+  /** The nodes that are not foreign. */
+  public List<NodeReport> own() {
+    return where(node -> true);
+  }
+
+  public List<NodeReport> where(Predicate<NodeReport> condition) {
+    return reports.stream()
+        .filter(node -> whyForeign(node).isEmpty() && condition.test(node))
+        .toList();
+  }
+
+  /** The node's record, unless it is another group's. */
+  public Optional<ElectionRecord> recordOf(NodeReport node) {
+    return Optional.ofNullable(node.register().record()).filter(r -> r.groupId().equals(groupId));
+  }
+
+  private Stream<ElectionRecord> records(Predicate<NodeReport> condition) {
+    return where(condition).stream().flatMap(node -> recordOf(node).stream());
+  }
+
+  /**
+   * The newest record of the valid registers, if they are a majority of that record's members. It
+   * contains every commit, but may not be committed itself.
+   */
+  public Optional<ElectionRecord> proven() {
+    return records(NodeReport::isValid)
+        .max(ElectionRecord.AGE)
+        .filter(newest -> newest.members().hasMajority(where(NodeReport::isValid)));
+  }
+
+  /** The proven record, if its master is committed: a majority has it from the same leader. */
+  public Optional<ElectionRecord> committed() {
+    return proven()
+        .filter(newest -> newest.members().hasMajority(where(node -> agrees(node, newest))));
+  }
+
+  private boolean agrees(NodeReport node, ElectionRecord newest) {
+    return node.isValid()
+        && recordOf(node)
+            .filter(r -> r.term() == newest.term() && r.hasSameMaster(newest))
+            .isPresent();
+  }
+
+  /** The newest record of all, including hints and the reader's memory. It may be outdated. */
+  public Optional<ElectionRecord> newest() {
+    return Stream.concat(records(node -> true), Stream.ofNullable(known)).max(ElectionRecord.AGE);
+  }
+
+  public long highestTerm() {
+    long promised = own().stream().mapToLong(node -> node.register().promised()).max().orElse(0);
+    return Math.max(promised, newest().map(ElectionRecord::term).orElse(0L));
+  }
+
+  /**
+   * The nodes that must all take part in an election without a {@link #proven} record. A member
+   * whose host name has moved is expected at its new address.
+   */
+  public Set<NodeAddress> required(CoreInput.Seeds seeds) {
+    Set<NodeAddress> required = new TreeSet<>();
+    newest()
+        .ifPresent(
+            record -> {
+              Map<NodeAddress, NodeAddress> moved = new HashMap<>();
+              record
+                  .group()
+                  .nodes()
+                  .names()
+                  .forEach(
+                      (seed, before) ->
+                          moved.put(before, seeds.names().getOrDefault(seed, before)));
+              record
+                  .members()
+                  .all()
+                  .forEach(member -> required.add(moved.getOrDefault(member, member)));
+            });
+    boolean elsewhere =
+        Collections.disjoint(required, seeds.seeds()) && where(NodeReport::isValid).isEmpty();
+    return required.isEmpty() || elsewhere ? new TreeSet<>(seeds.seeds()) : required;
+  }
+}

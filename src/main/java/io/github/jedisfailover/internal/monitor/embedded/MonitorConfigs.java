@@ -1,0 +1,43 @@
+package io.github.jedisfailover.internal.monitor.embedded;
+
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.config.WhenUncertain;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
+
+/** Derives the core's settings and the connection settings from a {@link MonitorConfig}. */
+@NullMarked
+final class MonitorConfigs {
+  private MonitorConfigs() {}
+
+  static MasterSettings settings(String masterName, MonitorConfig config) {
+    return new MasterSettings(
+            masterName,
+            config.quorum(),
+            config.downAfter().toMillis(),
+            config.failoverTimeout().toMillis(),
+            config.parallelSyncs())
+        .with(MasterOption.REBOOT_DOWN_AFTER, config.masterRebootDownAfterPeriod().toMillis())
+        .with(MasterOption.COPIES, config.copies())
+        .with(
+            MasterOption.PROMOTE_UNCERTAIN, config.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)
+        .with(MasterOption.RESTART_GRACE, config.restartGrace().toMillis())
+        .withRenamed(config.renamedCommands());
+  }
+
+  /** The client's connection settings, with the monitor's credentials if it has its own. */
+  static JedisClientConfig login(FailoverConfig group, MonitorConfig config) {
+    if (config.credentials().isEmpty()) {
+      return group.clientConfig();
+    }
+    return DefaultJedisClientConfig.builder()
+        .from(group.clientConfig())
+        .authXManager(null)
+        .credentialsProvider(config.credentials().get())
+        .build();
+  }
+}

@@ -1,0 +1,161 @@
+package io.github.jedisfailover.internal.monitor.link;
+
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * One connection of a participant in node election. Its thread connects once, executes what is
+ * queued in order, and ends with the connection.
+ */
+@NullMarked
+final class ElectionLink {
+  private static final Log log = Log.of(ElectionLink.class);
+
+  private final String owner;
+  private final long link;
+  private final LinkSocket socket;
+  private final LinkAccess access;
+  private final Consumer<ElectionInput> participant;
+  private final ClosableGate gate = new ClosableGate();
+  private final Map<Object, ElectionAction> queue = new LinkedHashMap<>();
+
+  /** One for each address of the node. */
+  private final Map<Target, NodeDialogue> dialogues = new ConcurrentHashMap<>();
+
+  ElectionLink(
+      String owner,
+      long link,
+      LinkSocket socket,
+      LinkAccess access,
+      Consumer<ElectionInput> participant) {
+    this.owner = owner;
+    this.link = link;
+    this.socket = socket;
+    this.access = access;
+    this.participant = participant;
+  }
+
+  /** A command of the core replaces an earlier one of its kind, so a frozen node has no backlog. */
+  void offer(ElectionAction action) {
+    Object kind =
+        action instanceof ElectionAction.Execute execute
+            ? List.of(LinkQueue.kind(execute.action()), execute.action().target())
+            : new Object();
+    gate.change(
+        () -> {
+          queue.remove(kind);
+          queue.put(kind, action);
+        });
+  }
+
+  void run() {
+    Connection connection = null;
+    CoreInput.LinkDown.Sign sign = CoreInput.LinkDown.Sign.NONE;
+    String reason = "the connection was closed";
+    try {
+      connection = socket.connect();
+      for (Optional<ElectionAction> next = take(); next.isPresent(); next = take()) {
+        carryOut(connection, next.get());
+      }
+      for (NodeDialogue dialogue : dialogues.values()) {
+        dialogue.sayLastWords(connection);
+      }
+    } catch (JedisException e) {
+      reason = Connections.reason(e);
+      sign = connection == null ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
+    } catch (RuntimeException e) {
+      reason = e.toString(); // It comes from the application's credentials provider or mapper.
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    } finally {
+      socket.cut();
+      participant.accept(new ElectionInput.LinkLost(link, reason, sign));
+    }
+  }
+
+  private Optional<ElectionAction> take() throws InterruptedException {
+    return gate.take(
+        () -> !queue.isEmpty(),
+        () -> {
+          Iterator<ElectionAction> oldest = queue.values().iterator();
+          ElectionAction action = oldest.next();
+          oldest.remove();
+          return action;
+        });
+  }
+
+  private void carryOut(Connection connection, ElectionAction action) {
+    if (action instanceof ElectionAction.Send send) {
+      for (List<String> words : send.commands()) {
+        connection.sendCommand(
+            access.command(Command.valueOf(words.get(0)), ""),
+            words.subList(1, words.size()).toArray(String[]::new));
+      }
+      List<Object> replies = connection.getMany(send.commands().size());
+      participant.accept(
+          new ElectionInput.Replies(link, replies.stream().map(ElectionLink::plain).toList()));
+    } else if (action instanceof ElectionAction.Execute execute) {
+      execute(connection, execute.action());
+    }
+  }
+
+  private static Object plain(@Nullable Object reply) {
+    if (reply instanceof List<?> list) {
+      return list.stream().map(ElectionLink::plain).toList();
+    } else if (reply instanceof Exception error) {
+      return new ElectionInput.ErrorReply(String.valueOf(error.getMessage()));
+    }
+    return reply instanceof Long number ? number : Connections.text(reply);
+  }
+
+  private void execute(Connection connection, CoreAction.ToLink action) {
+    Target.Redis target = (Target.Redis) action.target();
+    try {
+      if (action instanceof CoreAction.Ping) {
+        feed(new CoreInput.PingSent(target));
+        feed(
+            new CoreInput.Pong(
+                target, Connections.ping(connection, access.command(Command.PING, ""))));
+      } else {
+        dialogues
+            .computeIfAbsent(
+                target, any -> new NodeDialogue(owner, target, access, this::feed, false))
+            .carryOut(connection, action);
+      }
+    } catch (JedisDataException e) {
+      log.debug("[{}] {} rejects {}: {}", owner, socket, action, e.getMessage());
+    }
+  }
+
+  private void feed(CoreInput input) {
+    participant.accept(new ElectionInput.FromNode(link, (CoreInput.FromLink) input));
+  }
+
+  /** A setting that a switchover has changed is restored first. */
+  void close() {
+    gate.close();
+    if (dialogues.values().stream().noneMatch(NodeDialogue::hasLastWords)) {
+      socket.cut();
+    }
+  }
+}

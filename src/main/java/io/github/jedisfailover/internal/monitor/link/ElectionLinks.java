@@ -1,0 +1,97 @@
+package io.github.jedisfailover.internal.monitor.link;
+
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+
+/** Owns all connections of one participant in node election. Never blocks its callers. */
+@NullMarked
+public final class ElectionLinks implements AutoCloseable {
+  private static final LinkTiming TIMING = LinkTiming.forNode(2_000);
+
+  private final DaemonThreads threads;
+  private final LinkAccess access;
+  private final List<String> channels;
+  private final Consumer<ElectionInput> participant;
+  private final Map<Long, ElectionLink> links = new ConcurrentHashMap<>();
+  private final Map<NodeAddress, ElectionSubscription> subscriptions = new ConcurrentHashMap<>();
+  private volatile boolean closed;
+
+  /**
+   * @param channels to subscribe to on each node
+   */
+  public ElectionLinks(
+      DaemonThreads threads,
+      LinkAccess access,
+      List<String> channels,
+      Consumer<ElectionInput> participant) {
+    this.threads = threads;
+    this.access = access;
+    this.channels = channels;
+    this.participant = participant;
+  }
+
+  /** Ignores actions that concern no connection. */
+  public void carryOut(ElectionAction action) {
+    if (action instanceof ElectionAction.Connect connect) {
+      ElectionLink link =
+          new ElectionLink(
+              threads.owner(), connect.link(), socket(connect.node()), access, participant);
+      links.put(connect.link(), link);
+      threads.soon(() -> threads.start("link-" + connect.node() + "-cmd", link::run));
+    } else if (action instanceof ElectionAction.Send send) {
+      Optional.ofNullable(links.get(send.link())).ifPresent(link -> link.offer(action));
+    } else if (action instanceof ElectionAction.Execute execute) {
+      Optional.ofNullable(links.get(execute.link())).ifPresent(link -> link.offer(action));
+    } else if (action instanceof ElectionAction.Close close) {
+      Optional.ofNullable(links.remove(close.link())).ifPresent(ElectionLink::close);
+    } else if (action instanceof ElectionAction.Subscribe subscribe) {
+      subscribe(subscribe.nodes());
+    } else if (action instanceof ElectionAction.Resubscribe again) {
+      Optional.ofNullable(subscriptions.get(again.node()))
+          .ifPresent(ElectionSubscription::reconnect);
+    }
+    if (closed) {
+      close(); // The action has lost a race with closing.
+    }
+  }
+
+  private void subscribe(Set<NodeAddress> nodes) {
+    subscriptions.forEach(
+        (node, subscription) -> {
+          if (!nodes.contains(node)) {
+            subscriptions.remove(node);
+            subscription.close();
+          }
+        });
+    for (NodeAddress node : nodes) {
+      if (!subscriptions.containsKey(node)) {
+        ElectionSubscription subscription =
+            new ElectionSubscription(node, socket(node), access, channels, participant);
+        subscriptions.put(node, subscription);
+        threads.startSoon("link-" + node + "-sub", subscription);
+      }
+    }
+  }
+
+  /** The participant names its connections itself, because the name is part of the protocol. */
+  private LinkSocket socket(NodeAddress node) {
+    return access.socket(node, null, TIMING);
+  }
+
+  @Override
+  public void close() {
+    closed = true;
+    links.values().forEach(ElectionLink::close);
+    subscriptions.values().forEach(ElectionSubscription::close);
+  }
+}

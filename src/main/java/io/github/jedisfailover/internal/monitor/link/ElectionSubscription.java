@@ -1,0 +1,100 @@
+package io.github.jedisfailover.internal.monitor.link;
+
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.ClosableGate;
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Receives the leader's heartbeats and the Sentinels' hello messages from one node. */
+@NullMarked
+final class ElectionSubscription implements Runnable {
+  private static final Log log = Log.of(ElectionSubscription.class);
+  private static final long RETRY_MILLIS = 250;
+  private static final long REJECTED_MILLIS = 1_000;
+
+  private final NodeAddress node;
+  private final LinkSocket socket;
+  private final LinkAccess access;
+  private final List<String> channels;
+  private final Consumer<ElectionInput> participant;
+  private final ClosableGate gate = new ClosableGate();
+
+  ElectionSubscription(
+      NodeAddress node,
+      LinkSocket socket,
+      LinkAccess access,
+      List<String> channels,
+      Consumer<ElectionInput> participant) {
+    this.node = node;
+    this.socket = socket;
+    this.access = access;
+    this.channels = channels;
+    this.participant = participant;
+  }
+
+  @Override
+  public void run() {
+    try {
+      long pause = 0;
+      while (gate.pause(pause)) {
+        pause = listen();
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Returns the pause before the next attempt. */
+  private long listen() {
+    boolean subscribed = false;
+    try {
+      Connection connection = socket.connect();
+      connection.sendCommand(
+          access.command(Command.SUBSCRIBE, ""), channels.toArray(String[]::new));
+      connection.sendCommand(access.command(Command.PSUBSCRIBE, ""), HelloCodec.CHANNEL);
+      while (!gate.isClosed()) {
+        List<String> parts = Connections.texts(connection.getOne());
+        if (parts.size() >= 3 && parts.get(0).endsWith("message")) {
+          participant.accept(
+              new ElectionInput.Message(node, parts.get(1), parts.get(parts.size() - 1)));
+        } else if (parts.indexOf("psubscribe") == 0) {
+          subscribed = true;
+          socket.disableReadTimeout(); // The master publishes no heartbeats.
+          participant.accept(new ElectionInput.Subscribed(node, ""));
+        }
+      }
+      return 0;
+    } catch (JedisDataException e) {
+      participant.accept(new ElectionInput.Subscribed(node, String.valueOf(e.getMessage())));
+      return REJECTED_MILLIS;
+    } catch (JedisException e) {
+      log.debug("No subscription on {}: {}", node, Connections.reason(e));
+      if (subscribed && !socket.isDropped()) {
+        participant.accept(new ElectionInput.SubscriptionLost(node));
+      }
+      return subscribed ? CoreInput.LinkDown.SOON_MILLIS : RETRY_MILLIS;
+    } finally {
+      socket.drop();
+    }
+  }
+
+  void reconnect() {
+    socket.drop();
+  }
+
+  void close() {
+    gate.close();
+    socket.cut();
+  }
+}
