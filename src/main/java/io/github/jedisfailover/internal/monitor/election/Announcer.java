@@ -6,6 +6,8 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -82,10 +84,17 @@ final class Announcer {
       ElectionRecord committed, LeaderLinks links, Supplier<Readiness> coreReadiness) {
     CoreAction.PublishTopology current = topology;
     if (!settled && current != null) {
-      boolean examined = unexamined.isEmpty() && !current.process().held();
+      boolean examined =
+          unexamined.isEmpty()
+              && !current.process().held()
+              && areCaughtUp(committed, current.snapshot());
       boolean failedOver = current.snapshot().version().configEpoch() != unsettledEpoch;
       settled = examined || failedOver || context.isDue(unsettledAt + SETTLE_MILLIS);
       changed = true;
+      sentAt =
+          examined && !failedOver
+              ? Context.NEVER
+              : sentAt; // The first topology comes with the readiness.
     }
     boolean periodic = context.isDue(sentAt + Heartbeat.PERIOD_MILLIS);
     if (periodic) {
@@ -99,5 +108,16 @@ final class Announcer {
       links.publish(heartbeat, count -> participants = Math.max(1, count));
       own.accept(heartbeat);
     }
+  }
+
+  /**
+   * With {@code copies}, only a running master can prove that its replicas have caught up. The
+   * first client of a group therefore starts after that proof, even if it exits a moment later.
+   */
+  private static boolean areCaughtUp(ElectionRecord record, TopologySnapshot snapshot) {
+    boolean provable =
+        record.copies() > 0 && snapshot.master().filter(NodeView::reachable).isPresent();
+    long linked = snapshot.replicas().stream().filter(NodeView::fitForReads).count();
+    return !provable || record.group().nodes().level().size() >= linked;
   }
 }
