@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -88,17 +87,17 @@ final class Invariants {
     }
   }
 
-  void epochsGrow(CoreView before, CoreView after) {
-    check(after.currentEpoch() >= before.currentEpoch(), "current epoch fell");
-    for (CoreView.Master m : before.masters()) {
+  void epochsGrow(Epochs before, Epochs after) {
+    check(after.current() >= before.current(), "current epoch fell");
+    for (Map.Entry<String, Long> group : before.configured().entrySet()) {
       // an operator may have removed it
-      long now = after.master(m.name()).map(CoreView.Master::configEpoch).orElse(Long.MAX_VALUE);
-      check(now >= m.configEpoch(), "configuration epoch fell");
+      long now = after.configured().getOrDefault(group.getKey(), Long.MAX_VALUE);
+      check(now >= group.getValue(), "configuration epoch fell");
     }
   }
 
   /** Actions that are forbidden while a monitor is in TILT. */
-  void calm(CoreView view, CoreAction action) {
-    check(!(view.tilt() && action instanceof CoreAction.MakeMaster), "promotion in TILT");
+  void calm(boolean tilt, CoreAction action) {
+    check(!(tilt && action instanceof CoreAction.MakeMaster), "promotion in TILT");
   }
 }

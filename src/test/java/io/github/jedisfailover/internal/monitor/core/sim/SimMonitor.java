@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
@@ -61,7 +60,7 @@ final class SimMonitor {
   final Map<Target, Integer> failures = new HashMap<>();
 
   final List<CoreInput> waiting = new ArrayList<>();
-  CoreView lastView;
+  Epochs lastEpochs;
   long epochOfTry;
   long lastNewEpoch;
 

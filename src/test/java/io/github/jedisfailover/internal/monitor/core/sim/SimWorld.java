@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
@@ -161,7 +160,7 @@ final class SimWorld extends SimNet {
     m.links.clear();
     m.failures.clear();
     m.waiting.clear();
-    m.lastView = null;
+    m.lastEpochs = null;
     m.stalledUntil = 0;
     boolean remembers = m.disk != null && !forget;
     if (!remembers) {
@@ -263,7 +262,7 @@ final class SimWorld extends SimNet {
     steps++;
     List<CoreAction> actions = m.core.step(input, now + m.skew);
     if (actions.isEmpty()) {
-      return; // nobody can see a difference; a view after each tick would be most of the work
+      return; // nobody can see a difference
     }
     if (!histories) {
       look(m, actions);
@@ -288,12 +287,12 @@ final class SimWorld extends SimNet {
   }
 
   private void look(SimMonitor m, List<CoreAction> actions) {
-    CoreView view = m.core.view(now + m.skew);
-    if (m.lastView != null) {
-      invariants.epochsGrow(m.lastView, view);
+    Epochs epochs = Epochs.of(m.core);
+    if (m.lastEpochs != null) {
+      invariants.epochsGrow(m.lastEpochs, epochs);
     }
-    m.lastView = view;
-    actions.forEach(action -> invariants.calm(view, action));
+    m.lastEpochs = epochs;
+    actions.forEach(action -> invariants.calm(epochs.tilt(), action));
   }
 
   /** For people who read how a run has failed. */
