@@ -1,10 +1,18 @@
 <project name="lint" default="lint">
-  <!-- No warning of javac in the Java files that older-files.txt does not name. -->
-  <target name="lint" depends="older,newer,nullness" if="found">
+  <target name="lint" depends="older">
     <delete dir="${scratch}"/>
-    <mkdir dir="${scratch}"/>
+    <mkdir dir="${scratch}/warnings"/>
+    <mkdir dir="${scratch}/nullness"/>
+    <parallel>
+      <antcall target="warnings" inheritRefs="true"/>
+      <antcall target="nullness" inheritRefs="true"/>
+    </parallel>
+  </target>
+
+  <!-- No warning of javac in the Java files that older-files.txt does not name. -->
+  <target name="warnings" depends="newer" if="found">
     <!-- Once more, against the classes that are there: javac has no switch for single files. -->
-    <javac srcdir="${basedir}" sourcepath="" destdir="${scratch}" classpathref="maven.test.classpath" release="${release}"
+    <javac srcdir="${basedir}" sourcepath="" destdir="${scratch}/warnings" classpathref="maven.test.classpath" release="${release}"
            encoding="UTF-8" debug="false" includeantruntime="false">
       <patternset refid="newer"/>
       <compilerarg line="-Xlint:all,-processing,-serial,-options -Werror -implicit:none -proc:none"/>
@@ -13,15 +21,13 @@
 
   <!-- Each such file of the main code is @NullMarked, and NullAway finds no error in it. -->
   <target name="nullness">
-    <delete dir="${scratch}"/>
-    <mkdir dir="${scratch}"/>
     <pathconvert property="checkers" refid="maven.plugin.classpath"/>
     <property name="export" value="-J--add-exports=jdk.compiler/com.sun.tools.javac"/>
     <property name="open" value="-J--add-opens=jdk.compiler/com.sun.tools.javac"/>
-    <javac srcdir="${basedir}" sourcepath="" destdir="${scratch}" classpathref="maven.compile.classpath" release="${release}"
+    <javac srcdir="${basedir}" sourcepath="" destdir="${scratch}/nullness" classpathref="maven.compile.classpath" release="${release}"
            includes="src/main/java/**/*.java" excludes="**/package-info.java" excludesfile="src/lint/older-files.txt"
            encoding="UTF-8" debug="false" includeantruntime="false" fork="true">
-      <compilerarg line="-J-XX:TieredStopAtLevel=1 -implicit:none -proc:none -nowarn -Xmaxerrs 1000"/>
+      <compilerarg line="-J-XX:TieredStopAtLevel=1 -J-XX:+UseSerialGC -implicit:none -proc:none -nowarn -Xmaxerrs 1000"/>
       <compilerarg line="${export}.api=ALL-UNNAMED ${export}.file=ALL-UNNAMED ${export}.main=ALL-UNNAMED ${export}.model=ALL-UNNAMED"/>
       <compilerarg line="${export}.parser=ALL-UNNAMED ${export}.processing=ALL-UNNAMED ${export}.tree=ALL-UNNAMED"/>
       <compilerarg line="${export}.util=ALL-UNNAMED ${open}.code=ALL-UNNAMED ${open}.comp=ALL-UNNAMED"/>
