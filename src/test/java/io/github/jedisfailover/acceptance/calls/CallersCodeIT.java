@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.event.FailoverEvent.SettingChanged;
 import io.github.jedisfailover.event.FailoverListener;
@@ -15,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
@@ -23,7 +25,9 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Code of the application that runs inside of a call, and fails. All nodes are well. */
 class CallersCodeIT {
-  private final FaultStage stage = new FaultStage();
+  @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
+
+  private final FaultStage stage = new FaultStage(SERVERS);
 
   @AfterEach
   void close() {

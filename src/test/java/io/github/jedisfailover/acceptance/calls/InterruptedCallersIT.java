@@ -5,14 +5,18 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /** A request was cancelled, and its thread goes on with the flag set. */
 class InterruptedCallersIT {
-  private final FaultStage stage = new FaultStage();
+  @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
+
+  private final FaultStage stage = new FaultStage(SERVERS);
 
   @AfterEach
   void close() {

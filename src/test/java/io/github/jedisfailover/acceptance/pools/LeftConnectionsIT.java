@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -16,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.connection.RedisConnection;
@@ -32,7 +34,9 @@ import redis.clients.jedis.UnifiedJedis;
 class LeftConnectionsIT {
   private static final int ROUNDS = 10;
 
-  private final FaultStage stage = new FaultStage();
+  @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
+
+  private final FaultStage stage = new FaultStage(SERVERS);
 
   @AfterEach
   void close() {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * The finding for a monitor without a password. {@code --address-map} gives the monitor a network
@@ -25,8 +27,10 @@ class MonitorPasswordIT {
   private static final Map<String, String> PASSWORD =
       Map.of(ConnectionOptions.SENTINEL_PASSWORD, "s3cret");
 
+  @RegisterExtension static final SharedGroup NODES = new SharedGroup(1);
+
   private final RedisServers servers = RedisServers.open();
-  private final RedisGroup group = servers.group(1);
+  private final RedisGroup group = NODES.group();
   private final NodeAddress monitor =
       new NodeAddress(RedisServers.LOOPBACK, servers.ports().any(RedisServers.LOOPBACK));
   private LocalMonitors monitors;
