@@ -45,6 +45,17 @@ class EvidenceIT {
     servers = RedisServers.open();
     group = servers.group(2);
     voters = VoterJvms.start(servers, group, true, List.of(), DOWN_AFTER);
+    await("the voters have heard from the replicas, whose word is the evidence")
+        .atMost(LIMIT)
+        .until(() -> voters.all().stream().allMatch(v -> replicasInSync(v.address()) == 2));
+  }
+
+  private static long replicasInSync(NodeAddress voter) {
+    try (Jedis jedis = new Jedis(voter.host(), voter.port())) {
+      return jedis.sentinelReplicas("mymaster").stream()
+          .filter(replica -> "ok".equals(replica.get("master-link-status")))
+          .count();
+    }
   }
 
   @AfterEach
