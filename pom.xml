@@ -58,6 +58,7 @@
     <unit.jvm>${test.jvm}</unit.jvm>
     <!-- Integration test classes that run at the same time, for two processors. One only waits for the simulations. -->
     <it.forks>5</it.forks>
+    <child.jvm>${project.build.directory}/child-jvm</child.jvm>
     <it.apart>alone</it.apart>
     <it.named>false</it.named>
     <lint.skip>false</lint.skip>
@@ -556,6 +557,8 @@
           </excludes>
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
+          <!-- CallQueueRaceTest takes longest. In this order, it does not run alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <simulation.seeds>${simulation.seeds}</simulation.seeds>
             <simulation.first>${simulation.first}</simulation.first>
@@ -579,6 +582,7 @@
             <build.settings>file=${session.request.userSettingsFile}</build.settings>
             <build.started>${maven.build.timestamp}</build.started>
             <build.version>${project.version}</build.version>
+            <build.childJvm>${child.jvm}</build.childJvm>
             <simulation.seeds>${simulation.seeds}</simulation.seeds>
             <simulation.first>${simulation.first}</simulation.first>
           </systemPropertyVariables>
@@ -770,6 +774,36 @@
                   <arg value="io.github.jedisfailover.internal.program.sentinel.Rehearsal"/>
                   <arg value="${rehearsal}"/>
                 </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The tests start about 100 JVMs. See ChildJvm, which also works without the archive. -->
+            <id>class-archive-of-child-jvms</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target unless="${skipTests}">
+                <delete dir="${child.jvm}"/>
+                <mkdir dir="${child.jvm}"/>
+                <mkdir dir="${project.build.testOutputDirectory}"/>
+                <zip destfile="${child.jvm}/tests.jar" basedir="${project.build.testOutputDirectory}" compress="false"/>
+                <zip destfile="${child.jvm}/main.jar" basedir="${project.build.outputDirectory}" compress="false"/>
+                <pathconvert property="jars">
+                  <filelist dir="${child.jvm}" files="tests.jar,main.jar"/>
+                  <restrict>
+                    <path refid="maven.test.classpath"/>
+                    <name xmlns="antlib:org.apache.tools.ant.types.resources.selectors" name="*.jar"/>
+                  </restrict>
+                </pathconvert>
+                <echo file="${child.jvm}/class-path.txt" encoding="UTF-8" message="${jars}"/>
+                <java classname="io.github.jedisfailover.testsupport.ChildJvmRehearsal" classpath="${jars}" fork="true"
+                      timeout="120000" output="${child.jvm}/output.txt">
+                  <jvmarg value="-XX:ArchiveClassesAtExit=${child.jvm}/classes.jsa"/>
+                  <jvmarg line="${test.jvm}"/>
+                </java>
               </target>
             </configuration>
           </execution>

@@ -6,18 +6,17 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.docs.PageCommands.Block;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -172,20 +171,9 @@ class ExamplesIT {
     if (block.name().equals("yaml")) {
       Files.writeString(home.resolve("application.yml"), block.text());
     }
-    String classPath =
-        Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(entry -> Path.of(entry).toAbsolutePath().toString())
-            .collect(Collectors.joining(File.pathSeparator));
-    return run(
-        host,
-        host.address(),
-        Path.of(System.getProperty("java.home"), "bin", "java")
-            + " -Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Dha.log=INFO -cp "
-            + classPath
-            + File.pathSeparator
-            + classes()
-            + " "
-            + main);
+    String classPath = ChildJvm.classPath() + File.pathSeparator + classes();
+    List<String> java = ChildJvm.commandWith(classPath, "-Xmx128m", "-Dha.log=INFO");
+    return run(host, host.address(), String.join(" ", java) + " " + main);
   }
 
   private TinyProgram run(TinyHost host, String name, String command) throws IOException {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
 import io.github.jedisfailover.docs.PageCommands.Block;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.File;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -44,16 +45,10 @@ class ProgramsIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("programs")
   void aProgramGoesOnAfterAKill(Block block) throws Exception {
-    Process program =
-        new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-XX:TieredStopAtLevel=1",
-                "-XX:+UseSerialGC",
-                "-cp",
-                System.getProperty("java.class.path") + File.pathSeparator + directory,
-                compiled(block))
-            .redirectErrorStream(true)
-            .start();
+    List<String> command =
+        ChildJvm.commandWith(ChildJvm.classPath() + File.pathSeparator + directory);
+    command.add(compiled(block));
+    Process program = new ProcessBuilder(command).redirectErrorStream(true).start();
     String said = new String(program.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(program.waitFor()).as(said).isZero();
     assertThat(said.lines()).contains("still here");

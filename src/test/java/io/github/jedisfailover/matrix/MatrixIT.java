@@ -3,6 +3,7 @@ package io.github.jedisfailover.matrix;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,7 +78,7 @@ class MatrixIT {
 
   @TestFactory
   Stream<DynamicTest> passesOn() {
-    String classPath = System.getProperty("java.class.path");
+    String classPath = ChildJvm.classPath();
     return Server.all(scratch).stream()
         .map(server -> checked(new Row(server, classPath), WHOLE ? ALL : CORE));
   }

@@ -1,10 +1,10 @@
 package io.github.jedisfailover.matrix;
 
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -29,11 +29,10 @@ record Row(Server server, String classPath) {
     Path log = REPORTS.resolve(name + ".txt");
     Path facts = REPORTS.resolve(name + ".properties");
     Files.deleteIfExists(facts);
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx1g", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
-    command.add("-Dredis.server=" + server.program().orElseThrow());
-    command.addAll(List.of("-cp", classPath, RowMain.class.getName(), facts.toString()));
+    List<String> command =
+        ChildJvm.commandWith(
+            classPath, "-Xmx1g", "-Dredis.server=" + server.program().orElseThrow());
+    command.addAll(List.of(RowMain.class.getName(), facts.toString()));
     command.addAll(tests);
     Process jvm =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

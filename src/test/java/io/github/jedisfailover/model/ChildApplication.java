@@ -1,12 +1,12 @@
 package io.github.jedisfailover.model;
 
+import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -27,10 +27,7 @@ final class ChildApplication implements Application {
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
 
   ChildApplication(Scenario scenario, Endpoints endpoints) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx512m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    List<String> command = ChildJvm.command("-Xmx512m");
     command.addAll(List.of(ChildApplication.class.getName(), Long.toString(scenario.seed())));
     command.addAll(endpoints.toArguments());
     try {

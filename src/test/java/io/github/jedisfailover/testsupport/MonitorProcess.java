@@ -54,7 +54,7 @@ public final class MonitorProcess implements AutoCloseable {
       List<String> wrapper) {}
 
   public static MonitorProcess start(Spec spec) {
-    return start(spec, System.getProperty("java.class.path"), 0);
+    return start(spec, ChildJvm.classPath(), 0);
   }
 
   /**
@@ -66,9 +66,7 @@ public final class MonitorProcess implements AutoCloseable {
     if (spec.groupId() != 0) {
       command.addAll(List.of("setpriv", "--regid", "" + spec.groupId(), "--clear-groups"));
     }
-    String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    command.addAll(List.of(java, "-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", classPath));
+    command.addAll(ChildJvm.commandWith(classPath, "-Xmx128m"));
     command.add(MonitorMain.class.getName());
     command.addAll(
         List.of(

@@ -8,9 +8,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,10 +45,7 @@ public final class ObserverProcess implements AutoCloseable {
    */
   public static ObserverProcess start(
       List<NodeAddress> voters, NodeAddress[] nodes, String name, int observers) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx384m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    List<String> command = ChildJvm.command("-Xmx384m");
     command.add(ObserversMain.class.getName());
     command.addAll(List.of(list(voters), list(List.of(nodes)), name, "" + observers));
     try {

@@ -8,10 +8,10 @@ import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.internal.testkit.Signals;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,18 +55,10 @@ class PausedClientIT {
   }
 
   private static Process start(RedisNode master, SharedConnections shared) throws IOException {
-    return new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-Xmx128m",
-            "-XX:+UseSerialGC",
-            "-XX:TieredStopAtLevel=1",
-            "-cp",
-            System.getProperty("java.class.path"),
-            Application.class.getName(),
-            master.address().toString(),
-            shared.name())
-        .redirectError(ProcessBuilder.Redirect.DISCARD)
-        .start();
+    List<String> command = ChildJvm.command("-Xmx128m");
+    command.addAll(
+        List.of(Application.class.getName(), master.address().toString(), shared.name()));
+    return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
   /** Writes until its input ends, and prints each failure. */

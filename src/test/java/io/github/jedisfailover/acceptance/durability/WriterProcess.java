@@ -4,12 +4,12 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -51,9 +51,7 @@ final class WriterProcess implements AutoCloseable {
   static WriterProcess start(int groupId, List<NodeAddress> voters, NodeAddress... nodes) {
     List<String> command = new ArrayList<>();
     command.addAll(List.of("setpriv", "--regid", "" + groupId, "--clear-groups"));
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xmx128m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    command.addAll(ChildJvm.command("-Xmx128m"));
     command.addAll(List.of(WriterProcess.class.getName(), list(voters), list(List.of(nodes))));
     try {
       return new WriterProcess(

@@ -3,10 +3,10 @@ package io.github.jedisfailover.acceptance.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.samples.demo.FailoverDemo;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -31,14 +31,8 @@ class DemoIT {
 
   private String run(String... options) throws Exception {
     File output = scratch.resolve("output").toFile();
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx512m",
-                "-cp",
-                System.getProperty("java.class.path"),
-                FailoverDemo.class.getName()));
+    List<String> command = ChildJvm.command("-Xmx512m");
+    command.add(FailoverDemo.class.getName());
     command.addAll(List.of(options));
     Process demo =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output).start();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.samples.guestbook.GuestbookServer;
+import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,17 +104,8 @@ class GuestbookIT {
 
   /** A longer silence than usual, for the photographs. */
   private static Process start(File output, String... options) throws IOException {
-    ProcessBuilder guestbook =
-        new ProcessBuilder(
-            Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-            "-XX:TieredStopAtLevel=1",
-            "-XX:+UseSerialGC",
-            "-Xmx256m",
-            "-cp",
-            System.getProperty("java.class.path"),
-            GuestbookServer.class.getName(),
-            "--down-after-ms",
-            "3000");
+    ProcessBuilder guestbook = new ProcessBuilder(ChildJvm.command("-Xmx256m"));
+    guestbook.command().addAll(List.of(GuestbookServer.class.getName(), "--down-after-ms", "3000"));
     guestbook.command().addAll(List.of(options));
     return guestbook.redirectErrorStream(true).redirectOutput(output).start();
   }
