@@ -56,9 +56,10 @@
     <!-- A test JVM runs most code only a few times: the optimizing compiler would cost more than it saves. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
     <unit.jvm>${test.jvm}</unit.jvm>
-    <!-- Integration test classes that run at the same time, for two processors. One only waits for the simulations. -->
-    <it.forks>5</it.forks>
+    <!-- Integration test classes that run at the same time, for two processors. -->
+    <it.forks>4</it.forks>
     <child.jvm>${project.build.directory}/child-jvm</child.jvm>
+    <simulations>${project.build.directory}/simulations</simulations>
     <it.apart>alone</it.apart>
     <it.named>false</it.named>
     <lint.skip>false</lint.skip>
@@ -551,7 +552,7 @@
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
           <excludes>
-            <!-- SimulationsIT runs them while the integration tests wait. -Dtest overrides this. -->
+            <!-- SimulationsProcess runs them while the integration tests wait. -Dtest overrides this. -->
             <exclude>**/*SimulationTest.java</exclude>
             <exclude>**/*$*</exclude>
           </excludes>
@@ -596,7 +597,7 @@
             </goals>
             <configuration>
               <argLine>@{jacoco.agent} -Xmx1g ${test.jvm}</argLine>
-              <!-- The simulations and the long classes start first, and the short ones in "acceptance" fill the end. -->
+              <!-- The long classes start first, and the short ones in "acceptance" fill the end. -->
               <runOrder>reversealphabetical</runOrder>
               <excludedGroups>${it.apart}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
@@ -611,6 +612,11 @@
             <configuration>
               <skip>${it.named}</skip>
               <groups>alone</groups>
+              <!-- SimulationsIT comes last. -->
+              <runOrder>alphabetical</runOrder>
+              <systemPropertyVariables>
+                <build.simulations>${simulations}</build.simulations>
+              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
@@ -774,6 +780,31 @@
                   <arg value="io.github.jedisfailover.internal.program.sentinel.Rehearsal"/>
                   <arg value="${rehearsal}"/>
                 </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- They use the processor time that the integration tests leave. SimulationsIT checks the result. -->
+            <id>start-simulations</id>
+            <phase>pre-integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${it.named}</skip>
+              <target unless="${skipTests}">
+                <delete dir="${simulations}"/>
+                <mkdir dir="${simulations}"/>
+                <java classname="io.github.jedisfailover.simulation.SimulationsProcess" classpathref="maven.test.classpath"
+                      jvm="${java.home}/bin/java" dir="${project.basedir}" fork="true" spawn="true">
+                  <sysproperty key="simulation.seeds" value="${simulation.seeds}"/>
+                  <sysproperty key="simulation.first" value="${simulation.first}"/>
+                  <syspropertyset>
+                    <propertyref name="simulation.scene"/>
+                    <propertyref name="jacoco.agent"/>
+                  </syspropertyset>
+                  <arg value="${simulations}"/>
+                </java>
               </target>
             </configuration>
           </execution>

@@ -11,7 +11,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** The JVM of {@link SimulationsIT}. The arguments name the test classes. */
+/** The JVM of {@link SimulationsProcess}. The arguments name the test classes. */
 public final class SimulationsMain {
   private static final int STACK_LINES = 30;
 
