@@ -96,7 +96,8 @@ public final class ElectionSource implements SwitchoverSource {
     if (now.managed()) {
       return lease.managersPromise();
     } else if (now.copies() < copies) {
-      return new WritePromise(copies, "no leader has applied 'copies' yet");
+      return new WritePromise(
+          copies, "no leader has applied 'copies' and checked the replicas yet");
     }
     return now.copies() == 0 ? WritePromise.NONE : new WritePromise(now.copies(), "");
   }

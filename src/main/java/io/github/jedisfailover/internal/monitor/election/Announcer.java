@@ -99,7 +99,10 @@ final class Announcer {
     boolean periodic = context.isDue(sentAt + Heartbeat.PERIOD_MILLIS);
     if (periodic) {
       sentAt = context.now;
-      readiness = settled ? links.withAbsentMembers(coreReadiness.get(), committed) : readiness;
+      readiness =
+          settled || links.hasRejection()
+              ? links.withAbsentMembers(coreReadiness.get(), committed)
+              : readiness;
     }
     if (periodic || settled && changed) {
       changed = false;

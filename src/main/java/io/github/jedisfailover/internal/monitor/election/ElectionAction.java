@@ -39,7 +39,8 @@ public sealed interface ElectionAction {
    *
    * @param leads whether this participant is the leader
    * @param summary how the master is found, in words
-   * @param copies what the leader applies; -1 if that is not known
+   * @param copies what the leader applies; -1 if that is not known, or until a replica is known to
+   *     have caught up
    * @param managed whether Sentinels or voters manage the group
    * @param managers those that have sent a hello message
    * @param refusal why node election cannot work with these settings; empty if it may

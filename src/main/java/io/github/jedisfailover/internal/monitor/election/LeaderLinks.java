@@ -205,6 +205,11 @@ final class LeaderLinks implements Seizure.Owner {
                             receivers.accept(replies.get(0) instanceof Long count ? count : 0)));
   }
 
+  /** Whether a node that the leader holds rejects the register. */
+  boolean hasRejection() {
+    return links.values().stream().anyMatch(link -> link.isJoined() && !link.problem.isEmpty());
+  }
+
   /** Adds a remark if members take no part in commits. */
   Readiness withAbsentMembers(Readiness core, ElectionRecord record) {
     List<NodeReport> able = new ArrayList<>(responsive());

@@ -290,7 +290,9 @@ public final class Participant {
                     ? ""
                     : " (term " + known.term() + ", nodes " + known.members().all() + ")"),
             readiness,
-            known == null ? -1 : known.copies(),
+            known == null || known.copies() > 0 && known.group().nodes().level().isEmpty()
+                ? -1
+                : known.copies(),
             managed,
             follower.managers.senders(context.now),
             refusal);

@@ -211,10 +211,10 @@ final class Seizure {
                 term,
                 record)
             .text();
-    if (value.length() > Register.MAX_LENGTH) {
+    if (value.length() > report().maxLength()) {
       callback.accept(
-          "ERR the election state has %d characters, and the limit is %d. Use fewer replicas"
-              .formatted(value.length(), Register.MAX_LENGTH));
+          "ERR the value has more than %d characters, the limit for this version of Redis. Upgrade to Redis 7 or later, or use fewer replicas"
+              .formatted(report().maxLength()));
     } else {
       channel.send(
           List.of(List.of("CONFIG", "SET", Register.SETTING, value)),

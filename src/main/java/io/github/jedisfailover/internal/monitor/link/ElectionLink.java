@@ -143,7 +143,7 @@ final class ElectionLink {
             .carryOut(connection, action);
       }
     } catch (JedisDataException e) {
-      log.debug("[{}] {} rejects {}: {}", owner, socket, action, e.getMessage());
+      log.debug("[{}] {} rejects {}: {}", owner, socket, action, Connections.reason(e));
     }
   }
 

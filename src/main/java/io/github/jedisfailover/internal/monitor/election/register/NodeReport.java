@@ -32,6 +32,13 @@ public record NodeReport(NodeAddress address, InfoReport info, Register register
     return new NodeReport(address, info, Register.parse(setting));
   }
 
+  /** The longest value that may be written to the setting of this node. */
+  public int maxLength() {
+    return info.raw().contains("redis_version:6.")
+        ? Register.MAX_LENGTH_BEFORE_7
+        : Register.MAX_LENGTH;
+  }
+
   public String runId() {
     return info.runId();
   }

@@ -32,10 +32,12 @@ public record Register(
   public static final String SETTING = "ignore-warnings";
 
   /**
-   * {@code CONFIG REWRITE} of older servers reads a file in pieces of 1,024 bytes. It discards a
-   * line of two pieces, but keeps the middle of a longer one, and the server then does not start.
+   * {@code CONFIG REWRITE} of Redis 6 cuts a line of more than 1,024 bytes into pieces, and the
+   * server then no longer starts with that file.
    */
-  public static final int MAX_LENGTH = 2_000;
+  public static final int MAX_LENGTH_BEFORE_7 = 1_000;
+
+  public static final int MAX_LENGTH = 32_000;
 
   private static final String PREFIX = "jedis-failover:";
   private static final String FORMAT = PREFIX + "1:";
