@@ -26,10 +26,6 @@ public final class SimulationsProcess {
   private static final Path SOURCES = Path.of("src", "test", "java");
   private static final Path NICE = Path.of("/usr/bin/nice");
 
-  /** Another seed often takes a branch that is new, for which the JIT would compile once more. */
-  private static final List<String> COMPILE_ALL_BRANCHES =
-      List.of("-XX:PerMethodTrapLimit=0", "-XX:PerBytecodeTrapLimit=0");
-
   private final Path lock;
   private final Path output;
   private final Path status;
@@ -103,7 +99,6 @@ public final class SimulationsProcess {
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
         List.of("-Xmx1g", "-Xmn256m", "-XX:+UseSerialGC", "-ea", "-Dfile.encoding=UTF-8"));
-    command.addAll(COMPILE_ALL_BRANCHES);
     Stream.concat(
             Stream.of(System.getProperty("jacoco.agent", "").replace("\"", "")),
             ManagementFactory.getRuntimeMXBean().getInputArguments().stream())
