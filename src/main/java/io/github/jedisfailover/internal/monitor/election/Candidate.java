@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Candidate implements Seizure.Owner {
-  private static final long TIMEOUT_MILLIS = 3_000;
+  /** The time for seizing the nodes, and again for the promise. */
+  private static final long PHASE_MILLIS = 1_500;
+
+  private static final int MAX_DOUBLINGS = 2;
 
   /** A term that an operator forces must exceed those that the unreachable nodes have used. */
   private static final long FORCED_TERM_GAP = 1_000;
@@ -41,6 +44,7 @@ final class Candidate implements Seizure.Owner {
   private final Mandate mandate;
   private final Map<NodeAddress, Seizure> seizures = new TreeMap<>();
   private final Set<Seizure> promised = new HashSet<>();
+  private final long phaseMillis;
   private final long deadline;
   private @Nullable ElectionRecord first;
   private long inheritedLeaseMillis;
@@ -63,10 +67,15 @@ final class Candidate implements Seizure.Owner {
       @Nullable Hello lastHello,
       @Nullable Order order) {}
 
-  Candidate(Context context, Mandate mandate) {
+  /**
+   * @param failures of the attempts before. Each doubles the time for this one, because new
+   *     connections can be slow, for example with TLS on a throttled processor
+   */
+  Candidate(Context context, Mandate mandate, int failures) {
     this.context = context;
     this.mandate = mandate;
-    deadline = context.now + TIMEOUT_MILLIS;
+    phaseMillis = PHASE_MILLIS << Math.min(failures, MAX_DOUBLINGS);
+    deadline = context.now + 2 * phaseMillis;
     for (NodeReport node : mandate.surveyed().own()) {
       seizures.put(node.address(), new Seizure(context, node.address(), this));
     }
@@ -101,7 +110,7 @@ final class Candidate implements Seizure.Owner {
   Optional<Leader> advance(Consumer<Heartbeat> own) {
     boolean late = context.isDue(deadline);
     boolean seizing = seizures.values().stream().anyMatch(s -> s.channel.isOpen() && !s.isSeized());
-    if (first == null && (!seizing || context.isDue(deadline - TIMEOUT_MILLIS / 2))) {
+    if (first == null && (!seizing || context.isDue(deadline - phaseMillis))) {
       promise();
     }
     ElectionRecord record = first;

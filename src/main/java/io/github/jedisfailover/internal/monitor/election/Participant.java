@@ -231,7 +231,8 @@ public final class Participant {
           new Candidate(
               context,
               new Candidate.Mandate(
-                  survey.registers(), follower.known(), follower.managers.latest(), order));
+                  survey.registers(), follower.known(), follower.managers.latest(), order),
+              attempts);
       stand();
     } else {
       refusal = rejection;

@@ -68,7 +68,8 @@ final class ElectionLink {
         });
   }
 
-  void run() {
+  /** Returns when the connection has ended. */
+  ElectionInput.LinkLost run() {
     Connection connection = null;
     CoreInput.LinkDown.Sign sign = CoreInput.LinkDown.Sign.NONE;
     String reason = "the connection was closed";
@@ -83,14 +84,14 @@ final class ElectionLink {
     } catch (JedisException e) {
       reason = Connections.reason(e);
       sign = connection == null ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
-    } catch (RuntimeException e) {
-      reason = e.toString(); // It comes from the application's credentials provider or mapper.
+    } catch (RuntimeException | Error e) {
+      reason = e.toString(); // It may come from the application's credentials provider or mapper.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       socket.cut();
-      participant.accept(new ElectionInput.LinkLost(link, reason, sign));
     }
+    return new ElectionInput.LinkLost(link, reason, sign);
   }
 
   private Optional<ElectionAction> take() throws InterruptedException {

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 
@@ -17,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class ElectionLinks implements AutoCloseable {
   private static final LinkTiming TIMING = LinkTiming.forNode(2_000);
+  private static final long SPARE_MILLIS = 1_500;
 
   private final DaemonThreads threads;
   private final LinkAccess access;
@@ -24,6 +29,11 @@ public final class ElectionLinks implements AutoCloseable {
   private final Consumer<ElectionInput> participant;
   private final Map<Long, ElectionLink> links = new ConcurrentHashMap<>();
   private final Map<NodeAddress, ElectionSubscription> subscriptions = new ConcurrentHashMap<>();
+  private final BlockingQueue<ElectionLink> waiting = new LinkedBlockingQueue<>();
+
+  /** One permit for each thread that runs or is starting, and that no link needs. */
+  private final Semaphore spareThreads = new Semaphore(0);
+
   private volatile boolean closed;
 
   /**
@@ -47,13 +57,16 @@ public final class ElectionLinks implements AutoCloseable {
           new ElectionLink(
               threads.owner(), connect.link(), socket(connect.node()), access, participant);
       links.put(connect.link(), link);
-      threads.soon(() -> threads.start("link-" + connect.node() + "-cmd", link::run));
+      waiting.add(link);
+      if (!spareThreads.tryAcquire()) {
+        threads.startSoon("link-cmd", this::runLinks);
+      }
     } else if (action instanceof ElectionAction.Send send) {
       Optional.ofNullable(links.get(send.link())).ifPresent(link -> link.offer(action));
     } else if (action instanceof ElectionAction.Execute execute) {
       Optional.ofNullable(links.get(execute.link())).ifPresent(link -> link.offer(action));
     } else if (action instanceof ElectionAction.Close close) {
-      Optional.ofNullable(links.remove(close.link())).ifPresent(ElectionLink::close);
+      Optional.ofNullable(links.remove(close.link())).ifPresent(this::close);
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
       subscribe(subscribe.nodes());
     } else if (action instanceof ElectionAction.Resubscribe again) {
@@ -62,6 +75,34 @@ public final class ElectionLinks implements AutoCloseable {
     }
     if (closed) {
       close(); // The action has lost a race with closing.
+    }
+  }
+
+  /**
+   * Runs one link after the other. Starting a thread can take long on a busy machine, so the
+   * attempts to reach a node that is down must not need one each.
+   */
+  private void runLinks() {
+    try {
+      while (!closed) {
+        ElectionLink link = waiting.poll(SPARE_MILLIS, TimeUnit.MILLISECONDS);
+        if (link != null) {
+          ElectionInput.LinkLost loss = link.run();
+          spareThreads.release();
+          participant.accept(loss);
+        } else if (spareThreads.tryAcquire()) {
+          return;
+        }
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  private void close(ElectionLink link) {
+    link.close();
+    if (waiting.remove(link)) {
+      spareThreads.release();
     }
   }
 
