@@ -15,6 +15,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -183,13 +184,59 @@ class NodeElectionIT {
     RedisFailoverClient client = stage.client();
 
     assertThat(client.incr("after")).isEqualTo(1);
-    assertFailedOverKeeping(client);
-  }
 
-  private void assertFailedOverKeeping(RedisFailoverClient client) {
     assertThat(client.get("before")).isEqualTo("kept");
     group.awaitInSync(group.awaitMasterOtherThan(master));
     stage.awaitHealthy(client);
+  }
+
+  @Test
+  void aSwitchoverIsSavedEvenIfItsClientExitsAtOnce() {
+    RedisNode target = group.replicas().get(0);
+    target.command("CONFIG", "REWRITE");
+    try (RedisFailoverClient client = stage.client()) {
+      stage.awaitHealthy(client);
+      client.switchover(target.address());
+    }
+    assertThat(target.configuration()).doesNotContain("replicaof");
+  }
+
+  @Test
+  void replicasThatAreNotConfiguredDoNotCountForTheMajority() {
+    List<RedisNode> readers = Stream.generate(() -> stage.servers().start()).limit(3).toList();
+    readers.forEach(reader -> reader.replicaOf(master));
+    eventually().until(() -> readers.stream().allMatch(r -> r.isInSyncWith(master.address())));
+    RedisFailoverClient client = stage.client(Map.of("durability", "fenced"));
+    eventually().until(() -> client.topology().current().replicas().size() == 5);
+    write(client);
+
+    readers.forEach(RedisNode::kill);
+    master.kill();
+
+    assertFailedOver(client);
+  }
+
+  @Test
+  void aGroupRestartsFromFilesThatNameAReplacedNode() {
+    RedisNode removed = group.replicas().get(0);
+    RedisNode kept = group.replicas().get(1);
+    try (RedisFailoverClient first = stage.client()) {
+      stage.awaitHealthy(first);
+      group.nodes().forEach(node -> node.command("CONFIG", "REWRITE"));
+    }
+    removed.kill();
+    RedisNode added = stage.servers().start();
+    added.replicaOf(master);
+    kept.restart();
+    master.restart();
+
+    RedisFailoverClient client =
+        stage.client(Map.of("nodes", List.of(master.address(), kept.address(), added.address())));
+
+    assertThat(client.incr("after")).isEqualTo(1);
+    assertThat(record(kept).members().all())
+        .contains(added.address())
+        .doesNotContain(removed.address());
   }
 
   @Test

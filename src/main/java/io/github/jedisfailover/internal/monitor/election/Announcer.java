@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Announcer {
   private static final long SETTLE_MILLIS = 1_000;
+  private static final long ORDER_MILLIS = 3_000;
 
   private final Context context;
 
@@ -48,6 +50,11 @@ final class Announcer {
     return settled;
   }
 
+  /** An operator's command waits longer than the clients, because the core would reject it. */
+  boolean isReadyForOrders() {
+    return settled && (unexamined.isEmpty() || context.now - unsettledAt >= ORDER_MILLIS);
+  }
+
   long participants() {
     return participants;
   }
@@ -66,9 +73,15 @@ final class Announcer {
     }
   }
 
-  void noteInput(CoreInput input) {
+  /** The master's first reply outdates the earlier ones of the replicas, which are asked again. */
+  void noteStep(CoreInput input, List<CoreAction> actions) {
     if (input instanceof CoreInput.InfoRead || input instanceof CoreInput.LinkDown) {
       unexamined.remove(((CoreInput.FromLink) input).target().address());
+    }
+    for (CoreAction action : actions) {
+      if (input instanceof CoreInput.InfoRead && action instanceof CoreAction.AskInfo ask) {
+        awaitNode(ask.target().address());
+      }
     }
   }
 

@@ -202,8 +202,9 @@ final class Candidate implements Seizure.Owner {
       promised.add(seizure);
     } else {
       String reason = "it rejects CONFIG SET " + Register.SETTING + ": " + error;
+      // Redis 6.2 rejects CONFIG SET with a plain error while it loads its data.
       refusal =
-          error.startsWith("ERR")
+          error.startsWith("ERR") && !error.contains("loading")
               ? "Node "
                   + seizure.channel.node()
                   + " cannot store the election state, because "
@@ -218,7 +219,8 @@ final class Candidate implements Seizure.Owner {
     Set<NodeAddress> seized = addresses(registers.own());
     Set<NodeAddress> members = registers.required(context.nodes.seeds());
     if (registers.newest().isEmpty()) {
-      members.addAll(seized); // Participants with different lists then share a member.
+      // Participants with different lists then share a member.
+      registers.where(node -> node.info().master()).forEach(node -> members.add(node.address()));
     }
     if (forcedMaster().isPresent()) {
       members.retainAll(seized);

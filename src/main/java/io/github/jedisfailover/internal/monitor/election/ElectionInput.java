@@ -59,4 +59,7 @@ public sealed interface ElectionInput {
 
   /** An operator's command, for which the participant takes the lead. It is answered once. */
   record Operator(long ticket, Order order) implements ElectionInput {}
+
+  /** The operator no longer waits, so a command that has not begun must never run. */
+  record Cancel(long ticket) implements ElectionInput {}
 }

@@ -37,6 +37,8 @@ final class Follower {
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
   private CoreAction.PublishTopology published;
+  private boolean surveyNeeded;
+  private long surveyedAt;
   private long heardAt = Context.NEVER;
   private long surveyAt = Context.NEVER;
 
@@ -105,11 +107,11 @@ final class Follower {
       return;
     }
     managers.succeeded(context.now);
-    survey = null;
+    survey = surveyNeeded ? survey : null;
     surveyAt = context.now + PATIENCE_MILLIS + spread();
     Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
     subscriptions.replaceSilent(heartbeat.record());
-    if (!lease.isUsed()) {
+    if (!lease.isUsed() && survey == null) {
       readers.close();
     }
   }
@@ -123,6 +125,11 @@ final class Follower {
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
   void surveyIn(long millis) {
     surveyAt = Math.min(surveyAt, context.now + millis + spread());
+  }
+
+  /** An operator's command needs a survey although a leader is at work. */
+  void needsSurvey(boolean needed) {
+    surveyNeeded = needed;
   }
 
   void surveyNow() {
@@ -147,6 +154,7 @@ final class Follower {
           .ifPresent(hello -> nodes.add(context.asConfigured(hello.master())));
       survey = new Survey(context, readers, nodes, known, !admitted);
       surveyAt = Long.MAX_VALUE;
+      surveyedAt = context.now;
     }
     Survey running = survey;
     if (running == null || !running.advance(node -> !admitted && subscriptions.isAwaited(node))) {
@@ -158,6 +166,7 @@ final class Follower {
     running
         .registers()
         .committed()
+        .filter(any -> heardAt < surveyedAt)
         .ifPresent(
             record -> {
               last = last != null && last.record().term() > record.term() ? null : last;

@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
@@ -59,6 +60,10 @@ final class Leader implements LeaderLinks.Listener {
   private final Deque<Runnable> inbox = new ArrayDeque<>();
   private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
   private final Set<Long> tickets = new TreeSet<>();
+
+  /** They wait until the master has saved its role, because the caller may exit at once. */
+  private final List<CoreAction> answers = new ArrayList<>();
+
   private final Set<NodeAddress> watched = new TreeSet<>();
 
   /** The connection that the core takes for each node's. Its commands go to no later one. */
@@ -160,6 +165,11 @@ final class Leader implements LeaderLinks.Listener {
     orders.add(order);
   }
 
+  void cancel(long ticket) {
+    tickets.remove(ticket);
+    orders.removeIf(order -> order.ticket() == ticket);
+  }
+
   @Override
   public void linkDown(NodeAddress node, ElectionInput.LinkLost loss) {
     inbox.add(
@@ -251,7 +261,7 @@ final class Leader implements LeaderLinks.Listener {
         next = next.withFlags(next.suspect(), true);
       }
     }
-    announcer.noteInput(input);
+    announcer.noteStep(input, awaitingCommit);
     if (next.equals(record)) {
       carryOutActions();
     } else {
@@ -280,6 +290,9 @@ final class Leader implements LeaderLinks.Listener {
     }
     links.finishJoins().forEach(this::linkUp);
     carryOutActions();
+    if (before != null && !before.master().equals(record.master())) {
+      links.carrier(record.master()).ifPresent(LeaderLink::rewrite);
+    }
   }
 
   /** The clients hear of a new master before the commands that follow it occupy the nodes. */
@@ -317,7 +330,7 @@ final class Leader implements LeaderLinks.Listener {
       resign("the replicas reach the master and this client does not");
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       if (tickets.remove(answer.ticket())) {
-        context.tell(answer);
+        answers.add(answer);
       }
     } else if (action instanceof CoreAction.Report
         || action instanceof CoreAction.Note
@@ -343,10 +356,17 @@ final class Leader implements LeaderLinks.Listener {
 
   /** Makes at most one change that no input has asked for. */
   private void maintain() {
+    if (links
+        .carrier(record.master())
+        .filter(link -> link.seizure().channel.outstanding() > 0)
+        .isEmpty()) {
+      answers.forEach(context::tell);
+      answers.clear();
+    }
     Members members = record.members();
     if (members.isChanging()) {
       record = record.with(Members.of(members.next())).next();
-    } else if (announcer.isSettled() && !orders.isEmpty()) {
+    } else if (announcer.isReadyForOrders() && !orders.isEmpty()) {
       ElectionInput.Operator order = orders.remove();
       step(new CoreInput.Operator(order.ticket(), order.order()));
     } else if (announcer.isSettled() && !record.suspect() && tickets.isEmpty()) {
@@ -359,7 +379,7 @@ final class Leader implements LeaderLinks.Listener {
     Members target =
         new Members(
             record.members().current(),
-            membership.target(record, responsive, context.seeds(), context.now));
+            membership.target(record, responsive, context.seeds(), links::hasExited, context.now));
     int copies =
         links
             .subscribers(record.members())
@@ -370,8 +390,9 @@ final class Leader implements LeaderLinks.Listener {
       record = record.with(target).next();
     } else if (copies > record.copies() || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
       record = record.withCopies(copies).next();
-    } else if (isMasterHealthy()
-        && membership.forgetsReplicas(record, context.seeds(), context.now)) {
+    } else if (membership.shouldForgetReplicas(record, context.seeds(), context.now)
+        && isMasterHealthy()) {
+      membership.forgotReplicas(context.now);
       announcer.unsettle(record);
       step(new CoreInput.Operator(OWN_TICKET, new Order.Reset(List.of(name))));
     }
@@ -379,14 +400,16 @@ final class Leader implements LeaderLinks.Listener {
 
   private boolean isMasterHealthy() {
     return links
-        .carrier(record.master())
-        .filter(link -> link.seizure().report().runId().equals(record.masterRunId()))
-        .isPresent();
+            .carrier(record.master())
+            .filter(link -> link.seizure().report().runId().equals(record.masterRunId()))
+            .isPresent()
+        && core.view(context.now).master(name).filter(m -> m.failoverState() == null).isPresent();
   }
 
   /** Closes the connections, and answers the commands that have not finished. */
   void close() {
     links.close();
+    answers.forEach(context::tell);
     String text = "ABORTED this client has lost the lead, because " + resignation;
     tickets.forEach(
         ticket ->

@@ -20,7 +20,7 @@ final class LeaderLink {
   private static final long RETRY_MILLIS = 100;
   private static final long CHECK_MILLIS = 1_000;
 
-  /** The commit of a promotion must not wait for the node's disk. */
+  /** The commit of a promotion must not wait for the node's disk. This applies if none follows. */
   private static final long REWRITE_DELAY_MILLIS = 50;
 
   /** A seized node joins after the next commit, which proves that no later leader exists. */
@@ -36,6 +36,9 @@ final class LeaderLink {
 
   /** Why the node takes no part in commits; empty if it does, or has not been tried yet. */
   String problem = "";
+
+  /** Whether the last attempt to connect was refused. */
+  boolean refuses;
 
   /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Object subscribers = List.of();
@@ -78,6 +81,7 @@ final class LeaderLink {
     seizure = null;
     state = State.SEIZING;
     problem = loss.reason();
+    refuses = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
     subscribers = List.of();
     stored = -1;
     written = "";
@@ -93,8 +97,7 @@ final class LeaderLink {
       return;
     }
     if (context.isDue(rewriteAt)) {
-      rewriteAt = Long.MAX_VALUE;
-      seizure().channel.send(List.of(List.of("CONFIG", "REWRITE")), replies -> {});
+      rewrite();
     }
     if (context.isDue(checkAt)) {
       checkAt = Long.MAX_VALUE;
@@ -144,6 +147,12 @@ final class LeaderLink {
                   problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
                   writeAt = context.now + (error.isEmpty() ? 0 : RETRY_MILLIS);
                 });
+  }
+
+  /** Saves the node's role and register, once its promotion is committed. */
+  void rewrite() {
+    rewriteAt = Long.MAX_VALUE;
+    seizure().channel.send(List.of(List.of("CONFIG", "REWRITE")), replies -> {});
   }
 
   void erase() {

@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Decides which nodes should be members. The members follow the nodes that the core counts as the
- * group. Every change is safe, because it is committed on both sets, so the delays here only affect
+ * Decides which nodes should be members. The members follow the configured nodes that the core
+ * counts as the group. Other replicas only fill up to three, so that they can be added and removed
+ * freely. Every change is safe, because it is committed on both sets, so the rules here only affect
  * availability.
  */
 @NullMarked
@@ -23,12 +26,22 @@ final class MembershipRule {
   /** After this time an absent member no longer counts towards the majority. */
   static final long DROP_MILLIS = 60_000;
 
-  /** With two members, both together can recover after one of them has restarted. */
+  private static final int USUAL = 3;
+
+  /**
+   * Two members can recover together after one of them has restarted. A third one is dropped only
+   * if it cannot return with its register, with which it would complete a majority.
+   */
   private static final int FEWEST = 2;
 
-  private static final long FORGET_MILLIS = 2_000;
+  /** A removed replica that may have acknowledged writes blocks failovers until it is forgotten. */
+  private static final long FORGET_REMOVED_MILLIS = 2_000;
+
+  /** Any other absent replica only enlarges the record. */
+  private static final long FORGET_MILLIS = 600_000;
 
   private final Map<NodeAddress, Long> absentSince = new TreeMap<>();
+  private final Set<NodeAddress> onceConfigured = new HashSet<>();
   private long forgotAt = Context.NEVER;
 
   /**
@@ -36,26 +49,40 @@ final class MembershipRule {
    * that a group whose nodes get new addresses in turn keeps its majority.
    *
    * @param responsive the nodes that have joined the leader and answer
+   * @param hasExited whether a node refuses connections
    */
   Set<NodeAddress> target(
-      ElectionRecord record, List<NodeReport> responsive, Collection<NodeAddress> seeds, long now) {
+      ElectionRecord record,
+      List<NodeReport> responsive,
+      Collection<NodeAddress> seeds,
+      Predicate<NodeAddress> hasExited,
+      long now) {
     Set<NodeAddress> members = record.members().current();
     Set<NodeAddress> group = new TreeSet<>(record.group().replicas());
     group.add(record.master());
+    onceConfigured.addAll(seeds);
+    onceConfigured.addAll(members);
+    ToIntFunction<NodeReport> preference =
+        n -> members.contains(n.address()) ? 0 : seeds.contains(n.address()) ? 1 : 2;
     Set<String> processes = new HashSet<>();
+    Set<NodeAddress> present = new HashSet<>();
     Set<NodeAddress> target = new TreeSet<>();
-    responsive.stream()
-        .filter(
-            n ->
-                group.contains(n.address())
-                    || members.contains(n.address()) && seeds.contains(n.address()))
-        .sorted(Comparator.comparing(n -> !members.contains(n.address())))
-        .filter(n -> processes.add(n.runId()))
-        .forEach(n -> target.add(n.address()));
+    for (NodeReport node :
+        responsive.stream().sorted(Comparator.comparingInt(preference)).toList()) {
+      NodeAddress address = node.address();
+      boolean belongs =
+          group.contains(address) || members.contains(address) && seeds.contains(address);
+      if (belongs && processes.add(node.runId())) {
+        present.add(address);
+        if (preference.applyAsInt(node) < 2 || target.size() < USUAL) {
+          target.add(address);
+        }
+      }
+    }
 
     Set<NodeAddress> absent = new TreeSet<>(members);
     absent.addAll(replicasWithData(record));
-    absent.removeAll(target);
+    absent.removeAll(present);
     absentSince.keySet().retainAll(absent);
     absent.forEach(node -> absentSince.putIfAbsent(node, now));
 
@@ -65,7 +92,8 @@ final class MembershipRule {
             .sorted(Comparator.comparingLong(node -> absentMillis(node, now)))
             .toList();
     for (NodeAddress node : latestFirst) {
-      if (target.size() < (absentMillis(node, now) < DROP_MILLIS ? members.size() : FEWEST)) {
+      int fewest = hasExited.test(node) || !seeds.contains(node) ? FEWEST : USUAL;
+      if (target.size() < (absentMillis(node, now) < DROP_MILLIS ? members.size() : fewest)) {
         target.add(node);
       }
     }
@@ -85,18 +113,24 @@ final class MembershipRule {
 
   /**
    * Whether the core should forget its absent replicas now, as after {@code SENTINEL RESET},
-   * because one of them is no longer configured. The core still counts such a replica until others
-   * have its writes. Call {@link #target} first.
+   * because one of them is not configured and has been absent for long. The core still counts such
+   * a replica until others have its writes. Call {@link #target} first.
    */
-  boolean forgetsReplicas(ElectionRecord record, Collection<NodeAddress> seeds, long now) {
-    long absent =
-        replicasWithData(record).stream()
-            .filter(node -> !seeds.contains(node))
-            .mapToLong(node -> absentMillis(node, now))
-            .max()
-            .orElse(0);
-    boolean due = absent >= FORGET_MILLIS && now - forgotAt >= Math.min(absent / 2, DROP_MILLIS);
-    forgotAt = due ? now : forgotAt;
-    return due;
+  boolean shouldForgetReplicas(ElectionRecord record, Collection<NodeAddress> seeds, long now) {
+    for (NodeAddress node : replicasWithData(record)) {
+      long attachedLimit = onceConfigured.contains(node) ? FORGET_REMOVED_MILLIS : DROP_MILLIS;
+      long limit = record.group().attached().contains(node) ? attachedLimit : FORGET_MILLIS;
+      long absent = absentMillis(node, now);
+      if (!seeds.contains(node)
+          && absent >= limit
+          && now - forgotAt >= Math.min(absent / 2, DROP_MILLIS)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  void forgotReplicas(long now) {
+    forgotAt = now;
   }
 }

@@ -120,7 +120,11 @@ public final class Participant {
       own.ifPresent(l -> l.feed(new CoreInput.Hint(context.settings.name(), in.node())));
     } else if (input instanceof ElectionInput.Operator in) {
       orders.add(in);
+    } else if (input instanceof ElectionInput.Cancel in) {
+      orders.removeIf(order -> order.ticket() == in.ticket());
+      own.ifPresent(l -> l.cancel(in.ticket()));
     }
+    follower.needsSurvey(!orders.isEmpty());
   }
 
   private Optional<NodeChannel> channel(long link) {

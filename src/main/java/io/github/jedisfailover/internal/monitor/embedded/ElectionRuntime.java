@@ -206,6 +206,7 @@ public final class ElectionRuntime implements AutoCloseable {
       return Optional.of("ERR interrupted while the command was in progress");
     } finally {
       orders.remove(ticket);
+      feed(new ElectionInput.Cancel(ticket));
     }
   }
 

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -141,7 +142,8 @@ public final class Registers {
 
   /**
    * The nodes that must all take part in an election without a {@link #proven} record. A member
-   * whose host name has moved is expected at its new address.
+   * whose host name has moved is expected at its new address. If all nodes have restarted, their
+   * files may name members that were replaced long ago, so the configured nodes suffice.
    */
   public Set<NodeAddress> required(CoreInput.Seeds seeds) {
     Set<NodeAddress> required = new TreeSet<>();
@@ -161,8 +163,12 @@ public final class Registers {
                   .all()
                   .forEach(member -> required.add(moved.getOrDefault(member, member)));
             });
-    boolean elsewhere =
-        Collections.disjoint(required, seeds.seeds()) && where(NodeReport::isValid).isEmpty();
-    return required.isEmpty() || elsewhere ? new TreeSet<>(seeds.seeds()) : required;
+    Set<NodeAddress> answering =
+        own().stream().map(NodeReport::address).collect(Collectors.toSet());
+    boolean outdated =
+        where(NodeReport::isValid).isEmpty()
+            && (answering.containsAll(seeds.seeds())
+                || Collections.disjoint(required, seeds.seeds()));
+    return required.isEmpty() || outdated ? new TreeSet<>(seeds.seeds()) : required;
   }
 }
