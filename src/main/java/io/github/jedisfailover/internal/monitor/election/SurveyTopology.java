@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
@@ -61,13 +62,24 @@ final class SurveyTopology {
         .filter(node -> decision.certain() && node.address().equals(decision.master()))
         .filter(
             node ->
-                record.map(r -> !r.suspect() && r.masterRunId().equals(node.runId())).orElse(true))
+                record
+                    .map(
+                        r -> !r.suspect() && r.masterRunId().equals(node.runId()) && showsCommit(r))
+                    .orElse(true))
         .findAny()
         .map(
             node ->
                 record
                     .map(this::of)
                     .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
+  }
+
+  /** A replica is told about a new master only after the promotion is committed. */
+  private boolean showsCommit(ElectionRecord record) {
+    return record.group().configEpoch() == 0
+        || record.group().nodes().record().members().values().stream()
+            .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA)
+        || !registers.where(node -> record.master().equals(node.info().masterAddress())).isEmpty();
   }
 
   private Stream<NodeReport> masters() {
