@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.Access;
@@ -115,6 +116,11 @@ class RunbookIT {
         start();
         monitors.voters().subList(1, 3).forEach(LocalVoter::stop);
       }
+      case "No client leads node election" -> elect();
+      case "The election state is foreign or damaged" -> {
+        elect();
+        group.nodes().get(2).command("CONFIG", "SET", "ignore-warnings", "jedis-failover:1:x");
+      }
       case "The pool is full" -> fillThePool(night);
       case "A login or certificate is refused" -> refuse();
       case "A monitor's disk is full" -> again = fillTheDisk();
@@ -149,18 +155,35 @@ class RunbookIT {
 
   /** Three nodes and three monitors, each at a loopback address of its own as if it were a host. */
   private void start() {
-    servers = opened(RedisServers.open());
-    group = new RedisGroup(hosts(21).map(a -> servers.start(a, WELL)).toList());
-    RedisNode master = group.nodes().get(0);
-    group.nodes().stream().skip(1).forEach(n -> n.replicaOf(master));
-    group.nodes().get(1).command("CONFIG", "SET", "replica-priority", "10"); // the next master
-    group.awaitInSync(master);
+    RedisNode master = startNodes();
     monitors =
         opened(LocalMonitors.builder(servers).addresses(hosts(11).toList()).start())
             .watch(LocalMonitors.NAME, group)
             .awaitVotes()
             .awaitAgreement(group, master);
     places.putAll(DocumentedCommand.places(group, monitors.addresses()));
+  }
+
+  /** A client has led node election, and has exited. */
+  private void elect() {
+    startNodes();
+    places.putAll(DocumentedCommand.places(group, List.of()));
+    RedisFailoverClient.builder()
+        .nodes(group.addresses())
+        .election(ElectionMode.NODES)
+        .startTimeout(PATIENCE)
+        .build()
+        .close();
+  }
+
+  private RedisNode startNodes() {
+    servers = opened(RedisServers.open());
+    group = new RedisGroup(hosts(21).map(a -> servers.start(a, WELL)).toList());
+    RedisNode master = group.nodes().get(0);
+    group.nodes().stream().skip(1).forEach(n -> n.replicaOf(master));
+    group.nodes().get(1).command("CONFIG", "SET", "replica-priority", "10"); // the next master
+    group.awaitInSync(master);
+    return master;
   }
 
   private Stream<NodeAddress> hosts(int first) {

@@ -45,16 +45,20 @@ record Change(
                   .println(
                       terminal.doubtful(
                           Wrapped.text(
-                              n
-                                  + " does not replicate from the new master yet. When it is back, and before"
-                                  + " clients write to it, run on it: REPLICAOF "
-                                  + to.host()
-                                  + " "
-                                  + to.port(),
+                              n + " does not replicate from the new master yet. " + advice(),
                               "! ",
                               "  "))));
     }
     terminal.out().flush();
+  }
+
+  private String advice() {
+    return "promote".equals(command)
+        ? "When it is back, and before clients write to it, run on it: REPLICAOF "
+            + to.host()
+            + " "
+            + to.port()
+        : "The next leader reconfigures it when it is reachable.";
   }
 
   private Map<String, Object> json() {

@@ -24,7 +24,9 @@ final class DoctorText {
             + ": "
             + counted(facts.nodes().size(), "node")
             + " and "
-            + counted(facts.monitors().size(), "monitor")
+            + (facts.monitors().isEmpty() && facts.election().isPresent()
+                ? "node election"
+                : counted(facts.monitors().size(), "monitor"))
             + " examined, ";
     lines.add(
         examined

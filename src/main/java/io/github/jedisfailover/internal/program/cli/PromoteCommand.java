@@ -2,9 +2,9 @@ package io.github.jedisfailover.internal.program.cli;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.PromoteOption;
-import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import io.github.jedisfailover.internal.program.cli.console.Wrapped;
@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -20,8 +21,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,7 +43,6 @@ import picocli.CommandLine.Parameters;
       "  jedis-failover promote 10.0.0.2:6379 --nodes 10.0.0.2:6379 --force"
     })
 final class PromoteCommand implements Callable<Integer> {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final CliEnvironment around;
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
@@ -95,6 +93,15 @@ final class PromoteCommand implements Callable<Integer> {
         terminal.out().println(terminal.doubtful(Wrapped.text(text, "! ", "  ")));
         terminal.out().flush();
       }
+      if (before.activeElection().isPresent() && !json) {
+        String text =
+            "These nodes use node election, and their record still names the former master. Unless status shows the new one, run: jedis-failover settle "
+                + next
+                + " --nodes "
+                + next;
+        around.terminal().out().println(around.terminal().doubtful(Wrapped.text(text, "! ", "  ")));
+        around.terminal().out().flush();
+      }
       return Exit.FINE;
     }
   }
@@ -108,6 +115,11 @@ final class PromoteCommand implements Callable<Integer> {
   }
 
   private void unwatched(Facts facts) {
+    if (facts.activeElection().filter(ElectionFacts::hasClients).isPresent() && !force) {
+      throw new ExitException(
+          Exit.REFUSED,
+          "Clients manage these nodes by node election, and could undo a manual promotion. Use switchover, or settle if too few nodes are running.");
+    }
     Optional<NodeFacts> watched = watched(facts);
     if (watched.isPresent() && !force) {
       throw new ExitException(
@@ -143,32 +155,7 @@ final class PromoteCommand implements Callable<Integer> {
 
   /** Ctrl-C between its orders to the new and to the old master would leave two masters. */
   private void whole(Runnable promotion) {
-    CountDownLatch done = new CountDownLatch(1);
-    AtExit exit = AtExit.run("promotion", () -> awaitEnd(done));
-    try {
-      promotion.run();
-    } finally {
-      done.countDown();
-      exit.cancel();
-    }
-  }
-
-  private void awaitEnd(CountDownLatch done) {
-    around
-        .terminal()
-        .err()
-        .println("Finishing the promotion before exiting. Check it with status.");
-    around.terminal().err().flush();
-    try {
-      if (!done.await(PATIENCE.toSeconds(), TimeUnit.SECONDS)) {
-        around
-            .terminal()
-            .err()
-            .println("The promotion did not finish in time and may be incomplete.");
-      }
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    }
+    ExitDelay.during(around.terminal(), "promotion", promotion);
   }
 
   private static List<NodeAddress> known(Facts facts) {

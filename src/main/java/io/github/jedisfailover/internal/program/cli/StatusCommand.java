@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.Json;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.internal.program.cli.console.Wrapped;
 import io.github.jedisfailover.internal.program.cli.deployment.Collector;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
@@ -79,6 +80,11 @@ final class StatusCommand implements Callable<Integer> {
       }
       StatusText.lines(facts, terminal).forEach(terminal.out()::println);
       terminal.remark(collector.others(facts));
+      if (!collector.undecided().isEmpty()) {
+        terminal.out().flush();
+        terminal.err().println(Wrapped.text(collector.undecided(), "", ""));
+        terminal.err().flush();
+      }
       if (again && !terminal.interactive()) {
         terminal.out().println();
       }

@@ -25,6 +25,7 @@ final class StatusJson {
     all.put("epoch", facts.epoch() < 0 ? null : facts.epoch());
     all.put("nodes", facts.nodes().stream().map(n -> node(facts, n)).toList());
     all.put("monitors", facts.monitors().stream().map(StatusJson::monitor).toList());
+    facts.election().ifPresent(e -> all.put("election", new ElectionStatus(facts, e).json()));
     all.put("wrong", findings(Doctor.acute(facts)));
     return all;
   }

@@ -27,6 +27,9 @@ final class StatusText {
           Rule.NODE_LEFT_OUT,
           Rule.QUORUM_UNREACHABLE,
           Rule.VOTES_WITHHELD,
+          Rule.NO_LEADER,
+          Rule.TOO_FEW_REGISTERS,
+          Rule.REGISTER_FOREIGN,
           Rule.ANSWER_REFUSED);
 
   private StatusText() {}
@@ -41,6 +44,13 @@ final class StatusText {
     if (!facts.monitors().isEmpty()) {
       lines.add("");
       addTable(lines, monitors(facts), terminal);
+    }
+    if (facts.election().isPresent()) {
+      ElectionStatus election = new ElectionStatus(facts, facts.election().get());
+      lines.add("");
+      addTable(lines, election.table(), terminal);
+      lines.add("");
+      lines.addAll(election.lines());
     }
     List<Finding> wrong = Doctor.acute(facts);
     if (!wrong.isEmpty()) {
@@ -80,6 +90,7 @@ final class StatusText {
       line.append(", ").append(agree).append(" of ").append(facts.monitors().size());
       line.append(" monitors see it up");
     }
+    facts.activeElection().ifPresent(any -> line.append(", node election"));
     return line.toString();
   }
 

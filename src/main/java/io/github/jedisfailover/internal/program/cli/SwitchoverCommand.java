@@ -32,6 +32,7 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  jedis-failover switchover --sentinels 10.0.1.1:26379",
+      "  jedis-failover switchover --nodes 10.0.0.1:6379   (with node election)",
       "  jedis-failover switchover -s m1:26379 --to 10.0.0.2:6379 --json"
     })
 final class SwitchoverCommand implements Callable<Integer> {
@@ -54,30 +55,34 @@ final class SwitchoverCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DeploymentAccess named = DeploymentReader.read(connection, around.environment());
-    if (named.monitors().isEmpty()) {
-      throw new ExitException(
-          Exit.USAGE,
-          "switchover needs --sentinels, because the monitors perform it. For a group"
-              + " without monitors, use promote.");
-    }
     Optional<NodeAddress> wanted = Optional.ofNullable(to).map(NodeAddress::parse);
+    if (named.monitors().isEmpty()) {
+      ElectionSwitchover.run(named, wanted, around.terminal()).tell(around.terminal(), json);
+      return Exit.FINE;
+    }
     DeploymentAccess target = watched(named);
     try (RedisFailoverClient client = client(target)) {
       Optional<NodeAddress> from = master(client);
-      GapProbe.Gap gap =
-          GapProbe.during(
-              client, () -> wanted.ifPresentOrElse(client::switchover, client::switchover));
-      NodeAddress now =
-          master(client)
-              .orElseThrow(
-                  () ->
-                      new ExitException(
-                          Exit.REFUSED,
-                          "The new master was lost right after the switchover. Run status."));
+      GapProbe.Gap gap = measure(client, wanted);
+      NodeAddress now = newMaster(client);
       new Change("switchover", target.group(), from, now, gap, List.of())
           .tell(around.terminal(), json);
       return Exit.FINE;
     }
+  }
+
+  static GapProbe.Gap measure(RedisFailoverClient client, Optional<NodeAddress> wanted) {
+    return GapProbe.during(
+        client, () -> wanted.ifPresentOrElse(client::switchover, client::switchover));
+  }
+
+  static NodeAddress newMaster(RedisFailoverClient client) {
+    return master(client)
+        .orElseThrow(
+            () ->
+                new ExitException(
+                    Exit.REFUSED,
+                    "The new master was lost right after the switchover. Run status."));
   }
 
   private static DeploymentAccess watched(DeploymentAccess named) {

@@ -19,7 +19,8 @@ public final class Doctor {
             MonitorRules.of(facts),
             MonitorAccessRules.of(facts),
             VotingRules.of(facts),
-            VoterListRules.of(facts))
+            VoterListRules.of(facts),
+            ElectionRules.of(facts))
         .flatMap(s -> s)
         .sorted(Comparator.comparing(Finding::rule))
         .toList();

@@ -12,7 +12,9 @@ final class DurabilityRules {
   private DurabilityRules() {}
 
   static Stream<Finding> of(Facts facts) {
-    boolean copiesSet = facts.monitors().stream().anyMatch(m -> m.copies() > 0);
+    boolean copiesSet =
+        facts.monitors().stream().anyMatch(m -> m.copies() > 0)
+            || facts.stored().filter(s -> s.copies() > 0).isPresent();
     return copiesSet
         ? Stream.of(copiesUnset(facts), inMemory(facts), startRole(facts)).flatMap(s -> s)
         : Stream.empty();

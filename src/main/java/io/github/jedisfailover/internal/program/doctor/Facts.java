@@ -21,6 +21,7 @@ import java.util.function.Predicate;
  * @param bytesPerSecond of the replication stream while it was looked at
  * @param read replicas that served reads of keys meanwhile
  * @param openMonitors that answered without a password, once for each address that was tried
+ * @param election empty unless the group uses node election
  */
 public record Facts(
     String group,
@@ -28,7 +29,8 @@ public record Facts(
     List<MonitorFacts> monitors,
     OptionalLong bytesPerSecond,
     List<NodeAddress> read,
-    List<MonitorFacts> openMonitors) {
+    List<MonitorFacts> openMonitors,
+    Optional<ElectionFacts> election) {
   /** A process that is known by two addresses counts once, by the one that others name. */
   public Facts {
     List<NodeFacts> announcedFirst = new ArrayList<>(nodes);
@@ -47,7 +49,7 @@ public record Facts(
 
   /** Of one moment. */
   public Facts(String group, List<NodeFacts> nodes, List<MonitorFacts> monitors) {
-    this(group, nodes, monitors, OptionalLong.empty(), List.of(), List.of());
+    this(group, nodes, monitors, OptionalLong.empty(), List.of(), List.of(), Optional.empty());
   }
 
   private static <T> List<T> distinct(List<T> all, Function<T, String> id) {
@@ -57,11 +59,25 @@ public record Facts(
 
   /** With what was seen while it was watched. */
   public Facts watched(OptionalLong rate, List<NodeAddress> replicas) {
-    return new Facts(group, nodes, monitors, rate, replicas, openMonitors);
+    return new Facts(group, nodes, monitors, rate, replicas, openMonitors, election);
   }
 
   public Facts withOpenMonitors(List<MonitorFacts> open) {
-    return new Facts(group, nodes, monitors, bytesPerSecond, read, open);
+    return new Facts(group, nodes, monitors, bytesPerSecond, read, open, election);
+  }
+
+  public Facts withElection(ElectionFacts state) {
+    return new Facts(
+        state.group(), nodes, monitors, bytesPerSecond, read, openMonitors, Optional.of(state));
+  }
+
+  /** Node election, unless Sentinels or voters manage the group instead. */
+  public Optional<ElectionFacts> activeElection() {
+    return election.filter(e -> !e.suspended());
+  }
+
+  Optional<ElectionFacts.Stored> stored() {
+    return activeElection().flatMap(ElectionFacts::stored);
   }
 
   /** Whether anybody answered. */
@@ -102,6 +118,11 @@ public record Facts(
    */
   public Optional<NodeFacts> master() {
     Optional<MonitorFacts> latest = latest();
+    if (latest.isEmpty() && stored().isPresent()) {
+      return masters().stream()
+          .filter(n -> n.address().equals(stored().get().master()))
+          .findFirst();
+    }
     if (latest.isEmpty()) {
       return masters().size() == 1 ? Optional.of(masters().get(0)) : Optional.empty();
     }
@@ -116,7 +137,9 @@ public record Facts(
 
   /** The master's address in the eyes of the monitors with the latest failover. */
   public Optional<NodeAddress> named() {
-    return latest().flatMap(MonitorFacts::masterAddress);
+    return latest()
+        .flatMap(MonitorFacts::masterAddress)
+        .or(() -> stored().map(ElectionFacts.Stored::master));
   }
 
   private Optional<MonitorFacts> latest() {
@@ -125,7 +148,10 @@ public record Facts(
 
   /** The latest failover that a monitor tells of; -1 if none does. */
   public long epoch() {
-    return watching().stream().mapToLong(m -> m.number("config-epoch")).max().orElse(-1);
+    return watching().stream()
+        .mapToLong(m -> m.number("config-epoch"))
+        .max()
+        .orElse(stored().map(ElectionFacts.Stored::epoch).orElse(-1L));
   }
 
   /**
@@ -133,6 +159,9 @@ public record Facts(
    * forget its replicas too, and could promote none.
    */
   String forgetting() {
+    if (activeElection().isPresent()) {
+      return " If it was removed permanently, remove it from the clients' nodes.";
+    }
     return master().isEmpty() ? "" : " If it was removed permanently, " + reset();
   }
 

@@ -13,16 +13,16 @@ final class LinkRules {
 
   static Stream<Finding> of(Facts facts) {
     return facts.replicas().stream()
-        .flatMap(r -> Stream.of(down(r), follows(facts, r), lag(facts, r)))
+        .flatMap(r -> Stream.of(down(facts, r), follows(facts, r), lag(facts, r)))
         .flatMap(Optional::stream);
   }
 
-  private static Optional<Finding> down(NodeFacts replica) {
+  private static Optional<Finding> down(Facts facts, NodeFacts replica) {
     if (replica.info().linkUp()) {
       return Optional.empty();
     }
     boolean syncing = replica.info().syncing().orElse(false);
-    if (replica.keptApart()) {
+    if (replica.keptApart(facts)) {
       return Optional.of(apart(replica));
     }
     String of = replica.info().masterAddress().map(NodeAddress::toString).orElse("?");
@@ -63,7 +63,7 @@ final class LinkRules {
     Optional<NodeAddress> of = replica.info().masterAddress();
     if (master.isEmpty()
         || of.isEmpty()
-        || replica.keptApart()
+        || replica.keptApart(facts)
         || isAt(facts, master.get(), of.get())) {
       return Optional.empty();
     }

@@ -112,13 +112,17 @@ final class MonitorRules {
     if (remark.contains(ReadinessFields.TOO_FEW_VOTERS)) {
       return ServerError.of(monitor.quorumCheck()) == ServerError.NOQUORUM;
     }
+    return reportsSeveralMasters(facts, remark);
+  }
+
+  static boolean reportsSeveralMasters(Facts facts, String remark) {
     return facts.masters().size() > 1
         && facts.masters().stream()
             .anyMatch(
                 m -> remark.startsWith("Node " + m.address() + ReadinessFields.SECOND_MASTER));
   }
 
-  private static Rule rule(String field, String remark) {
+  static Rule rule(String field, String remark) {
     if (field.equals(ReadinessFields.OBSTACLES)) {
       return Rule.FAILOVER_PREVENTED;
     }

@@ -82,8 +82,8 @@ public record NodeFacts(
   }
 
   /** Whether our monitors keep it from copying a master that lacks what it holds. */
-  boolean keptApart() {
-    boolean watched = access.watchers().orElse(1) > 0;
+  boolean keptApart(Facts facts) {
+    boolean watched = facts.election().isPresent() || access.watchers().orElse(1) > 0;
     return watched && replica() && info.masterAddress().equals(Optional.of(NOBODY));
   }
 

@@ -28,6 +28,10 @@ public enum Rule {
   MASTER_SEEN_DOWN(DANGER, true, "A monitor has marked the master as down."),
   QUORUM_UNREACHABLE(DANGER, true, "Too few monitors are reachable for a failover."),
   VOTES_WITHHELD(DANGER, true, "A monitor cannot vote: its state is missing or cannot be written."),
+  NO_LEADER(DANGER, true, "No client leads node election."),
+  TOO_FEW_REGISTERS(DANGER, true, "Too few nodes have a valid register to elect a leader."),
+  REGISTER_FOREIGN(
+      DANGER, true, "A node has the election state of another group or a later version."),
   NO_REPLICA(DANGER, false, "The master has no replica."),
   NO_CANDIDATE(DANGER, false, "All replicas have `replica-priority 0`."),
   FAILOVER_PREVENTED(
@@ -39,6 +43,10 @@ public enum Rule {
   TOO_FEW_MONITORS(DANGER, false, "The group has fewer than three monitors."),
   QUORUM_NEEDS_ALL(DANGER, false, "The quorum requires every monitor."),
   MONITORS_ON_ONE_HOST(DANGER, false, "The loss of one host leaves no majority of monitors."),
+  TOO_FEW_MEMBERS(DANGER, false, "Node election has fewer than three members."),
+  MEMBERS_ON_ONE_HOST(DANGER, false, "The loss of one host leaves no majority for node election."),
+  REGISTER_DAMAGED(WARNING, false, "A node's election state is damaged."),
+  ELECTION_SUSPENDED(WARNING, false, "Sentinels or voters run beside node election."),
   FAILOVER_LIMITED(
       WARNING, false, "The monitors report a problem that does not prevent a failover."),
   UNMONITORED(WARNING, false, "No monitor watches the master."),
@@ -69,6 +77,7 @@ public enum Rule {
   COPIES_IN_MEMORY(NOTE, false, "With `copies`, nodes acknowledge writes before they are on disk."),
   START_ROLE_UNSEEN(
       NOTE, false, "With `copies`, servers must start as replicas. This cannot be checked."),
+  ELECTION_UNSEEN(NOTE, false, "Node election was checked only in part."),
   SETTINGS_UNSEEN(NOTE, false, "`CONFIG GET` was rejected, so settings were not checked.");
 
   private final Severity severity;

@@ -177,6 +177,7 @@ final class TopologyRules {
   private static Stream<Finding> watchers(Facts facts) {
     Optional<NodeFacts> master = facts.master();
     if (!facts.monitors().isEmpty()
+        || facts.activeElection().isPresent()
         || master.isEmpty()
         || master.get().access().watchers().isEmpty()) {
       return Stream.empty();

@@ -67,7 +67,6 @@ class CommandLineTest {
           doctor -n a:1 --sample 61 | --sample must be 0..60 (seconds), was 61
           promote -n a:1            | Missing required parameter: 'HOST:PORT'
           promote b:1 -s a:1        | promote is for groups without monitors
-          switchover -n a:1         | switchover needs --sentinels
           """)
   void wrongUseIsExplained(String line, String message) {
     assertThat(Printed.here(words(line)).ends(Exit.USAGE).err().replaceAll("\\s+", " "))

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** A master, two replicas and three monitors on six hosts with nothing wrong, to be spoilt. */
@@ -20,6 +21,55 @@ final class Deployment {
   final Map<String, Watcher> watchers = new TreeMap<>();
   OptionalLong rate = OptionalLong.of(1_000);
   List<String> read = List.of(ONE, TWO);
+
+  /** Set by {@link #elect()}. */
+  Election election;
+
+  /** The state of node election. */
+  static final class Election {
+    final Map<String, ElectionFacts.State> registers = new TreeMap<>();
+    final Map<String, String> hosts = new HashMap<>();
+    List<String> members = List.of(MASTER, ONE, TWO);
+    List<String> missing = List.of();
+    List<String> obstacles = List.of();
+    List<String> limits = List.of();
+    List<String> rejected = List.of();
+    Optional<Boolean> leader = Optional.of(true);
+    long participants = 2;
+    int copies;
+    boolean suspended;
+
+    ElectionFacts facts() {
+      List<NodeAddress> nodes = members.stream().map(NodeAddress::parse).toList();
+      return new ElectionFacts(
+          "mymaster",
+          Optional.of(
+              new ElectionFacts.Stored(
+                  NodeAddress.parse(MASTER), true, 4, 7, nodes, nodes, Set.of(), copies, 2_000)),
+          members.stream().map(this::register).toList(),
+          missing.stream().map(NodeAddress::parse).toList(),
+          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits),
+          OptionalLong.of(participants),
+          suspended,
+          rejected);
+    }
+
+    private ElectionFacts.NodeRegister register(String node) {
+      return new ElectionFacts.NodeRegister(
+          NodeAddress.parse(node),
+          hosts.getOrDefault(node, node),
+          registers.getOrDefault(node, ElectionFacts.State.VALID),
+          "");
+    }
+  }
+
+  /** Replaces the monitors with node election. */
+  Election elect() {
+    watchers.clear();
+    servers.values().forEach(server -> server.watchers = 0);
+    election = new Election();
+    return election;
+  }
 
   /** One Redis server. */
   static final class Server {
@@ -174,7 +224,8 @@ final class Deployment {
                         w.tilt)
                     : MonitorFacts.silent(
                         NodeAddress.parse(address), w.host, w.problem, w.refuses)));
-    return new Facts("mymaster", nodes, monitors)
+    Facts facts = new Facts("mymaster", nodes, monitors);
+    return (election == null ? facts : facts.withElection(election.facts()))
         .withOpenMonitors(
             monitors.stream().filter(m -> watchers.get(m.address().toString()).open).toList())
         .watched(rate, read.stream().map(NodeAddress::parse).toList());

@@ -182,7 +182,44 @@ class DoctorTest {
         spoil(d -> watchers(d, w -> w.master.put("quorum", "4")), Rule.QUORUM_UNREACHABLE),
         spoil(d -> watchers(d, w -> w.master.put("quorum", "1")), Rule.QUORUM_BELOW_MAJORITY),
         spoil(d -> d.watcher(3).host = "10.0.1.2", Rule.MONITORS_ON_ONE_HOST),
-        spoil(DoctorTest::five, d -> d.watcher(3).host = "10.0.1.2", Rule.MONITORS_SHARE_HOST));
+        spoil(DoctorTest::five, d -> d.watcher(3).host = "10.0.1.2", Rule.MONITORS_SHARE_HOST),
+        spoil(Deployment::elect),
+        spoil(d -> d.elect().leader = Optional.of(false), Rule.NO_LEADER),
+        spoil(
+            d -> d.elect().leader = Optional.empty(),
+            d -> d.election.rejected = List.of("CLIENT LIST: NOPERM"),
+            Rule.ELECTION_UNSEEN),
+        spoil(
+            d -> d.elect().missing = List.of(ONE),
+            d -> d.election.leader = Optional.of(false),
+            Rule.TOO_FEW_REGISTERS),
+        spoil(
+            d -> d.elect().missing = List.of(ONE),
+            d -> d.election.leader = Optional.of(false),
+            d -> d.election.participants = 0,
+            Rule.NO_LEADER,
+            Rule.TOO_FEW_REGISTERS),
+        spoil(d -> d.elect().members = List.of(MASTER, ONE), Rule.TOO_FEW_MEMBERS),
+        spoil(d -> d.elect().hosts.put(ONE, TWO), Rule.MEMBERS_ON_ONE_HOST),
+        spoil(d -> d.elect().registers.put(ONE, ElectionFacts.State.HINT)),
+        spoil(
+            d -> d.elect().registers.put(ONE, ElectionFacts.State.DAMAGED), Rule.REGISTER_DAMAGED),
+        spoil(
+            d -> d.elect().registers.put(ONE, ElectionFacts.State.FOREIGN), Rule.REGISTER_FOREIGN),
+        spoil(d -> d.elect().obstacles = List.of("No replica. Add one"), Rule.FAILOVER_PREVENTED),
+        spoil(d -> d.elect().limits = List.of("A node is absent. Start it"), Rule.FAILOVER_LIMITED),
+        spoil(d -> d.elect().copies = 1, Rule.START_ROLE_UNSEEN),
+        spoil(
+            Deployment::elect,
+            d -> d.server(TWO).replicaOf(NodeFacts.NOBODY.toString()),
+            d -> d.server(TWO).info.put("master_link_status", "down"),
+            Rule.DATA_UNDECIDED),
+        spoil(
+            d -> d.elect().suspended = true,
+            d -> d.election.leader = Optional.of(false),
+            d -> d.server(MASTER).watchers = 3,
+            Rule.ELECTION_SUSPENDED,
+            Rule.MONITORS_UNSEEN));
   }
 
   @ParameterizedTest(name = "{1}")

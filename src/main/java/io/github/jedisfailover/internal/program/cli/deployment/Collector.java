@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -46,12 +48,15 @@ public final class Collector implements AutoCloseable {
   private final BriefTalks nodeTalks;
   private final BriefTalks monitorTalks;
   private final BriefTalks anonymousTalks;
+  private final BriefTalks electionTalks;
+  private boolean undecided;
 
   public Collector(DeploymentAccess target) {
     this.target = target;
     this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
     this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
     this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
+    this.electionTalks = new BriefTalks(config(target.electionLogin()));
   }
 
   private JedisClientConfig config(JedisClientConfig login) {
@@ -94,6 +99,13 @@ public final class Collector implements AutoCloseable {
     return target.groupNamed() ? "" : GroupChoice.others(facts.group(), facts.monitors());
   }
 
+  /** A remark if the last look could not tell whether node election is used; otherwise empty. */
+  public String undecided() {
+    return undecided
+        ? "Without the permission +config|get, this program cannot see whether the group uses node election."
+        : "";
+  }
+
   /** A group that nobody named is the only one that they watch. */
   private Map<NodeAddress, MonitorFacts> monitors() {
     Map<NodeAddress, MonitorFacts> answers = rounds(target.monitors(), this::monitor, this::peers);
@@ -121,6 +133,10 @@ public final class Collector implements AutoCloseable {
               announced.addAll(named);
               return named.stream();
             });
+    Optional<ElectionFacts> election =
+        settingsToo || monitors.isEmpty()
+            ? election(nodes, announced, settingsToo)
+            : Optional.empty();
     List<NodeFacts> all =
         nodes.values().stream()
             .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
@@ -128,7 +144,55 @@ public final class Collector implements AutoCloseable {
     Facts facts =
         new Facts(target.group(), all, List.copyOf(monitors.values()))
             .withOpenMonitors(settingsToo ? open(monitors) : List.of());
+    facts = election.map(facts::withElection).orElse(facts);
     return sample.isZero() ? facts : facts.watched(rate(facts, sample), read(facts));
+  }
+
+  /** Reads the registers, and adds the nodes that only the record names to both collections. */
+  private Optional<ElectionFacts> election(
+      Map<NodeAddress, NodeFacts> nodes, Set<NodeAddress> announced, boolean settingsToo) {
+    List<ElectionQuestions.Answer> answers = registers(nodes.values());
+    List<NodeAddress> recorded = new ElectionSurvey(target, answers).nodes();
+    Map<NodeAddress, NodeFacts> more =
+        together(
+            recorded.stream().filter(a -> !nodes.containsKey(a)).toList(),
+            a -> node(a, settingsToo));
+    nodes.putAll(more);
+    if (!recorded.isEmpty()) {
+      // Of two addresses of one process, the record's must be the one that is kept.
+      Set<String> processes =
+          recorded.stream()
+              .map(a -> nodes.get(a).info().runId())
+              .filter(id -> !id.isEmpty())
+              .collect(Collectors.toSet());
+      announced.removeIf(
+          a -> nodes.containsKey(a) && processes.contains(nodes.get(a).info().runId()));
+      announced.addAll(recorded);
+    }
+    ElectionSurvey survey =
+        new ElectionSurvey(
+            target, Stream.concat(answers.stream(), registers(more.values()).stream()).toList());
+    undecided = survey.isUndecided();
+    return survey.isInUse() && !answers.isEmpty()
+        ? Optional.of(survey.facts(List.copyOf(nodes.keySet()), electionTalks))
+        : Optional.empty();
+  }
+
+  private List<ElectionQuestions.Answer> registers(Collection<NodeFacts> nodes) {
+    List<NodeAddress> answering =
+        nodes.stream().filter(NodeFacts::answered).map(NodeFacts::address).toList();
+    return together(answering, this::register).values().stream().flatMap(Optional::stream).toList();
+  }
+
+  private Optional<ElectionQuestions.Answer> register(NodeAddress node) {
+    try {
+      return Optional.of(
+          electionTalks.askAgainIfDropped(node, c -> new ElectionQuestions(c).ask(node)));
+    } catch (JedisDataException e) {
+      return Optional.of(ElectionQuestions.Answer.rejected(node, Connections.reason(e)));
+    } catch (JedisException e) {
+      return Optional.empty();
+    }
   }
 
   /** The monitors that also serve a connection that has not authenticated. */
@@ -264,6 +328,7 @@ public final class Collector implements AutoCloseable {
     nodeTalks.close();
     monitorTalks.close();
     anonymousTalks.close();
+    electionTalks.close();
     threads.close();
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
+import java.net.URI;
 import java.nio.file.Path;
 import picocli.CommandLine.Option;
 
@@ -28,6 +29,12 @@ public final class ConnectionOptions {
       paramLabel = "NAME",
       description = "Master name (default: the only monitored one, otherwise mymaster).")
   public String masterName;
+
+  @Option(
+      names = "--node-election",
+      description =
+          "The group uses node election. Needed only if no node has election state and no client runs.")
+  boolean nodeElection;
 
   @Option(
       names = {"-u", "--uri"},

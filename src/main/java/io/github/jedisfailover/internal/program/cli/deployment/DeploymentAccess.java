@@ -16,6 +16,8 @@ import redis.clients.jedis.JedisClientConfig;
  * @param monitors as they were named; none if they were not
  * @param nodes as they were named
  * @param settings the same for the library's builders, without monitors and nodes
+ * @param election the settings of node election; empty unless the operator has declared that mode
+ * @param electionLogin for the registers, with the monitor's credentials if the URI has them
  */
 public record DeploymentAccess(
     String group,
@@ -25,21 +27,45 @@ public record DeploymentAccess(
     JedisClientConfig nodeLogin,
     JedisClientConfig monitorLogin,
     Map<String, String> settings,
-    int timeoutMillis) {
+    int timeoutMillis,
+    Map<String, String> election,
+    JedisClientConfig electionLogin) {
+  public boolean declaresElection() {
+    return !election.isEmpty();
+  }
+
   /** One node more. */
   public DeploymentAccess with(NodeAddress node) {
     List<NodeAddress> more = new ArrayList<>(nodes);
     more.add(node);
     return new DeploymentAccess(
-        group, groupNamed, monitors, more, nodeLogin, monitorLogin, settings, timeoutMillis);
+        group,
+        groupNamed,
+        monitors,
+        more,
+        nodeLogin,
+        monitorLogin,
+        settings,
+        timeoutMillis,
+        election,
+        electionLogin);
   }
 
   /** Another group of the same monitors. */
-  DeploymentAccess of(String name) {
+  public DeploymentAccess of(String name) {
     Map<String, String> renamed = new HashMap<>(settings);
     renamed.put("masterName", name);
     return new DeploymentAccess(
-        name, true, monitors, nodes, nodeLogin, monitorLogin, renamed, timeoutMillis);
+        name,
+        true,
+        monitors,
+        nodes,
+        nodeLogin,
+        monitorLogin,
+        renamed,
+        timeoutMillis,
+        election,
+        electionLogin);
   }
 
   /** The monitors' TLS settings and address mapping, without credentials. */

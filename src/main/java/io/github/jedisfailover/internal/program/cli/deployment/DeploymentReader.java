@@ -9,12 +9,14 @@ import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
 
 /** From options, environment and files. A URI counts least, then the environment, then options. */
 public final class DeploymentReader {
@@ -37,9 +39,22 @@ public final class DeploymentReader {
           "sentinelPassword",
           "sentinelTls");
 
+  /** What a command needs of a URI with node election, if it has to lead. */
+  private static final Set<String> USED_TO_LEAD =
+      Set.of(
+          "election",
+          "monitorUser",
+          "monitorPassword",
+          "preset",
+          "downAfter",
+          "copies",
+          "whenUncertain",
+          "restartGrace");
+
   private final ConnectionOptions options;
   private final Map<String, String> environment;
   private final Map<String, String> values = new LinkedHashMap<>();
+  private final Map<String, String> election = new HashMap<>();
   private boolean groupNamed;
 
   private DeploymentReader(ConnectionOptions options, Map<String, String> environment) {
@@ -56,9 +71,13 @@ public final class DeploymentReader {
 
   private DeploymentAccess target() {
     uri();
+    List<String> credentials = Arrays.asList(values.get("user"), values.get("password"));
     variable("password", ConnectionOptions.PASSWORD);
     variable("sentinelPassword", ConnectionOptions.SENTINEL_PASSWORD);
     options();
+    if (!credentials.equals(Arrays.asList(values.get("user"), values.get("password")))) {
+      election.keySet().removeAll(List.of("monitorUser", "monitorPassword"));
+    }
     // Variables stay set for the next call, which may be for servers without TLS.
     if (values.containsKey("trustStore")) {
       variable("trustStorePassword", ConnectionOptions.TRUST_STORE_PASSWORD);
@@ -88,7 +107,18 @@ public final class DeploymentReader {
                 .hostAndPortMapper(group.clientConfig().getHostAndPortMapper())
                 .build()),
         Map.copyOf(login),
-        group.clientConfig().getConnectionTimeoutMillis());
+        group.clientConfig().getConnectionTimeoutMillis(),
+        Map.copyOf(election),
+        electionLogin());
+  }
+
+  private JedisClientConfig electionLogin() {
+    Map<String, String> login = new HashMap<>(values);
+    if (election.containsKey("monitorPassword")) {
+      login.compute("user", (name, application) -> election.get("monitorUser"));
+      login.put("password", election.get("monitorPassword"));
+    }
+    return named(login).build().clientConfig();
   }
 
   private static NamedSettings named(Map<String, String> values) {
@@ -108,6 +138,8 @@ public final class DeploymentReader {
         (name, value) -> {
           if (USED.contains(name)) {
             values.put(name, value);
+          } else if (USED_TO_LEAD.contains(name) && "nodes".equalsIgnoreCase(all.get("election"))) {
+            election.put(name, value);
           }
         });
     groupNamed = true; // the usual one if it has none: a client with this URI finds no other
@@ -119,6 +151,9 @@ public final class DeploymentReader {
   }
 
   private void options() {
+    if (options.nodeElection) {
+      election.put("election", "nodes");
+    }
     put("sentinels", options.sentinels);
     put("nodes", options.nodes);
     put("masterName", options.masterName);

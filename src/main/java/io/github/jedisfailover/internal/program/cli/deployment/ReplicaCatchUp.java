@@ -35,7 +35,11 @@ public final class ReplicaCatchUp {
       boolean all =
           facts.answering().stream()
               .filter(n -> !n.address().equals(master))
-              .allMatch(n -> replicates(n, master) && isSeenByMonitors(facts, n, master));
+              .allMatch(
+                  n ->
+                      replicates(n, master)
+                          && isSeenByMonitors(facts, n, master)
+                          && isSeenByLeader(facts, n));
       boolean timedOut = MonotonicClock.SYSTEM.nanos() - start > TIMEOUT.toNanos();
       if (all || timedOut || !DaemonThreads.pause(POLL_MILLIS)) {
         Set<NodeAddress> missing = new TreeSet<>(known);
@@ -58,6 +62,14 @@ public final class ReplicaCatchUp {
                     && m.replicas().stream()
                         .filter(r -> replica.info().runId().equals(r.get("runid")))
                         .allMatch(r -> "ok".equals(r.get("master-link-status"))));
+  }
+
+  /** Whether a leader of node election has recorded the replica, so that it may exit. */
+  private static boolean isSeenByLeader(Facts facts, NodeFacts replica) {
+    return facts
+        .activeElection()
+        .filter(e -> e.leader().active().orElse(false) && !e.counts(replica))
+        .isEmpty();
   }
 
   private static boolean replicates(NodeFacts node, NodeAddress master) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.settle;
 
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -26,9 +27,25 @@ final class SettleChecks {
         : Optional.empty();
   }
 
+  /** Why node election must not use the node, even with {@code --force}; empty if it may. */
+  static Optional<String> foreign(Facts facts, NodeAddress node) {
+    return facts.activeElection().stream()
+        .flatMap(election -> election.registers().stream())
+        .filter(r -> r.node().equals(node) && r.state() == ElectionFacts.State.FOREIGN)
+        .map(r -> node + " cannot become the master, because " + r.whyForeign() + ".")
+        .findFirst();
+  }
+
+  /** Omits the nodes that a leader of node election leaves alone. */
+  static Facts withoutForeign(Facts facts) {
+    List<NodeFacts> own =
+        facts.nodes().stream().filter(n -> foreign(facts, n.address()).isEmpty()).toList();
+    return new Facts(facts.group(), own, facts.monitors());
+  }
+
   /** An objection that {@code --force} overrides: the current master seems to be running. */
   static Optional<String> objection(Facts facts, NodeFacts next) {
-    Optional<NodeAddress> master = facts.named();
+    Optional<NodeAddress> master = facts.named().or(() -> next.info().masterAddress());
     boolean masterResponds = facts.master().isPresent();
     Optional<NodeAddress> linked =
         facts.replicas().stream()
@@ -58,7 +75,8 @@ final class SettleChecks {
     List<String> risks = new ArrayList<>();
     int all = facts.voters();
     int responding = facts.watching().size();
-    if (responding <= all / 2) {
+    facts.activeElection().ifPresent(election -> addRisks(risks, election));
+    if (facts.activeElection().isEmpty() && responding <= all / 2) {
       String others =
           facts.monitors().stream()
               .filter(m -> !m.knowsGroup())
@@ -84,5 +102,18 @@ final class SettleChecks {
               + " cannot be saved and will be deleted when these nodes rejoin as replicas.");
     }
     return risks;
+  }
+
+  private static void addRisks(List<String> risks, ElectionFacts election) {
+    if (!election.missing().isEmpty()) {
+      risks.add(
+          "Too few nodes respond for an election. If the others %s are running behind a network partition, they may have another master (split brain). When the partition heals, your choice wins and the other side's writes are lost."
+              .formatted(election.missing()));
+    }
+    if (election.stored().isEmpty()) {
+      risks.add(
+          "No node has election state, so the master name is taken to be '%s'. Clients with another masterName reject these nodes afterwards. Set it with --master-name."
+              .formatted(election.group()));
+    }
   }
 }

@@ -6,12 +6,14 @@ import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.cli.console.Json;
 import io.github.jedisfailover.internal.program.cli.deployment.Collector;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
+import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
@@ -52,7 +54,8 @@ import redis.clients.jedis.exceptions.JedisException;
       "",
       "Examples:",
       "  jedis-failover settle --sentinels 10.0.1.1:26379",
-      "  jedis-failover settle 10.0.0.2:6379 --sentinels 10.0.1.1:26379"
+      "  jedis-failover settle 10.0.0.2:6379 --sentinels 10.0.1.1:26379",
+      "  jedis-failover settle --nodes 10.0.0.2:6379   (with node election)"
     })
 @NullMarked
 public final class SettleCommand implements Callable<Integer> {
@@ -91,23 +94,13 @@ public final class SettleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     DeploymentAccess named = DeploymentReader.read(connection, cli.environment());
-    if (named.monitors().isEmpty()) {
-      throw new ExitException(
-          Exit.USAGE,
-          "settle needs --sentinels, because the monitors announce the new master."
-              + " For a group without monitors, use promote.");
-    }
     NodeAddress next = node == null ? null : NodeAddress.parse(node);
     try (Collector collector = new Collector(next == null ? named : named.with(next))) {
       Facts facts = collector.look();
-      DeploymentAccess target = collector.watched(facts);
-      if (facts.watching().isEmpty()) {
-        throw new ExitException(
-            Exit.UNREACHABLE,
-            "No monitor that watches '"
-                + target.group()
-                + "' is reachable. Start at least one application that hosts a monitor.");
-      }
+      DeploymentAccess target =
+          named.monitors().isEmpty()
+              ? elected(named, facts, collector)
+              : monitored(facts, collector);
       if (next == null) {
         show(target, facts);
         return Exit.FINE;
@@ -118,6 +111,27 @@ public final class SettleCommand implements Callable<Integer> {
       settle(target, facts, next, saved, risks, collector);
       return Exit.FINE;
     }
+  }
+
+  private static DeploymentAccess elected(
+      DeploymentAccess named, Facts facts, Collector collector) {
+    LeaderSettings.require(
+        facts,
+        collector,
+        "settle needs --sentinels, because the monitors announce the new master. For a group without monitors, use promote. If the group uses node election and has lost its election state, add --node-election.");
+    return named.of(facts.group());
+  }
+
+  private static DeploymentAccess monitored(Facts facts, Collector collector) {
+    DeploymentAccess target = collector.watched(facts);
+    if (facts.watching().isEmpty()) {
+      throw new ExitException(
+          Exit.UNREACHABLE,
+          "No monitor that watches '"
+              + target.group()
+              + "' is reachable. Start at least one application that hosts a monitor.");
+    }
+    return target;
   }
 
   private void show(DeploymentAccess target, Facts facts) {
@@ -139,7 +153,9 @@ public final class SettleCommand implements Callable<Integer> {
 
   private void check(Facts facts, NodeAddress next) {
     NodeFacts chosen = chosen(facts, next);
-    SettleChecks.impossible(chosen).ifPresent(SettleCommand::refuse);
+    SettleChecks.impossible(chosen)
+        .or(() -> SettleChecks.foreign(facts, next))
+        .ifPresent(SettleCommand::refuse);
     if (!force) {
       SettleChecks.objection(facts, chosen)
           .ifPresent(reason -> refuse(reason + ". To continue anyway, add --force."));
@@ -175,7 +191,8 @@ public final class SettleCommand implements Callable<Integer> {
                 "jedis-failover-cli",
                 target.timeoutMillis(),
                 DUMP_TIMEOUT_MILLIS))) {
-      for (NodeFacts loser : DivergedDatasets.losers(chosen(facts, next), facts)) {
+      for (NodeFacts loser :
+          DivergedDatasets.losers(chosen(facts, next), SettleChecks.withoutForeign(facts))) {
         try {
           saved.add(DataFile.save(connections, loser, directory, clock));
         } catch (JedisException | UncheckedIOException e) {
@@ -202,19 +219,34 @@ public final class SettleCommand implements Callable<Integer> {
       List<DataFile.Saved> saved,
       List<String> risks,
       Collector collector) {
-    List<NodeAddress> monitors = before.watching().stream().map(MonitorFacts::address).toList();
     long start = clock.millis();
-    new SettleRequest(target).send(monitors, next);
-    new SettleResult(
-            target.group(),
-            before.named(),
-            next,
-            clock.millis() - start,
-            saved,
-            risks,
-            before.nodes().stream().filter(n -> !n.answered()).map(NodeFacts::address).toList(),
-            ReplicaCatchUp.missing(collector, known(before), next))
-        .print(cli.terminal(), json);
+    Runnable report =
+        () ->
+            new SettleResult(
+                    target.group(),
+                    before.named(),
+                    next,
+                    clock.millis() - start,
+                    saved,
+                    risks,
+                    before.nodes().stream()
+                        .filter(n -> !n.answered())
+                        .map(NodeFacts::address)
+                        .toList(),
+                    ReplicaCatchUp.missing(collector, known(before), next))
+                .print(cli.terminal(), json);
+    if (target.monitors().isEmpty()) {
+      List<NodeAddress> nodes = known(SettleChecks.withoutForeign(before));
+      try (TemporaryLeader leader =
+          new TemporaryLeader(LeaderSettings.of(target, before.election().orElseThrow(), nodes))) {
+        ExitDelay.during(cli.terminal(), "change of the master", () -> leader.settle(next));
+        report.run();
+      }
+    } else {
+      new SettleRequest(target)
+          .send(before.watching().stream().map(MonitorFacts::address).toList(), next);
+      report.run();
+    }
   }
 
   private static List<NodeAddress> known(Facts facts) {

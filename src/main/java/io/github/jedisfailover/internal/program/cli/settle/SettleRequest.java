@@ -70,15 +70,20 @@ final class SettleRequest {
         return connections.ask(monitor, c -> settle(c, master));
       } catch (JedisDataException e) {
         String error = String.valueOf(e.getMessage());
-        boolean retry =
-            ServerError.of(error) == ServerError.INPROG && clock.millis() - start < RETRY_MILLIS;
-        if (!retry || !DaemonThreads.pause(PAUSE_MILLIS)) {
+        if (!awaitsRetry(error, start)) {
           return error.matches("(?i)ERR unknown subcommand.*") ? unsupported(master) : error;
         }
       } catch (JedisException e) {
         return Connections.reason(e);
       }
     }
+  }
+
+  /** Returns whether the command should be retried after this error, and pauses if so. */
+  static boolean awaitsRetry(String error, long startMillis) {
+    return ServerError.of(error) == ServerError.INPROG
+        && MonotonicClock.SYSTEM.millis() - startMillis < RETRY_MILLIS
+        && DaemonThreads.pause(PAUSE_MILLIS);
   }
 
   private String settle(Connection connection, NodeAddress master) {

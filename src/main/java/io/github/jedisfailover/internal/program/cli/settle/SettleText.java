@@ -41,7 +41,7 @@ final class SettleText {
     lines.add(terminal.strong(rows.get(0)));
     lines.addAll(rows.subList(1, rows.size()));
     lines.add("");
-    List<NodeFacts> datasets = DivergedDatasets.different(facts);
+    List<NodeFacts> datasets = DivergedDatasets.different(SettleChecks.withoutForeign(facts));
     if (datasets.size() == 1) {
       lines.add(
           Wrapped.text(
@@ -65,10 +65,18 @@ final class SettleText {
   }
 
   private static String command(DeploymentAccess target, NodeAddress node) {
-    String monitors =
-        target.monitors().stream().map(NodeAddress::toString).collect(Collectors.joining(","));
+    String where =
+        target.monitors().isEmpty()
+            ? " -n "
+                + joined(target.nodes())
+                + (target.declaresElection() ? " --node-election" : "")
+            : " -s " + joined(target.monitors());
     String name = target.group().equals("mymaster") ? "" : " -m " + target.group();
-    return "jedis-failover settle " + node + " -s " + monitors + name;
+    return "jedis-failover settle " + node + where + name;
+  }
+
+  private static String joined(List<NodeAddress> addresses) {
+    return addresses.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
   }
 
   private Table table() {

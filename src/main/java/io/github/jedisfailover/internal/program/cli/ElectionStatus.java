@@ -1,0 +1,97 @@
+package io.github.jedisfailover.internal.program.cli;
+
+import io.github.jedisfailover.internal.program.cli.console.Table;
+import io.github.jedisfailover.internal.program.cli.console.Wrapped;
+import io.github.jedisfailover.internal.program.doctor.Doctor;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts.Stored;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.Finding;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.internal.program.doctor.Rule;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** The part of {@code status} that describes node election, as text and as JSON. */
+@NullMarked
+record ElectionStatus(Facts facts, ElectionFacts election) {
+  Table table() {
+    Table table = new Table(3, "NODE", "REGISTER", "MEMBER");
+    for (NodeFacts node : facts.nodes()) {
+      NodeAddress address = node.address();
+      String member = election.members().contains(address) ? "yes" : "no";
+      table.row(
+          address.toString(),
+          election.state(address).word(),
+          election.stored().isEmpty() ? "-" : member);
+    }
+    return table;
+  }
+
+  List<String> lines() {
+    List<String> lines = new ArrayList<>();
+    lines.add("Leader: " + leader());
+    lines.add("Participants: " + Objects.toString(participants(), "unknown"));
+    election
+        .stored()
+        .ifPresent(
+            stored ->
+                lines.add(
+                    "Record: term %s, copies %s, %s"
+                        .formatted(
+                            stored.term(),
+                            stored.copies(),
+                            stored.committed() ? "committed" : "not confirmed by a majority")));
+    for (Finding finding : Doctor.examine(facts)) {
+      if (finding.rule() == Rule.FAILOVER_LIMITED || finding.rule() == Rule.ELECTION_UNSEEN) {
+        lines.add(Wrapped.text("Note: " + finding.what() + " " + finding.mend(), "", "  "));
+      }
+    }
+    return lines;
+  }
+
+  private String leader() {
+    if (election.suspended()) {
+      return "none, because Sentinels or voting monitors manage the group";
+    }
+    return election
+        .leader()
+        .active()
+        .map(active -> active ? election.leader().address().orElse("address unknown") : "none")
+        .orElse("unknown");
+  }
+
+  private @Nullable Long participants() {
+    return election.participants().isPresent() ? (Long) election.participants().getAsLong() : null;
+  }
+
+  Map<String, @Nullable Object> json() {
+    Optional<Stored> stored = election.stored();
+    Map<String, @Nullable Object> all = new LinkedHashMap<>();
+    all.put("master", stored.map(Stored::master).orElse(null));
+    all.put("epoch", stored.map(Stored::epoch).orElse(null));
+    all.put("committed", stored.map(Stored::committed).orElse(null));
+    all.put("term", stored.map(Stored::term).orElse(null));
+    all.put("copies", stored.map(Stored::copies).orElse(null));
+    all.put("members", stored.map(Stored::members).orElse(null));
+    Map<NodeAddress, String> registers = new TreeMap<>();
+    facts.nodes().forEach(n -> registers.put(n.address(), election.state(n.address()).word()));
+    all.put("registers", registers);
+    all.put("leaderActive", election.leader().active().orElse(null));
+    all.put("leader", election.leader().address().orElse(null));
+    all.put("participants", participants());
+    all.put("suspended", election.suspended());
+    all.put("obstacles", election.leader().obstacles());
+    all.put("limits", election.leader().limits());
+    all.put("unseen", election.rejected());
+    return all;
+  }
+}

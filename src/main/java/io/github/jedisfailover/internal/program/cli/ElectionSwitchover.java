@@ -1,0 +1,79 @@
+package io.github.jedisfailover.internal.program.cli;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
+import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.internal.program.cli.deployment.Collector;
+import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
+import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
+import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.NullMarked;
+
+/** A switchover in a group that uses node election, by a client that takes the lead for it. */
+@NullMarked
+final class ElectionSwitchover {
+  /** The leader closes the connections of the former master's clients after three seconds. */
+  private static final long DISMISSAL_MILLIS = 3_500;
+
+  private ElectionSwitchover() {}
+
+  static Change run(DeploymentAccess target, Optional<NodeAddress> wanted, Terminal terminal) {
+    try (Collector collector = new Collector(target)) {
+      Facts facts = collector.look();
+      ElectionFacts election =
+          LeaderSettings.require(
+              facts,
+              collector,
+              "switchover needs --sentinels, because the monitors perform it. For a group without monitors, use promote.");
+      NodeAddress from = master(facts, election);
+      try (RedisFailoverClient client =
+          RedisFailoverClient.builder()
+              .settings(LeaderSettings.of(target, election, List.of()))
+              .clientName("cli")
+              .build()) {
+        AtomicReference<GapProbe.Gap> gap = new AtomicReference<>();
+        ExitDelay.during(
+            terminal,
+            "switchover",
+            () -> {
+              gap.set(SwitchoverCommand.measure(client, wanted));
+              DaemonThreads.pause(DISMISSAL_MILLIS);
+            });
+        NodeAddress to = SwitchoverCommand.newMaster(client);
+        List<NodeAddress> missing = ReplicaCatchUp.missing(collector, List.of(from), to);
+        return new Change(
+            "switchover",
+            facts.group(),
+            Optional.of(from),
+            to,
+            Objects.requireNonNull(gap.get()),
+            missing);
+      }
+    }
+  }
+
+  /** Without these checks, the new leader could start a failover and exit in the middle of it. */
+  private static NodeAddress master(Facts facts, ElectionFacts election) {
+    if (election.stored().isEmpty() || !election.missing().isEmpty()) {
+      throw new ExitException(
+          Exit.REFUSED,
+          "Too few nodes answer and have the election state. Run status, and use settle if they will not return.");
+    }
+    return facts
+        .master()
+        .map(NodeFacts::address)
+        .orElseThrow(
+            () -> new ExitException(Exit.REFUSED, "The master is unavailable. Run status."));
+  }
+}

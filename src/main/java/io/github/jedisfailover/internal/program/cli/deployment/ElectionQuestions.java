@@ -1,0 +1,122 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Reads one node's part of node election, and changes nothing. */
+@NullMarked
+final class ElectionQuestions {
+  /** A leader uses its connection every second. A paused one stays connected, but is idle. */
+  private static final Pattern ACTIVE_LEADER =
+      Pattern.compile(" addr=(\\S+) .*? name=jedis-failover-leader-\\S* .*?idle=[01] ");
+
+  private static final int MAX_MESSAGES = 20;
+
+  private final Connection connection;
+  private final List<String> rejected = new ArrayList<>();
+
+  /**
+   * What one node has replied.
+   *
+   * @param report empty if the register cannot be read
+   * @param leaderKnown whether the node would have shown a leader
+   * @param leader the address of the active leader that has written the register
+   * @param managed whether a Sentinel or voter subscribes there
+   * @param rejected each rejected command with the error code
+   */
+  record Answer(
+      NodeAddress node,
+      Optional<NodeReport> report,
+      boolean leaderKnown,
+      Optional<String> leader,
+      OptionalLong participants,
+      boolean managed,
+      List<String> rejected) {
+    static Answer rejected(NodeAddress node, String error) {
+      return new Answer(
+          node,
+          Optional.empty(),
+          false,
+          Optional.empty(),
+          OptionalLong.empty(),
+          false,
+          List.of(error));
+    }
+  }
+
+  ElectionQuestions(Connection connection) {
+    this.connection = connection;
+  }
+
+  Answer ask(NodeAddress node) {
+    String info = Connections.ask(connection, Command.INFO);
+    Optional<NodeReport> report =
+        allowed(Command.CONFIG, "GET", Register.SETTING)
+            .flatMap(reply -> NodeReport.of(node, info, Connections.texts(reply)));
+    Optional<String> clients = report.flatMap(this::writer);
+    List<String> counts =
+        allowed(Command.PUBSUB, "NUMSUB", ElectionChannels.HEARTBEAT, HelloCodec.CHANNEL)
+            .map(Connections::texts)
+            .orElse(List.of());
+    boolean counted = counts.size() == 4;
+    return new Answer(
+        node,
+        report,
+        clients.isPresent(),
+        clients.map(ACTIVE_LEADER::matcher).filter(Matcher::find).map(found -> found.group(1)),
+        counted ? OptionalLong.of(Long.parseLong(counts.get(1))) : OptionalLong.empty(),
+        counted && Long.parseLong(counts.get(3)) > 0,
+        List.copyOf(rejected));
+  }
+
+  /** Lists the connection that has written the register, if it is still open. */
+  private Optional<String> writer(NodeReport report) {
+    return report.isValid()
+        ? allowed(
+                Command.CLIENT,
+                "LIST",
+                "ID",
+                Long.toString(Math.max(1, report.register().clientId())))
+            .map(Connections::text)
+        : Optional.of("");
+  }
+
+  /** Waits for the next heartbeat of this group, up to the connection's read timeout. */
+  Optional<Heartbeat> heartbeat(String groupId) {
+    connection.sendCommand(Command.SUBSCRIBE, ElectionChannels.HEARTBEAT);
+    return Stream.generate(() -> Connections.texts(connection.getOne()))
+        .limit(MAX_MESSAGES)
+        .filter(parts -> parts.size() == 3)
+        .map(
+            parts ->
+                Heartbeat.parse(parts.get(2)).filter(h -> h.record().groupId().equals(groupId)))
+        .filter(Optional::isPresent)
+        .findFirst()
+        .orElse(Optional.empty());
+  }
+
+  private Optional<Object> allowed(Command command, String... arguments) {
+    try {
+      return Optional.ofNullable(Connections.reply(connection, command, arguments));
+    } catch (JedisDataException e) {
+      rejected.add(command + " " + arguments[0] + ": " + Connections.reason(e).split(" ", 2)[0]);
+      return Optional.empty();
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
+import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.internal.program.cli.deployment.ElectionQuestions.Answer;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts.State;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Derives from the nodes' answers whether a group uses node election, and its state. */
+@NullMarked
+final class ElectionSurvey {
+  private final DeploymentAccess target;
+  private final List<Answer> answers;
+
+  /** The answers of the nodes that are not known to be foreign. */
+  private final List<Answer> own;
+
+  private final String name;
+  private final Registers registers;
+  private final Optional<ElectionRecord> record;
+
+  ElectionSurvey(DeploymentAccess target, List<Answer> answers) {
+    this.target = target;
+    this.answers = answers;
+    List<NodeReport> reports = answers.stream().flatMap(a -> a.report().stream()).toList();
+    name = target.groupNamed() || !target.monitors().isEmpty() ? target.group() : name(reports);
+    registers = new Registers(reports, name, target.nodes(), null);
+    record = registers.proven().or(registers::newest);
+    own = answers.stream().filter(answer -> whyForeign(answer).isEmpty()).toList();
+  }
+
+  /** The name in most records. Those of the nodes that the operator has named take precedence. */
+  private String name(List<NodeReport> reports) {
+    Map<String, Integer> weights = new TreeMap<>();
+    for (NodeReport node : reports) {
+      int weight = 1 + (target.nodes().contains(node.address()) ? reports.size() : 0);
+      Optional.ofNullable(node.register().record())
+          .ifPresent(stored -> weights.merge(stored.group().name(), weight, Integer::sum));
+    }
+    return weights.entrySet().stream()
+        .max(Map.Entry.comparingByValue())
+        .map(Map.Entry::getKey)
+        .orElse(target.group());
+  }
+
+  private String whyForeign(Answer answer) {
+    return answer.report().map(registers::whyForeign).orElse("");
+  }
+
+  /** Registers remain after a migration to Sentinels or voters, and then mean nothing. */
+  boolean isInUse() {
+    boolean written =
+        answers.stream()
+            .flatMap(answer -> answer.report().stream())
+            .anyMatch(report -> report.register().kind() != Register.Kind.BLANK);
+    return participants().orElse(0) > 0
+        || target.monitors().isEmpty() && !isManaged() && (written || target.declaresElection());
+  }
+
+  /** Whether missing permissions leave it open if the group uses node election. */
+  boolean isUndecided() {
+    return !isInUse()
+        && !isManaged()
+        && answers.stream().anyMatch(answer -> answer.rejected().contains("CONFIG GET: NOPERM"));
+  }
+
+  private boolean isManaged() {
+    return own.stream().anyMatch(Answer::managed);
+  }
+
+  private OptionalLong participants() {
+    return own.stream().flatMapToLong(answer -> answer.participants().stream()).max();
+  }
+
+  /** The nodes that the record names; none if it does not apply. */
+  List<NodeAddress> nodes() {
+    return isInUse() && !isManaged()
+        ? record.map(ElectionSurvey::nodes).orElse(List.of())
+        : List.of();
+  }
+
+  private static List<NodeAddress> nodes(ElectionRecord stored) {
+    Set<NodeAddress> nodes = stored.members().all();
+    nodes.add(stored.master());
+    nodes.addAll(stored.group().replicas());
+    nodes.addAll(stored.group().attached());
+    nodes.addAll(stored.group().nodes().record().members().keySet());
+    return List.copyOf(nodes);
+  }
+
+  /**
+   * @param known all nodes, including those that have not answered
+   * @param talks connects to a node to wait for a heartbeat
+   */
+  ElectionFacts facts(List<NodeAddress> known, BriefTalks talks) {
+    List<String> rejected = new ArrayList<>();
+    own.forEach(answer -> rejected.addAll(answer.rejected()));
+    Optional<Readiness> remarks = Optional.empty();
+    try {
+      remarks = record.flatMap(stored -> heartbeat(stored, talks)).map(Heartbeat::readiness);
+    } catch (JedisException e) {
+      rejected.add("no heartbeat was received: " + Connections.reason(e));
+    }
+    Optional<String> address = own.stream().flatMap(a -> a.leader().stream()).findFirst();
+    boolean active = address.isPresent() || remarks.isPresent();
+    boolean certain =
+        active || participants().orElse(-1) == 0 || own.stream().allMatch(Answer::leaderKnown);
+    return new ElectionFacts(
+        name,
+        record.map(this::stored),
+        answers.stream().map(this::register).toList(),
+        missing(known),
+        new ElectionFacts.Leader(
+            certain ? Optional.of(active) : Optional.empty(),
+            address,
+            remarks.orElse(Readiness.FULL).obstacles(),
+            remarks.orElse(Readiness.FULL).limits()),
+        participants(),
+        isManaged(),
+        rejected.stream().distinct().toList());
+  }
+
+  /** The leader publishes on all members except the master. */
+  private Optional<Heartbeat> heartbeat(ElectionRecord stored, BriefTalks talks) {
+    return own.stream()
+        .filter(a -> a.leader().isPresent() || !a.leaderKnown() && a.participants().orElse(1) > 0)
+        .map(Answer::node)
+        .filter(node -> stored.members().all().contains(node) && !node.equals(stored.master()))
+        .findFirst()
+        .flatMap(
+            node ->
+                talks.askAgainIfDropped(
+                    node, c -> new ElectionQuestions(c).heartbeat(stored.groupId())));
+  }
+
+  private ElectionFacts.Stored stored(ElectionRecord stored) {
+    return new ElectionFacts.Stored(
+        stored.master(),
+        registers.committed().isPresent(),
+        stored.group().configEpoch(),
+        stored.term(),
+        List.copyOf(stored.members().all()),
+        nodes(stored),
+        stored.group().nodes().level(),
+        stored.copies(),
+        stored.downAfterMillis());
+  }
+
+  private List<NodeAddress> missing(List<NodeAddress> known) {
+    if (registers.proven().isPresent() || own.stream().anyMatch(a -> a.report().isEmpty())) {
+      return List.of();
+    }
+    Set<NodeAddress> required = registers.required(new CoreInput.Seeds(name, known, Map.of()));
+    own.forEach(answer -> required.remove(answer.node()));
+    return List.copyOf(required);
+  }
+
+  private ElectionFacts.NodeRegister register(Answer answer) {
+    String foreign = whyForeign(answer);
+    return new ElectionFacts.NodeRegister(
+        answer.node(),
+        MonitorQuestions.host(answer.node()),
+        foreign.isEmpty()
+            ? answer.report().map(ElectionSurvey::state).orElse(State.UNKNOWN)
+            : State.FOREIGN,
+        foreign);
+  }
+
+  private static State state(NodeReport node) {
+    return switch (node.register().kind()) {
+      case READABLE -> node.isValid() ? State.VALID : State.HINT;
+      case BLANK -> State.BLANK;
+      case DAMAGED -> State.DAMAGED;
+      case OTHER_FORMAT -> State.FOREIGN;
+    };
+  }
+}

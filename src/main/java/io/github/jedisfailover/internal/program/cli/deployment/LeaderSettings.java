@@ -1,0 +1,79 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.console.ExitException;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
+import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The settings with which a command leads node election for a few seconds. */
+@NullMarked
+public final class LeaderSettings {
+  private LeaderSettings() {}
+
+  /**
+   * Returns the state of node election for a command that was given no monitors.
+   *
+   * @param usage the error for a group that node election does not manage
+   * @throws ExitException if the command cannot lead this group
+   */
+  public static ElectionFacts require(Facts facts, Collector collector, String usage) {
+    if (facts.answering().isEmpty()) {
+      throw new ExitException(
+          Exit.UNREACHABLE, "No node is reachable: " + facts.nodes().get(0).problem());
+    }
+    ElectionFacts election =
+        facts
+            .activeElection()
+            .orElseThrow(
+                () -> new ExitException(Exit.USAGE, (usage + " " + collector.undecided()).strip()));
+    for (ElectionFacts.NodeRegister register : election.registers()) {
+      if (election.stored().isEmpty() && register.state() == ElectionFacts.State.FOREIGN) {
+        throw new ExitException(
+            Exit.USAGE,
+            "%s is not a node of '%s', because %s. Check --master-name and --nodes."
+                .formatted(register.node(), facts.group(), register.whyForeign()));
+      } else if (election.stored().isEmpty() && register.state() == ElectionFacts.State.UNKNOWN) {
+        throw new ExitException(
+            Exit.REFUSED,
+            "The election state of %s cannot be read. Grant these permissions to the user: %s"
+                .formatted(register.node(), ElectionChannels.ACL_RULES));
+      }
+    }
+    return election;
+  }
+
+  /**
+   * A leader forgets an absent replica that is not among its nodes, so those of the record are
+   * always included.
+   *
+   * @param more nodes that belong to the group in addition to those of the record
+   */
+  public static Map<String, String> of(
+      DeploymentAccess target, ElectionFacts election, List<NodeAddress> more) {
+    Map<String, String> settings = new HashMap<>(target.settings());
+    Set<NodeAddress> nodes = new TreeSet<>(more);
+    settings.putAll(target.election());
+    settings.put("election", "nodes");
+    settings.put("masterName", election.group());
+    election
+        .stored()
+        .ifPresent(
+            stored -> {
+              nodes.addAll(stored.nodes());
+              settings.put("downAfter", stored.downAfterMillis() + "ms");
+              settings.put("copies", Integer.toString(stored.copies()));
+            });
+    settings.put(
+        "nodes", nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(",")));
+    return settings;
+  }
+}

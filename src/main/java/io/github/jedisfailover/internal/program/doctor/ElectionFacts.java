@@ -1,0 +1,112 @@
+package io.github.jedisfailover.internal.program.doctor;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the nodes show of a group's node election.
+ *
+ * @param group the master name
+ * @param stored the newest record; empty if no node has one
+ * @param registers one for each node that has answered
+ * @param missing the nodes for which an election waits; empty if one is possible, or if that is not
+ *     known
+ * @param participants how many clients listen for heartbeats; empty if that is not known
+ * @param suspended whether Sentinels or voters manage the group, so that no client leads
+ * @param rejected the commands that a node has rejected, each with the error
+ */
+@NullMarked
+public record ElectionFacts(
+    String group,
+    Optional<Stored> stored,
+    List<NodeRegister> registers,
+    List<NodeAddress> missing,
+    Leader leader,
+    OptionalLong participants,
+    boolean suspended,
+    List<String> rejected) {
+
+  /**
+   * The content of a record.
+   *
+   * @param committed whether a majority of the members has this master in a valid register
+   * @param nodes the members, the master and all replicas
+   * @param caughtUp the run IDs of the processes that count for {@code copies}
+   */
+  public record Stored(
+      NodeAddress master,
+      boolean committed,
+      long epoch,
+      long term,
+      List<NodeAddress> members,
+      List<NodeAddress> nodes,
+      Set<String> caughtUp,
+      int copies,
+      long downAfterMillis) {}
+
+  /**
+   * One node's register.
+   *
+   * @param host the node's IP address, so that two names of one host are recognized
+   * @param whyForeign empty unless the state is {@link State#FOREIGN}
+   */
+  public record NodeRegister(NodeAddress node, String host, State state, String whyForeign) {}
+
+  /** The state of a register. */
+  public enum State {
+    VALID,
+    /** It was written before the server restarted, and does not count towards a majority. */
+    HINT,
+    BLANK,
+    DAMAGED,
+    FOREIGN,
+    UNKNOWN;
+
+    public String word() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * The leader, and the remarks of its heartbeat.
+   *
+   * @param active empty if it is not known whether a client leads
+   * @param address the source address of its connection to a node
+   */
+  public record Leader(
+      Optional<Boolean> active,
+      Optional<String> address,
+      List<String> obstacles,
+      List<String> limits) {}
+
+  public List<NodeAddress> members() {
+    return stored.map(Stored::members).orElse(List.of());
+  }
+
+  public State state(NodeAddress node) {
+    return registers.stream()
+        .filter(register -> register.node().equals(node))
+        .map(NodeRegister::state)
+        .findFirst()
+        .orElse(State.UNKNOWN);
+  }
+
+  /** Whether a client leads, or would do so if enough nodes answered. */
+  public boolean hasClients() {
+    return participants.orElse(0) > 0 || leader.active().orElse(false);
+  }
+
+  /** Whether the next leader can count on this replica for an election and for its data. */
+  public boolean counts(NodeFacts replica) {
+    return members().contains(replica.address())
+        && state(replica.address()) == State.VALID
+        && stored
+            .filter(s -> s.copies() == 0 || s.caughtUp().contains(replica.info().runId()))
+            .isPresent();
+  }
+}

@@ -1,0 +1,185 @@
+package io.github.jedisfailover.internal.program.cli;
+
+import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
+import static io.github.jedisfailover.acceptance.fixture.ElectionStage.record;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonObject;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** The commands find node election from the address of one node, and lead it if they must. */
+class NodeElectionCommandsIT {
+  private static final Map<String, ?> ORDERS =
+      Map.of("masterName", "orders", "downAfter", "20s", "copies", 1);
+
+  private final ElectionStage stage = new ElectionStage(2);
+  private final RedisGroup group = stage.group();
+  private final RedisNode master = group.master();
+  private final RedisNode first = group.replicas().get(0);
+  private final RedisNode second = group.replicas().get(1);
+
+  @TempDir private Path saved;
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  private static Printed run(RedisNode given, String words) {
+    return Printed.here((words + " --timeout 10s --nodes " + given).split(" "));
+  }
+
+  private static List<String> findings(RedisNode given) {
+    return run(given, "doctor --json --sample 0")
+        .json()
+        .getAsJsonArray("findings")
+        .asList()
+        .stream()
+        .map(finding -> finding.getAsJsonObject().get("rule").getAsString())
+        .toList();
+  }
+
+  private static JsonObject election(Printed status) {
+    return status.json().getAsJsonObject("election");
+  }
+
+  private static String register(JsonObject election, RedisNode node) {
+    return election.getAsJsonObject("registers").get(node.toString()).getAsString();
+  }
+
+  @Test
+  void aHealthyGroupIsShownAndSwitchedOver() {
+    RedisFailoverClient client = stage.client(ORDERS);
+    stage.awaitHealthy(client);
+    client.durable().set("order", "paid");
+    long term = record(master).term();
+
+    assertThat(run(first, "status").ends(Exit.FINE).out())
+        .startsWith("orders: master " + master + ", epoch 0, node election")
+        .containsPattern(second + " +valid +yes")
+        .containsPattern("Leader: 127.0.0.1:\\d+\\RParticipants: 1\\R")
+        .contains("Record: term " + term + ", copies 1, committed");
+    assertThat(findings(first))
+        .contains("members-on-one-host", "start-role-unseen")
+        .doesNotContain("unmonitored", "no-leader", "election-unseen");
+    assertThat(run(first, "promote " + first).ends(Exit.REFUSED).err()).contains("node election");
+    assertThat(run(first, "settle " + first).ends(Exit.REFUSED).err()).contains("is running");
+    assertThat(run(first, "switchover -m other").ends(Exit.USAGE).err()).contains("'orders'");
+    assertThat(record(master).term()).isEqualTo(term);
+
+    try (Jedis stale = new Jedis(master.address().host(), master.port())) {
+      String id = Long.toString(stale.clientId());
+      JsonObject change = run(first, "switchover --json --to " + second).ends(Exit.FINE).json();
+      assertThat(change.get("to").getAsString()).isEqualTo(second.toString());
+      assertThat(change.get("gapMillis").isJsonNull()).isFalse();
+      assertThat((String) master.command("CLIENT", "LIST", "ID", id)).isEmpty();
+    }
+    assertThat(List.of(master, first)).allMatch(node -> node.isReplicaOf(second.address()));
+    stage.awaitHealthy(client);
+    assertThat(client.durable().getSet("order", "shipped")).isEqualTo("paid");
+  }
+
+  @Test
+  void aMasterIsForcedWithoutAMajority() {
+    RedisFailoverClient client = stage.client(ORDERS);
+    stage.awaitHealthy(client);
+    client.set("order", "paid");
+    group.awaitReplicated();
+    second.kill();
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(election(run(first, "status --json")).get("obstacles").toString())
+                    .contains("If the master fails now"));
+    master.kill();
+
+    assertThat(findings(first)).contains("no-master", "too-few-registers");
+    run(first, "switchover").ends(Exit.REFUSED);
+    assertThat(run(first, "settle").ends(Exit.FINE).out())
+        .contains("Too few nodes respond", "settle " + first + " -n " + first + " -m orders");
+    assertThat(first.role()).isNotEqualTo("master");
+
+    run(first, "settle " + first + " --save-to " + saved).ends(Exit.FINE);
+    assertThat(record(first).copies()).isEqualTo(1);
+    assertThat(record(first).downAfterMillis()).isEqualTo(20_000);
+    assertThat(record(first).group().replicas()).contains(master.address(), second.address());
+    assertThat(client.getSet("order", "shipped")).isEqualTo("paid");
+  }
+
+  @Test
+  void aMasterIsForcedWithoutAnyRegister() {
+    Printed unmanaged = run(first, "status --json").ends(Exit.FINE);
+    assertThat(unmanaged.json().has("election")).isFalse();
+    assertThat(run(first, "switchover").ends(Exit.USAGE).err()).contains("needs --sentinels");
+    assertThat(run(first, "settle " + first).ends(Exit.USAGE).err()).contains("--node-election");
+    group.nodes().forEach(node -> node.command("REPLICAOF", "NO", "ONE"));
+    first.command("SET", "order", "paid");
+    second.command("SET", "order", "lost");
+
+    String nodes = master + "," + first + "," + second;
+    Printed.here(
+            "settle",
+            first.toString(),
+            "-n",
+            nodes,
+            "-m",
+            "orders",
+            "--node-election",
+            "--save-to",
+            saved.toString())
+        .ends(Exit.FINE);
+
+    assertThat(saved).isDirectoryContaining("glob:**.resp");
+    assertThat(second.command("GET", "order")).isEqualTo("paid");
+    assertThat(record(master).members().all()).containsExactlyInAnyOrder(group.addresses());
+    assertThat(stage.client(ORDERS).durable().getSet("order", "shipped")).isEqualTo("paid");
+  }
+
+  @Test
+  void unusableRegistersAndMissingPermissionsAreReported() {
+    try (RedisFailoverClient client = stage.client()) {
+      stage.awaitHealthy(client);
+    }
+    first.command("CONFIG", "SET", Register.SETTING, "jedis-failover:1:garbage");
+    second.command("CONFIG", "SET", Register.SETTING, ElectionStage.setting(master));
+
+    eventually()
+        .untilAsserted(
+            () -> assertThat(findings(master)).contains("no-leader", "register-damaged"));
+    JsonObject election = election(run(master, "status --json").ends(Exit.FINDINGS));
+    assertThat(List.of(master, first, second))
+        .extracting(node -> register(election, node))
+        .containsExactly("valid", "damaged", "hint");
+    assertThat(election.get("committed").getAsBoolean()).isFalse();
+
+    group
+        .nodes()
+        .forEach(node -> node.command("ACL", "SETUSER", "viewer", "on", ">secret", "+info"));
+    Map<String, String> password = Map.of(ConnectionOptions.PASSWORD, "secret");
+    String[] status = {"status", "-n", master.toString(), "--user", "viewer"};
+    assertThat(Printed.here(password, status).ends(Exit.FINE).err()).contains("+config|get");
+    group.nodes().forEach(node -> node.command("ACL", "SETUSER", "viewer", "+config"));
+    assertThat(Printed.here(password, status).out())
+        .contains("Leader: unknown", "Participants: unknown", "NOPERM");
+
+    group.nodes().forEach(node -> node.command("ACL", "SETUSER", "viewer", "-config"));
+    String uri =
+        "redis+failover://viewer:secret@"
+            + master
+            + "?election=nodes&monitorUser=default&monitorPassword=any";
+    assertThat(Printed.here("status", "--uri", uri).out()).contains("Leader: none");
+  }
+}
