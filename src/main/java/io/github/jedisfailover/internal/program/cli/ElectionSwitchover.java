@@ -33,6 +33,7 @@ final class ElectionSwitchover {
       Facts facts = collector.look();
       ElectionFacts election =
           LeaderSettings.require(
+              target,
               facts,
               collector,
               "switchover needs --sentinels, because the monitors perform it. For a group without monitors, use promote.");

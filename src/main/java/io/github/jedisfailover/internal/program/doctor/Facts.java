@@ -76,6 +76,11 @@ public record Facts(
     return election.filter(e -> !e.suspended());
   }
 
+  /** Whether the node has another group's election state, so that a leader leaves it alone. */
+  public boolean isForeign(NodeAddress node) {
+    return activeElection().filter(e -> e.state(node) == ElectionFacts.State.FOREIGN).isPresent();
+  }
+
   Optional<ElectionFacts.Stored> stored() {
     return activeElection().flatMap(ElectionFacts::stored);
   }
@@ -90,11 +95,11 @@ public record Facts(
   }
 
   public List<NodeFacts> masters() {
-    return answering().stream().filter(NodeFacts::master).toList();
+    return answering().stream().filter(n -> n.master() && !isForeign(n.address())).toList();
   }
 
   public List<NodeFacts> replicas() {
-    return answering().stream().filter(NodeFacts::replica).toList();
+    return answering().stream().filter(n -> n.replica() && !isForeign(n.address())).toList();
   }
 
   /** Those that answered and watch the group. */

@@ -77,6 +77,8 @@ class NodeElectionCommandsIT {
         .doesNotContain("unmonitored", "no-leader", "election-unseen");
     assertThat(run(first, "promote " + first).ends(Exit.REFUSED).err()).contains("node election");
     assertThat(run(first, "settle " + first).ends(Exit.REFUSED).err()).contains("is running");
+    assertThat(run(first, "status -m other").ends(Exit.FINDINGS).out())
+        .containsPattern(master + " +foreign");
     assertThat(run(first, "switchover -m other").ends(Exit.USAGE).err()).contains("'orders'");
     assertThat(record(master).term()).isEqualTo(term);
 
@@ -89,7 +91,7 @@ class NodeElectionCommandsIT {
     }
     assertThat(List.of(master, first)).allMatch(node -> node.isReplicaOf(second.address()));
     stage.awaitHealthy(client);
-    assertThat(client.durable().getSet("order", "shipped")).isEqualTo("paid");
+    assertThat(client.durable().setGet("order", "shipped")).isEqualTo("paid");
   }
 
   @Test
@@ -116,7 +118,7 @@ class NodeElectionCommandsIT {
     assertThat(record(first).copies()).isEqualTo(1);
     assertThat(record(first).downAfterMillis()).isEqualTo(20_000);
     assertThat(record(first).group().replicas()).contains(master.address(), second.address());
-    assertThat(client.getSet("order", "shipped")).isEqualTo("paid");
+    assertThat(client.setGet("order", "shipped")).isEqualTo("paid");
   }
 
   @Test
@@ -145,7 +147,7 @@ class NodeElectionCommandsIT {
     assertThat(saved).isDirectoryContaining("glob:**.resp");
     assertThat(second.command("GET", "order")).isEqualTo("paid");
     assertThat(record(master).members().all()).containsExactlyInAnyOrder(group.addresses());
-    assertThat(stage.client(ORDERS).durable().getSet("order", "shipped")).isEqualTo("paid");
+    assertThat(stage.client(ORDERS).durable().setGet("order", "shipped")).isEqualTo("paid");
   }
 
   @Test

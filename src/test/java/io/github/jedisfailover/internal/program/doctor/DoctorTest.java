@@ -206,6 +206,10 @@ class DoctorTest {
             d -> d.elect().registers.put(ONE, ElectionFacts.State.DAMAGED), Rule.REGISTER_DAMAGED),
         spoil(
             d -> d.elect().registers.put(ONE, ElectionFacts.State.FOREIGN), Rule.REGISTER_FOREIGN),
+        spoil(
+            d -> d.elect().registers.put(ONE, ElectionFacts.State.FOREIGN),
+            d -> d.server(ONE).master(),
+            Rule.REGISTER_FOREIGN),
         spoil(d -> d.elect().obstacles = List.of("No replica. Add one"), Rule.FAILOVER_PREVENTED),
         spoil(d -> d.elect().limits = List.of("A node is absent. Start it"), Rule.FAILOVER_LIMITED),
         spoil(d -> d.elect().copies = 1, Rule.START_ROLE_UNSEEN),

@@ -25,7 +25,8 @@ public final class LeaderSettings {
    * @param usage the error for a group that node election does not manage
    * @throws ExitException if the command cannot lead this group
    */
-  public static ElectionFacts require(Facts facts, Collector collector, String usage) {
+  public static ElectionFacts require(
+      DeploymentAccess target, Facts facts, Collector collector, String usage) {
     if (facts.answering().isEmpty()) {
       throw new ExitException(
           Exit.UNREACHABLE, "No node is reachable: " + facts.nodes().get(0).problem());
@@ -35,8 +36,12 @@ public final class LeaderSettings {
             .activeElection()
             .orElseThrow(
                 () -> new ExitException(Exit.USAGE, (usage + " " + collector.undecided()).strip()));
+    // The command must not change another group than the one that the operator has in mind.
+    boolean ambiguous = !target.groupNamed() || target.nodes().stream().allMatch(facts::isForeign);
     for (ElectionFacts.NodeRegister register : election.registers()) {
-      if (election.stored().isEmpty() && register.state() == ElectionFacts.State.FOREIGN) {
+      boolean misleads =
+          election.stored().isEmpty() || ambiguous && target.nodes().contains(register.node());
+      if (misleads && register.state() == ElectionFacts.State.FOREIGN) {
         throw new ExitException(
             Exit.USAGE,
             "%s is not a node of '%s', because %s. Check --master-name and --nodes."

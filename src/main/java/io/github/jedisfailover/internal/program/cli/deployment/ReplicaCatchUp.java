@@ -34,7 +34,7 @@ public final class ReplicaCatchUp {
       Facts facts = collector.look();
       boolean all =
           facts.answering().stream()
-              .filter(n -> !n.address().equals(master))
+              .filter(n -> !n.address().equals(master) && !facts.isForeign(n.address()))
               .allMatch(
                   n ->
                       replicates(n, master)
@@ -45,6 +45,7 @@ public final class ReplicaCatchUp {
         Set<NodeAddress> missing = new TreeSet<>(known);
         facts.nodes().forEach(n -> missing.add(n.address()));
         missing.remove(master);
+        missing.removeIf(facts::isForeign);
         facts.nodes().stream()
             .filter(n -> replicates(n, master))
             .forEach(n -> missing.remove(n.address()));

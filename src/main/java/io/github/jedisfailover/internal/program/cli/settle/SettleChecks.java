@@ -39,7 +39,7 @@ final class SettleChecks {
   /** Omits the nodes that a leader of node election leaves alone. */
   static Facts withoutForeign(Facts facts) {
     List<NodeFacts> own =
-        facts.nodes().stream().filter(n -> foreign(facts, n.address()).isEmpty()).toList();
+        facts.nodes().stream().filter(n -> !facts.isForeign(n.address())).toList();
     return new Facts(facts.group(), own, facts.monitors());
   }
 

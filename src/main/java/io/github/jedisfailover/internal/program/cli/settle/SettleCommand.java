@@ -116,6 +116,7 @@ public final class SettleCommand implements Callable<Integer> {
   private static DeploymentAccess elected(
       DeploymentAccess named, Facts facts, Collector collector) {
     LeaderSettings.require(
+        named,
         facts,
         collector,
         "settle needs --sentinels, because the monitors announce the new master. For a group without monitors, use promote. If the group uses node election and has lost its election state, add --node-election.");
