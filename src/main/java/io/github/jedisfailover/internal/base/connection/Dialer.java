@@ -6,6 +6,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.HostAndPort;
@@ -29,6 +30,11 @@ public final class Dialer {
      * @throws JedisConnectionException if the owner no longer wants the connection
      */
     Socket create(InetSocketAddress server) throws IOException;
+
+    /** Returns a host's addresses in the order in which they are tried. */
+    default List<InetAddress> order(List<InetAddress> addresses) {
+      return addresses;
+    }
   }
 
   /** Returns the address to connect to, after the application's address mapping. */
@@ -48,10 +54,12 @@ public final class Dialer {
     JedisConnectionException failure =
         new JedisConnectionException("Failed to connect to " + target);
     try {
-      for (InetAddress address : InetAddress.getAllByName(target.getHost())) {
+      for (InetAddress address :
+          sockets.order(List.of(InetAddress.getAllByName(target.getHost())))) {
         InetSocketAddress server = new InetSocketAddress(address, target.getPort());
-        Socket socket = sockets.create(server);
+        Socket socket = null;
         try {
+          socket = sockets.create(server);
           socket.setReuseAddress(true);
           socket.setKeepAlive(true);
           socket.setTcpNoDelay(true);

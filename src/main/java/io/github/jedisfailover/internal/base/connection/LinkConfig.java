@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import java.util.function.Supplier;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLParameters;
@@ -101,7 +102,8 @@ public final class LinkConfig implements JedisClientConfig {
   @Override
   @Deprecated
   public SSLParameters getSslParameters() {
-    return user.getSslParameters();
+    SSLParameters given = user.getSslParameters();
+    return given != null || JedisFeatures.verifiesHostNames() ? given : new SSLParameters();
   }
 
   @Override

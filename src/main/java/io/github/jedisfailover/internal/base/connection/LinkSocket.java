@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.Connection;
@@ -62,7 +65,7 @@ public final class LinkSocket {
    * The socket of one connection. Jedis asks for another one when it finds its own closed, and
    * would go on over that without having introduced itself: a dropped connection must fail instead.
    */
-  private final class OneSocket implements JedisSocketFactory {
+  private final class OneSocket implements JedisSocketFactory, Dialer.Sockets {
     private boolean given;
 
     @Override
@@ -71,13 +74,27 @@ public final class LinkSocket {
         throw new JedisConnectionException("the connection to " + address + " was dropped");
       }
       given = true;
-      HostAndPort target = Dialer.target(address, config);
-      Socket raw = Dialer.connect(target, config, this::newSocket);
-      return outlet.isPresent() ? secure(outlet.get(), raw) : Dialer.secure(raw, target, config);
+      try {
+        HostAndPort target = Dialer.target(address, config);
+        Socket raw = Dialer.connect(target, config, this);
+        return outlet.isPresent() ? secure(outlet.get(), raw) : Dialer.secure(raw, target, config);
+      } catch (JedisConnectionException e) {
+        throw e;
+      } catch (RuntimeException e) { // from the application's mapper or TLS settings
+        drop();
+        throw new JedisConnectionException("cannot connect to " + address, e);
+      }
+    }
+
+    /** As Jedis, so that clients spread over the monitors behind one name. */
+    @Override
+    public List<InetAddress> order(List<InetAddress> addresses) {
+      return addresses.size() > 1 && outlet.isEmpty() ? Entropy.shuffled(addresses) : addresses;
     }
 
     /** What can be cut is the plain socket: one with TLS would wait for its peer's farewell. */
-    private Socket newSocket(InetSocketAddress server) throws IOException {
+    @Override
+    public Socket create(InetSocketAddress server) throws IOException {
       Socket raw = outlet.isPresent() ? outlet.get().newSocket() : new Socket();
       remember(raw);
       return raw;

@@ -11,7 +11,17 @@ import redis.clients.jedis.providers.PooledConnectionProvider;
 public final class JedisFeatures {
   private static final boolean JEDIS_8 = isPresent("redis.clients.jedis.commands.ArrayCommands");
 
+  private static final boolean VERIFIES_HOST_NAMES =
+      JEDIS_8
+          || !JedisVersion.found(JedisFeatures.class.getClassLoader())
+              .matches("6\\..*|7\\.[0-4]\\..*");
+
   private JedisFeatures() {}
+
+  /** Whether Jedis verifies a TLS server's host name by default, as it does since 7.5. */
+  public static boolean verifiesHostNames() {
+    return VERIFIES_HOST_NAMES;
+  }
 
   private static boolean isPresent(String name) {
     try {

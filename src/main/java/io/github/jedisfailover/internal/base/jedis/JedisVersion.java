@@ -37,7 +37,7 @@ public final class JedisVersion {
   }
 
   /** The class itself may come from elsewhere than the first file of that name: better none. */
-  private static String found(ClassLoader loader) {
+  static String found(ClassLoader loader) {
     try {
       Enumeration<URL> files = loader.getResources(RELEASE);
       URL file = files.hasMoreElements() ? files.nextElement() : null;

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.topology.NodeAddress;
@@ -46,6 +47,24 @@ class LinkSocketTest {
     } finally {
       waiting.forEach(Dialer::close);
     }
+  }
+
+  @Test
+  void aFailingAddressMapperIsAFailureToConnect() {
+    IllegalStateException unknown = new IllegalStateException("unknown address");
+    LinkSocket link =
+        new LinkSocket(
+            new NodeAddress("127.0.0.1", 1),
+            DefaultJedisClientConfig.builder()
+                .hostAndPortMapper(
+                    address -> {
+                      throw unknown;
+                    })
+                .build());
+
+    assertThatThrownBy(link::connect)
+        .isInstanceOf(JedisConnectionException.class)
+        .hasCause(unknown);
   }
 
   /** The system ignores further attempts to connect once the backlog is full. */
