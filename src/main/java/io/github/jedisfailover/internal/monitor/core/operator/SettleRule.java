@@ -42,7 +42,9 @@ public final class SettleRule {
   Optional<String> settle(Group g, NodeAddress address, long ticket) {
     NodeAddress known = g.known(s.names, address);
     WatchedNode node = s.watch(g, known);
-    boolean switchover = g.failover().trigger == FailoverAttempt.Trigger.SWITCHOVER;
+    // With a failed master, a switchover waits for the missing replicas like any failover.
+    boolean switchover =
+        g.failover().trigger == FailoverAttempt.Trigger.SWITCHOVER && !g.master().sDown();
     if (switchover || g.failingOver() && !flow.isRevocable(g)) {
       return Optional.of("INPROG Failover already in progress");
     } else if (!node.link.up() || !node.isKnownProcess()) {
