@@ -12,6 +12,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
@@ -95,6 +96,24 @@ class ElectionMigrationIT {
     assertThat(load.failures()).isEmpty();
     assertThat(Long.parseLong(client.get("n")))
         .isBetween(load.answered(), load.answered() + load.unknown());
+  }
+
+  @Test
+  void anOutdatedHelloMessageDoesNotReplaceTheMaster() {
+    RedisFailoverClient client = stage.client(Map.of("copies", 1, "durability", "replicated"));
+    stage.awaitHealthy(client);
+    RedisNode master = group.master();
+    RedisNode replica = group.replicas().get(0);
+
+    master.command(
+        "PUBLISH",
+        HelloCodec.CHANNEL,
+        "127.0.0.1,1," + "a".repeat(40) + ",0,mymaster,127.0.0.1," + replica.port() + ",0");
+    awaitSuspension(client);
+
+    stage.awaitHealthy(client);
+    assertThat(client.incr("n")).isEqualTo(1);
+    assertThat(group.master()).isSameAs(master);
   }
 
   @Test

@@ -6,12 +6,14 @@ import static io.github.jedisfailover.acceptance.fixture.ElectionStage.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 /** Clients that the nodes elect replace a failed master, whichever of them run at the time. */
 class NodeElectionIT {
@@ -114,6 +117,22 @@ class NodeElectionIT {
     master.thaw();
     group.awaitInSync(next);
     stage.awaitHealthy(client);
+  }
+
+  @Test
+  void aMasterThatRejectsANewLeaderIsNotReplaced() {
+    try (RedisFailoverClient first = stage.client()) {
+      stage.awaitHealthy(first);
+    }
+    try (Jedis admin = new Jedis(master.address().host(), master.port());
+        LogLines log = LogLines.from(Level.WARN)) {
+      admin.configSet("maxclients", "1");
+      stage.client();
+
+      eventually().until(() -> !log.with("It is alive and is not replaced").isEmpty());
+
+      assertThat(admin.info("replication")).contains("role:master", "connected_slaves:2");
+    }
   }
 
   @Test

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -112,6 +113,11 @@ final class Announcer {
     boolean periodic = context.isDue(sentAt + Heartbeat.PERIOD_MILLIS);
     if (periodic) {
       sentAt = context.now;
+      participants =
+          links
+              .subscribers(committed.members())
+              .mapToLong(ElectionChannels::participants)
+              .reduce(1, Math::max);
       readiness =
           settled || links.hasRejection()
               ? links.withAbsentMembers(coreReadiness.get(), committed)
@@ -121,7 +127,7 @@ final class Announcer {
       changed = false;
       Heartbeat heartbeat =
           new Heartbeat(committed, ++number, participants, settled ? current : null, readiness);
-      links.publish(heartbeat, count -> participants = Math.max(1, count));
+      links.publish(heartbeat);
       own.accept(heartbeat);
     }
   }

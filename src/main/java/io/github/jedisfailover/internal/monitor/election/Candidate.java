@@ -37,8 +37,8 @@ final class Candidate implements Seizure.Owner {
 
   private static final int MAX_DOUBLINGS = 2;
 
-  /** A term that an operator forces must exceed those that the unreachable nodes have used. */
-  private static final long FORCED_TERM_GAP = 1_000;
+  /** A term that begins without some members must exceed those that they may have seen. */
+  private static final long TERM_GAP = 1_000;
 
   private final Context context;
   private final Mandate mandate;
@@ -157,9 +157,17 @@ final class Candidate implements Seizure.Owner {
       return;
     }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
+    boolean omits =
+        needsAll
+            && (forcedMaster().isPresent()
+                || previous
+                    .filter(p -> !members.get().all().containsAll(p.members().all()))
+                    .isPresent());
     long term =
-        Math.max(registers.highestTerm(), mandate.surveyed().highestTerm())
-            + (needsAll && forcedMaster().isPresent() ? FORCED_TERM_GAP : 1);
+        Math.max(
+                context.outbidBy,
+                Math.max(registers.highestTerm(), mandate.surveyed().highestTerm()))
+            + (omits ? TERM_GAP : 1);
     inheritedLeaseMillis = previous.map(ElectionRecord::leaseMillis).orElse(0L);
     first =
         new ElectionRecord(
@@ -241,22 +249,37 @@ final class Candidate implements Seizure.Owner {
         : Optional.empty();
   }
 
-  /** The core's first state. A record from before other monitors managed the group is outdated. */
+  /**
+   * The core's first state. The record is discarded only if other monitors have replaced its
+   * master. Their word alone is not enough, because one may have started with an old configuration.
+   */
   private Optional<PersistentState.Group> group(
       Optional<ElectionRecord> previous, Registers registers) {
-    Hello hello = mandate.lastHello();
-    if (hello != null) {
-      long epoch =
-          1 + Math.max(hello.currentEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L));
-      return Optional.of(newGroup(context.asConfigured(hello.master()), epoch));
-    } else if (previous.isPresent()) {
-      return previous.map(ElectionRecord::group);
-    }
     BootRule.Decision decision = Survey.masterByRoles(registers.own());
     Optional<NodeAddress> master =
         Optional.ofNullable(decision.master()).map(context::asConfigured).or(this::forcedMaster);
+    Hello hello = mandate.lastHello();
+    boolean agreed =
+        hello != null && master.equals(Optional.of(context.asConfigured(hello.master())));
+    if (hello != null
+        && agreed
+        && previous.filter(p -> isUnchanged(p, master.get(), registers)).isEmpty()) {
+      long epoch =
+          Math.max(hello.currentEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L));
+      return Optional.of(newGroup(master.get(), epoch + 1));
+    } else if (previous.isPresent()) {
+      return previous.map(ElectionRecord::group);
+    }
     failure = master.isEmpty() ? decision.reason() : "";
     return master.map(node -> newGroup(node, 0));
+  }
+
+  private static boolean isUnchanged(
+      ElectionRecord record, NodeAddress master, Registers registers) {
+    return record.master().equals(master)
+        && registers
+            .where(n -> n.address().equals(master) && !n.runId().equals(record.masterRunId()))
+            .isEmpty();
   }
 
   private PersistentState.Group newGroup(NodeAddress master, long epoch) {

@@ -31,6 +31,10 @@ final class Context {
   ElectionInput.Nodes nodes;
   long now;
   long wakeAt;
+
+  /** The highest term for which this participant has resigned. Its next one exceeds that. */
+  long outbidBy;
+
   private long lastLink;
 
   Context(MasterSettings settings, Departures departures, LongSupplier random) {

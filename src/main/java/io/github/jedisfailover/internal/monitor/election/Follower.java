@@ -66,14 +66,26 @@ final class Follower {
   }
 
   /** The nodes that belong to the group, as far as this participant knows. */
-  Set<NodeAddress> members() {
+  private Set<NodeAddress> members() {
     return known == null ? new TreeSet<>(context.seeds()) : known.members().all();
   }
 
+  /** The master need not be a member. */
   private Set<NodeAddress> nodes() {
     Set<NodeAddress> nodes = members();
     nodes.addAll(context.seeds());
+    Optional.ofNullable(known).ifPresent(record -> nodes.add(record.master()));
     return nodes;
+  }
+
+  /** A hello message counts if a member delivers it and it concerns this group. */
+  void heard(NodeAddress from, Hello hello) {
+    boolean ours =
+        hello.masterName().equals(context.settings.name())
+            || nodes().contains(context.asConfigured(hello.master()));
+    if (ours && members().contains(from) && managers.heard(hello, context.now)) {
+      surveyNow();
+    }
   }
 
   /** Returns whether the heartbeat is the newest one of this group. */
@@ -111,8 +123,8 @@ final class Follower {
     surveyAt = context.now + PATIENCE_MILLIS + spread();
     Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
     subscriptions.replaceSilent(heartbeat.record());
-    if (!lease.isUsed() && survey == null) {
-      readers.close();
+    if (survey == null) {
+      readers.retain(lease.isUsed() ? members() : Set.of());
     }
   }
 
@@ -169,7 +181,15 @@ final class Follower {
         .filter(any -> heardAt < surveyedAt)
         .ifPresent(
             record -> {
-              last = last != null && last.record().term() > record.term() ? null : last;
+              if (known != null && record.term() > known.term()) {
+                managers.succeeded(context.now);
+              }
+              last =
+                  last != null
+                          && last.record().groupId().equals(record.groupId())
+                          && last.record().term() <= record.term()
+                      ? last
+                      : null;
               known = record;
               subscriptions.replaceSilent(record);
             });

@@ -16,7 +16,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -82,6 +81,7 @@ final class LeaderLinks implements Seizure.Owner {
   public String objection(NodeReport node) {
     String foreign = Registers.whyForeign(node, first.group().name(), first.groupId());
     if (foreign.isEmpty() && node.register().promised() > first.term()) {
+      context.outbidBy = node.register().promised();
       listener.resign(node.address() + " knows a later term");
       return "it knows a later term";
     }
@@ -106,7 +106,8 @@ final class LeaderLinks implements Seizure.Owner {
   void keep(Set<NodeAddress> nodes) {
     nodes.forEach(node -> links.computeIfAbsent(node, any -> new LeaderLink(context, node)));
     for (LeaderLink link : List.copyOf(links.values())) {
-      if (!nodes.contains(link.address)) {
+      boolean erasing = link.isJoined() && link.seizure().channel.outstanding() > 0;
+      if (!nodes.contains(link.address) && !erasing) {
         Optional.ofNullable(link.seizure).ifPresent(s -> s.channel.fail("it has left the group"));
         links.remove(link.address);
       }
@@ -192,23 +193,14 @@ final class LeaderLinks implements Seizure.Owner {
   /**
    * Publishes on the members except the master. There {@code PUBLISH} would be replicated, and
    * would block the connection while writes are paused.
-   *
-   * @param receivers is told each node's number of subscribers
    */
-  void publish(Heartbeat heartbeat, LongConsumer receivers) {
+  void publish(Heartbeat heartbeat) {
     List<List<String>> command =
         List.of(List.of("PUBLISH", ElectionChannels.HEARTBEAT, heartbeat.text()));
     LeaderLink master = carrier(heartbeat.record().master()).orElse(null);
     carriers(heartbeat.record().members().all())
         .filter(link -> link != master && link.seizure().channel.outstanding() < MAX_OUTSTANDING)
-        .forEach(
-            link ->
-                link.seizure()
-                    .channel
-                    .send(
-                        command,
-                        replies ->
-                            receivers.accept(replies.get(0) instanceof Long count ? count : 0)));
+        .forEach(link -> link.seizure().channel.send(command, replies -> {}));
   }
 
   /** Whether a node that the leader holds rejects the register. */

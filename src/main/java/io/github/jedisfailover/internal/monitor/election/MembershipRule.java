@@ -64,6 +64,11 @@ final class MembershipRule {
     onceConfigured.addAll(members);
     ToIntFunction<NodeReport> preference =
         n -> members.contains(n.address()) ? 0 : seeds.contains(n.address()) ? 1 : 2;
+    long expected =
+        members.stream()
+            .filter(node -> seeds.contains(node) && absentMillis(node, now) < DROP_MILLIS)
+            .filter(node -> responsive.stream().noneMatch(n -> n.address().equals(node)))
+            .count();
     Set<String> processes = new HashSet<>();
     Set<NodeAddress> present = new HashSet<>();
     Set<NodeAddress> target = new TreeSet<>();
@@ -74,7 +79,7 @@ final class MembershipRule {
           group.contains(address) || members.contains(address) && seeds.contains(address);
       if (belongs && processes.add(node.runId())) {
         present.add(address);
-        if (preference.applyAsInt(node) < 2 || target.size() < USUAL) {
+        if (preference.applyAsInt(node) < 2 || target.size() + expected < USUAL) {
           target.add(address);
         }
       }

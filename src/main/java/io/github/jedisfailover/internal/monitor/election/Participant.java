@@ -109,6 +109,9 @@ public final class Participant {
       message(in);
     } else if (input instanceof ElectionInput.Subscribed in) {
       follower.subscriptions.replied(in);
+      if (in.error().isEmpty() && !obstacle.isEmpty()) {
+        follower.surveyIn(0); // A node is back, and may be empty.
+      }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
       own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), () -> follower.surveyIn(0));
     } else if (input instanceof ElectionInput.Nodes in) {
@@ -135,10 +138,8 @@ public final class Participant {
     follower.subscriptions.heard(in.node());
     if (!HelloCodec.CHANNEL.equals(in.channel())) {
       Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
-    } else if (follower.members().contains(in.node())) {
-      HelloCodec.decode(in.text())
-          .filter(hello -> follower.managers.heard(hello, context.now))
-          .ifPresent(news -> follower.surveyNow());
+    } else {
+      HelloCodec.decode(in.text()).ifPresent(hello -> follower.heard(in.node(), hello));
     }
   }
 

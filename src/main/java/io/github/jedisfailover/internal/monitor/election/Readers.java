@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -46,8 +47,11 @@ final class Readers {
     return reader;
   }
 
-  void close() {
-    readers.values().forEach(reader -> reader.channel.close());
-    readers.clear();
+  /** Closes the connections to all other nodes. */
+  void retain(Set<NodeAddress> nodes) {
+    readers.values().stream()
+        .filter(reader -> !nodes.contains(reader.channel.node()))
+        .forEach(reader -> reader.channel.close());
+    readers.keySet().retainAll(nodes);
   }
 }

@@ -139,7 +139,9 @@ final class Survey {
           known == null
               ? record.group().name().equals(context.settings.name())
               : record.groupId().equals(known.groupId());
-      return ours ? record.members().all().stream() : Stream.empty();
+      return ours
+          ? Stream.concat(record.members().all().stream(), Stream.of(record.master()))
+          : Stream.empty();
     }
     return known != null
         ? Stream.empty()

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,7 +113,12 @@ final class ElectionLink {
             access.command(Command.valueOf(words.get(0)), ""),
             words.subList(1, words.size()).toArray(String[]::new));
       }
-      List<Object> replies = connection.getMany(send.commands().size());
+      List<Object> replies = new ArrayList<>(connection.getMany(1));
+      if (replies.get(0) instanceof JedisDataException e
+          && String.valueOf(e.getMessage()).contains("max number of clients")) {
+        throw e; // The server closes the connection, which alone would not show the cause.
+      }
+      replies.addAll(connection.getMany(send.commands().size() - 1));
       participant.accept(
           new ElectionInput.Replies(link, replies.stream().map(ElectionLink::plain).toList()));
     } else if (action instanceof ElectionAction.Execute execute) {

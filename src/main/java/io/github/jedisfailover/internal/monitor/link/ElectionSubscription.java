@@ -20,7 +20,7 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 final class ElectionSubscription implements Runnable {
   private static final Log log = Log.of(ElectionSubscription.class);
-  private static final long RETRY_MILLIS = 250;
+  private static final long RETRY_MILLIS = 100;
   private static final long REJECTED_MILLIS = 1_000;
 
   private final NodeAddress node;

@@ -58,10 +58,12 @@ class MembershipRuleTest {
   }
 
   @Test
-  void aReplicaThatIsNotConfiguredOnlyReplacesAnAbsentMember() {
+  void aReplicaThatIsNotConfiguredOnlyReplacesALongAbsentMember() {
     assertThat(rule.target(record(B, C, D), answering(A, B, C, D), SEEDS, C::equals, 0))
         .containsExactly(A, B, C);
     assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, C::equals, 0))
+        .containsExactly(A, B, C);
+    assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, C::equals, LONG))
         .containsExactly(A, B, D);
   }
 

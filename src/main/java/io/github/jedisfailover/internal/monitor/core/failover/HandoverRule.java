@@ -114,7 +114,8 @@ public final class HandoverRule {
   boolean steppedDown(Group g) {
     Handover h = g.failover().handover();
     boolean failed = g.master().sDown() || s.now > h.pausedUntil;
-    if (h.steppedDown || failed && !g.countsCopies()) {
+    boolean leased = s.elected && !g.suspicion.leasesExpired && !g.term().hasExited();
+    if (h.steppedDown || failed && !g.countsCopies() && !leased) {
       return true;
     }
     if (g.master().link.up() && s.now - h.stepDownAskedAt >= Times.INFO_PERIOD_AWAITED) {

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.state.LinkHealth;
 import io.github.jedisfailover.internal.monitor.core.state.Suspicion;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -19,10 +20,14 @@ import org.jspecify.annotations.NullMarked;
  *       link as up long after the master has hung, so that link proves nothing.
  * </ul>
  *
- * <p>Both steps begin before {@code downAfter} has passed, and so do not delay the failover.
+ * <p>The suspicion is stored before {@code downAfter} has passed, so it does not delay the
+ * failover. The replicas reconnect only afterwards, because that can cost a full resynchronization.
  */
 @NullMarked
 public final class SuspicionRule {
+  private static final Pattern REJECTION =
+      Pattern.compile("max number of clients|WRONGPASS|NOAUTH");
+
   private final CoreState s;
 
   public SuspicionRule(CoreState state) {
@@ -45,7 +50,10 @@ public final class SuspicionRule {
     inheritSilence(g);
     long downAfter = g.settings.downAfterMillis();
     long lease = g.settings.leaseMillis();
-    if (silence(g) < downAfter - lease / 2 || g.promotionSeen()) {
+    if (isRejected(g) && g.term().isSilent() && s.now - g.suspicion.reachedAt > downAfter) {
+      keepMaster(g, "rejects this monitor's connections (" + g.master().link.lostBy() + ")");
+    }
+    if (!g.term().isSilent() || silence(g) <= downAfter || g.promotionSeen()) {
       g.suspicion.reconnects.clear();
     } else if (!g.term().hasExited()) {
       askReplicas(g, lease / 4);
@@ -59,7 +67,8 @@ public final class SuspicionRule {
 
   /** How long neither this monitor nor a replica has heard from the master. */
   private long silence(Group g) {
-    return Math.min(g.master().link.silence(s.now), s.now - g.suspicion.reachedAt);
+    long own = isRejected(g) ? 0 : g.master().link.silence(s.now);
+    return Math.min(own, s.now - g.suspicion.reachedAt);
   }
 
   /** The master may have failed long before this monitor was elected. Its replicas know when. */
@@ -80,13 +89,22 @@ public final class SuspicionRule {
         s.askInfo(r);
         attempt.question = r.asked();
       } else if (hasResult(g, r) && r.info().linkUp() && g.term().isSilent()) {
-        s.logWarning(
-            "Master %s does not answer this monitor, but replica %s still reaches it, so it is not replaced. Check the network"
-                .formatted(g.master().address(), r.address()));
-        g.suspicion.reachedAt = s.now;
+        keepMaster(g, "does not answer this monitor, but replica " + r.address() + " reaches it");
         return;
       }
     }
+  }
+
+  private void keepMaster(Group g, String reason) {
+    s.logWarning(
+        "Master %s %s. It is alive and is not replaced. Check the network, the credentials and maxclients"
+            .formatted(g.master().address(), reason));
+    g.suspicion.reachedAt = s.now;
+  }
+
+  /** The master may serve its existing connections, which a new leader does not have. */
+  private static boolean isRejected(Group g) {
+    return !g.master().link.up() && REJECTION.matcher(g.master().link.lostBy()).find();
   }
 
   /** The members that answer and are configured to replicate from the master. */

@@ -20,10 +20,13 @@ public final class ElectionChannels {
 
   public static final int MAX_COPIES = 10;
 
-  /** Counts the Sentinels and voters, and the clients that ask for each number of copies. */
+  /**
+   * Counts the Sentinels and voters, the participants, and those that ask for each number of
+   * copies.
+   */
   public static final List<String> COUNT_SUBSCRIBERS =
       Stream.concat(
-              Stream.of("PUBSUB", "NUMSUB", HelloCodec.CHANNEL),
+              Stream.of("PUBSUB", "NUMSUB", HelloCodec.CHANNEL, HEARTBEAT),
               IntStream.rangeClosed(1, MAX_COPIES).mapToObj(ElectionChannels::copies))
           .toList();
 
@@ -46,9 +49,17 @@ public final class ElectionChannels {
     return count(reply, 0) > 0;
   }
 
+  /** The number of participants in a reply to {@link #COUNT_SUBSCRIBERS}. */
+  public static long participants(Object reply) {
+    return count(reply, 1);
+  }
+
   /** The highest {@code copies} of the clients in a reply to {@link #COUNT_SUBSCRIBERS}. */
   public static int highestCopies(Object reply) {
-    return IntStream.rangeClosed(1, MAX_COPIES).filter(i -> count(reply, i) > 0).max().orElse(0);
+    return IntStream.rangeClosed(1, MAX_COPIES)
+        .filter(i -> count(reply, i + 1) > 0)
+        .max()
+        .orElse(0);
   }
 
   private static long count(Object reply, int channel) {
