@@ -18,6 +18,7 @@ import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@link ElectionRecord} as one word: lines of text, compressed and in Base64. Readers
@@ -27,9 +28,25 @@ import org.jspecify.annotations.NullMarked;
 final class RecordText {
   private static final int MAX_TEXT_BYTES = 64 * 1024;
 
+  /** Each node and each heartbeat carries the same record, which changes seldom. */
+  private static volatile @Nullable Encoded lastEncoded;
+
+  private static volatile @Nullable Encoded lastDecoded;
+
+  private record Encoded(ElectionRecord record, String word) {}
+
   private RecordText() {}
 
   static String encode(ElectionRecord record) {
+    Encoded last = lastEncoded;
+    if (last == null || last.record() != record) {
+      last = new Encoded(record, write(record));
+      lastEncoded = last;
+    }
+    return last.word();
+  }
+
+  private static String write(ElectionRecord record) {
     PersistentState.Group g = record.group();
     List<String> lines = new ArrayList<>();
     lines.add("group " + g.name() + " " + record.groupId());
@@ -55,6 +72,15 @@ final class RecordText {
    * @throws IllegalArgumentException if the word is not a record
    */
   static ElectionRecord decode(String word) {
+    Encoded last = lastDecoded;
+    if (last == null || !last.word().equals(word)) {
+      last = new Encoded(read(word), word);
+      lastDecoded = last;
+    }
+    return last.record();
+  }
+
+  private static ElectionRecord read(String word) {
     Lines lines = new Lines(inflate(Base64.getUrlDecoder().decode(word)));
     NodeAddress master = NodeAddress.parse(lines.word("master", 0));
     Members members =
