@@ -1,0 +1,258 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The random faults and the operator's changes of one run. */
+final class ElectionFaults {
+  private static final int MAX_NODES = 8;
+
+  /** The nodes whose process has ended at least once. */
+  final Set<SimNode> crashed = new HashSet<>();
+
+  private final ElectionWorld world;
+  private final SimClock clock;
+
+  /** Whether crashes may go beyond the protocol's assumption. */
+  private final boolean reckless;
+
+  private final boolean listsDiffer;
+  private boolean ended;
+  private int ambushes;
+  private long tickets;
+
+  ElectionFaults(ElectionWorld world) {
+    this.world = world;
+    clock = world.clock;
+    reckless = clock.oneIn(10);
+    listsDiffer = clock.oneIn(3);
+  }
+
+  void startClient() {
+    world.addClient(seeds(), clock.oneIn(3));
+  }
+
+  private List<NodeAddress> seeds() {
+    List<NodeAddress> seeds = new ArrayList<>(world.addresses());
+    while (listsDiffer && !ended && seeds.size() > 3 && !clock.oneIn(4)) {
+      seeds.remove(clock.anyOf(seeds));
+    }
+    return seeds;
+  }
+
+  /** From now on, faults also strike right after a command that matters. */
+  void begin() {
+    world.rough = !clock.oneIn(3);
+    ambushes = clock.between(0, 6);
+    world.trap =
+        (connection, command) -> {
+          int odds =
+              switch (command) {
+                case "MakeMaster", "StepDown", "PauseWrites" -> 3;
+                case "PUBLISH" -> 200;
+                default -> command.contains(" ") ? 25 : 8;
+              };
+          if (ambushes > 0 && clock.oneIn(odds)) {
+            ambushes--;
+            world.log("%s has sent %s to %s", connection.client, command, connection.node);
+            clock.after(clock.oneIn(2) ? 0 : world.delay(), () -> ambush(connection));
+          }
+        };
+  }
+
+  private void ambush(SimConnection connection) {
+    SimClient client = connection.client;
+    if (ended || !world.clients.contains(client)) {
+      return;
+    }
+    switch (clock.random.nextInt(9)) {
+      case 0 -> stop(client);
+      case 1 -> {
+        stop(client);
+        connection.requests.heldUntil = until("the commands in flight are delayed");
+      }
+      case 2 -> connection.requests.heldUntil = until("the commands in flight are delayed");
+      case 3 -> loseReply(connection);
+      case 4 -> replace(client);
+      case 5 -> restart(connection.node);
+      case 6 -> split(client, connection.node);
+      case 7 -> stop(connection.node);
+      default -> giveOrder();
+    }
+  }
+
+  void injectOne() {
+    SimNode node = clock.oneIn(2) ? world.master() : clock.anyOf(world.installed());
+    List<SimClient> leaders = world.leaders();
+    SimClient client = clock.anyOf(leaders.isEmpty() || clock.oneIn(4) ? world.clients : leaders);
+    switch (clock.random.nextInt(18)) {
+      case 0, 1, 2 -> restart(node);
+      case 3 -> stop(node);
+      case 4 -> node.isolate(until(node + " is isolated"));
+      case 5, 6 -> split(clock.anyOf(world.clients), node);
+      case 7 -> cut(client, node, until(client + " and " + node + " are separated"));
+      case 8 -> stop(client);
+      case 9 -> replace(client);
+      case 10 -> List.copyOf(world.clients).forEach(this::replace);
+      case 11 ->
+          List.copyOf(client.connections).stream()
+              .filter(c -> clock.oneIn(2))
+              .forEach(this::loseReply);
+      case 12 -> giveOrder();
+      case 13 -> addNode();
+      case 14 -> removeNode(node);
+      case 15 -> {
+        addNode();
+        clock.after(clock.between(0, 1_000), () -> removeNode(node));
+      }
+      default -> world.installed().stream().filter(any -> !clock.oneIn(3)).forEach(this::restart);
+    }
+  }
+
+  private long until(String fault) {
+    int millis = clock.between(20, clock.oneIn(2) ? 600 : 4_000);
+    world.log("%s for %d ms", fault, millis);
+    return clock.now + millis;
+  }
+
+  private void stop(Host host) {
+    if (!(host instanceof SimNode node) || node.alive) {
+      host.stoppedUntil = Math.max(host.stoppedUntil, until(host + " is stopped"));
+    }
+  }
+
+  private void loseReply(SimConnection connection) {
+    world.log("%s loses its connection to %s", connection.client, connection.node);
+    connection.client.after(0, () -> connection.lose(CoreInput.LinkDown.Sign.CLOSED));
+  }
+
+  private void replace(SimClient client) {
+    client.crash(!clock.oneIn(4));
+    startClient();
+    if (clock.oneIn(3)) {
+      stop(world.clients.get(world.clients.size() - 1));
+    }
+  }
+
+  /** Separates these two hosts, and some others with them, from the rest. */
+  private void split(SimClient client, SimNode node) {
+    List<Host> side = new ArrayList<>(List.of(client, node));
+    List<Host> rest = new ArrayList<>();
+    Stream.<Host>concat(world.nodes.stream(), world.clients.stream())
+        .filter(host -> host != client && host != node)
+        .forEach(host -> (clock.oneIn(5) ? side : rest).add(host));
+    long until = until(side + " are separated from " + rest);
+    boolean symmetric = clock.oneIn(2);
+    for (Host one : side) {
+      for (Host other : rest) {
+        if (symmetric) {
+          one.cut(other, until);
+          other.cut(one, until);
+        } else {
+          cut(one, other, until);
+        }
+      }
+    }
+  }
+
+  private void cut(Host one, Host other, long until) {
+    int directions = clock.between(1, 3);
+    if (directions != 1) {
+      one.cut(other, until);
+    }
+    if (directions != 2) {
+      other.cut(one, until);
+    }
+  }
+
+  /** Returns whether the node has crashed. */
+  boolean crash(SimNode node, boolean notifies) {
+    boolean tolerated = world.records.tolerates(node);
+    if (ended || !node.alive || !tolerated && !reckless) {
+      return false;
+    }
+    if (!tolerated && world.guaranteed) {
+      world.log("a majority of the members lacks a valid register");
+      world.guaranteed = false;
+      world.count(Tally.BEYOND_ASSUMPTION, 1);
+    }
+    if (clock.oneIn(3)) {
+      node.data.save();
+    }
+    node.crash(notifies);
+    crashed.add(node);
+    return true;
+  }
+
+  void restart(SimNode node) {
+    boolean powerCut = clock.oneIn(5);
+    if (crash(node, !powerCut)) {
+      long until = clock.oneIn(3) ? clock.now + clock.between(1, 30) : until(node + " is down");
+      node.isolate(powerCut ? until : 0);
+      if (clock.oneIn(6)) {
+        node.data.loseDisk();
+      }
+      clock.after(until - clock.now, () -> start(node));
+    }
+  }
+
+  void start(SimNode node) {
+    if (!node.alive && !node.removed) {
+      node.start(clock.oneIn(5) ? clock.between(1, 300) : 0);
+      boolean blank = node.setting.equals(world.setup.operatorWords());
+      world.count(blank ? Tally.BLANK_RESTARTS : Tally.OLD_REGISTER_RESTARTS, 1);
+    }
+  }
+
+  /** A configuration tool saves the configuration, and with it the register. */
+  void rewriteSome() {
+    world.nodes.stream().filter(n -> n.isRunning() && clock.oneIn(3)).forEach(SimNode::rewrite);
+  }
+
+  private void giveOrder() {
+    SimClient client = clock.anyOf(world.clients);
+    Optional<NodeAddress> to =
+        Optional.of(clock.anyOf(world.addresses())).filter(any -> clock.oneIn(2));
+    world.log("%s is asked for a switchover to %s", client, to);
+    client.feed(new ElectionInput.Operator(++tickets, new Order.Switchover(Setup.GROUP, to)));
+  }
+
+  private void addNode() {
+    if (world.nodes.size() < MAX_NODES) {
+      world.addNode(world.master().address).start(0);
+      rollOutSeeds();
+    }
+  }
+
+  private void removeNode(SimNode node) {
+    if (world.installed().size() > 3 && crash(node, true)) {
+      world.log("%s is removed for good", node);
+      node.removed = true;
+      rollOutSeeds();
+    }
+  }
+
+  private void rollOutSeeds() {
+    world.clients.forEach(c -> c.after(clock.between(0, 500), () -> c.configure(seeds())));
+  }
+
+  /** Ends all faults. Delayed commands still arrive, and half-open connections remain. */
+  void end() {
+    world.log("the faults end");
+    ended = true;
+    ambushes = 0;
+    world.rough = false;
+    world.nodes.forEach(Host::mend);
+    world.clients.forEach(Host::mend);
+    world.nodes.forEach(this::start);
+    world.clients.forEach(client -> client.configure(world.addresses()));
+  }
+}

@@ -1,0 +1,77 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.EnumMap;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
+ * {@link FenceCheck}, {@link WriteCheck} and {@link Ending} state what must hold. A failure prints
+ * the events of its run, and {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
+ */
+@Tag("slow")
+class ElectionSimulationTest {
+  private static final long FIRST = Long.getLong("simulation.first", 1);
+  private static final long DEFAULT_SEEDS = 25;
+  private static final long SEEDS = Long.getLong("simulation.seeds", DEFAULT_SEEDS);
+
+  @Test
+  void staysSafeUnderFaultsAndRecoversAfterThem() {
+    Map<Tally, Long> sums = new EnumMap<>(Tally.class);
+    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+      ElectionRun run = new ElectionRun(seed, null);
+      try {
+        run.play();
+      } catch (AssertionError | RuntimeException e) {
+        throw new AssertionError("seed " + seed + ": " + e + "\n" + story(seed), e);
+      }
+      for (Tally tally : Tally.values()) {
+        sums.merge(tally, run.world.count(tally), Long::sum);
+      }
+    }
+    System.out.printf("simulation of node election: %d seeds from %d, %s%n", SEEDS, FIRST, sums);
+    if (SEEDS >= DEFAULT_SEEDS) {
+      assertEnoughHasHappened(sums);
+    }
+  }
+
+  private static void assertEnoughHasHappened(Map<Tally, Long> sums) {
+    Map.of(
+            Tally.ELECTIONS, SEEDS * 5 / 4,
+            Tally.FAILOVERS, SEEDS / 4,
+            Tally.RECOVERIES, SEEDS / 25,
+            Tally.MEMBER_CHANGES, SEEDS / 10,
+            Tally.ORDERS_DONE, SEEDS / 20,
+            Tally.BLANK_RESTARTS, SEEDS / 10,
+            Tally.OLD_REGISTER_RESTARTS, SEEDS / 10,
+            Tally.LEASES, SEEDS,
+            Tally.ACKNOWLEDGED_WRITES, SEEDS * 10)
+        .forEach(
+            (tally, least) ->
+                assertThat(sums.get(tally)).as("%s", tally).isGreaterThanOrEqualTo(least));
+    long operators =
+        sums.get(Tally.OPERATOR_FOR_MEMBERS)
+            + sums.get(Tally.OPERATOR_FOR_DATA)
+            + sums.get(Tally.OPERATOR_AFTER_RECOVERY)
+            + sums.get(Tally.OPERATOR_BEYOND_ASSUMPTION);
+    assertThat(operators).as("runs that needed an operator").isLessThanOrEqualTo(SEEDS / 2);
+  }
+
+  @Test
+  void aSeedAlwaysGivesTheSameRun() {
+    assertThat(story(FIRST)).isEqualTo(story(FIRST));
+  }
+
+  private static String story(long seed) {
+    StringBuilder story = new StringBuilder();
+    try {
+      new ElectionRun(seed, story).play();
+    } catch (AssertionError | RuntimeException e) {
+      story.append(e.getMessage());
+    }
+    return story.toString();
+  }
+}

@@ -1,0 +1,155 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The nodes, the clients and the checks of one run. */
+final class ElectionWorld {
+  private static final int REPLICATION_MILLIS = 40;
+
+  final SimClock clock;
+  final Setup setup;
+  final List<SimNode> nodes = new ArrayList<>();
+  final List<SimClient> clients = new ArrayList<>();
+  final NodeCommands commands = new NodeCommands(this);
+  final RecordCheck records = new RecordCheck(this);
+  final FenceCheck fence = new FenceCheck(this);
+  final WriteCheck writes = new WriteCheck(this);
+  final long[] counts = new long[Tally.values().length];
+
+  Trap trap = (connection, command) -> {};
+
+  /** Whether single messages are delayed for long, and replicas lag. */
+  boolean rough;
+
+  /** The shortest time between two commands of a pipeline. */
+  long leastGap;
+
+  /**
+   * Whether the protocol's guarantees apply. They end when a majority of the members lacks a valid
+   * register, or when an operator overrules the protocol.
+   */
+  boolean guaranteed = true;
+
+  private final StringBuilder story;
+  private int startedClients;
+
+  /** Injects a fault at the moment when a command has left its client. */
+  interface Trap {
+    void sent(SimConnection connection, String command);
+  }
+
+  /**
+   * @param story receives the events; {@code null} saves the time to describe them
+   */
+  ElectionWorld(SimClock clock, Setup setup, StringBuilder story) {
+    this.clock = clock;
+    this.setup = setup;
+    this.story = story;
+    log("%s", setup);
+    NodeData first = new NodeData(setup.diskKind(), setup.sinceSeven(), clock.newId());
+    nodes.add(new SimNode(this, address(0), first, null));
+    nodes.get(0).startEarlier();
+    while (nodes.size() < setup.nodes()) {
+      addNode(address(0)).startEarlier();
+    }
+    clock.after(REPLICATION_MILLIS, this::replicate);
+  }
+
+  private static NodeAddress address(int index) {
+    return new NodeAddress("10.0.0." + index, 6379);
+  }
+
+  /** Installs a replica, and does not start it. */
+  SimNode addNode(NodeAddress master) {
+    SimNode node = new SimNode(this, address(nodes.size()), nodes.get(0).data.sibling(), master);
+    nodes.add(node);
+    return node;
+  }
+
+  SimClient addClient(List<NodeAddress> seeds, boolean usesLease) {
+    SimClient client = new SimClient(this, "client " + ++startedClients, usesLease);
+    clients.add(client);
+    client.configure(seeds);
+    useLease(client);
+    return client;
+  }
+
+  private static void useLease(SimClient client) {
+    if (client.usesLease) {
+      client.feed(new ElectionInput.LeaseUsed());
+      client.after(10_000, () -> useLease(client));
+    }
+  }
+
+  /** Returns {@code null} for an address without a server. */
+  SimNode node(NodeAddress address) {
+    for (SimNode node : nodes) {
+      if (node.address.equals(address)) {
+        return node;
+      }
+    }
+    return null;
+  }
+
+  /** The nodes that the operator has not removed. */
+  List<SimNode> installed() {
+    return nodes.stream().filter(node -> !node.removed).toList();
+  }
+
+  List<NodeAddress> addresses() {
+    return installed().stream().map(node -> node.address).toList();
+  }
+
+  /** The master of the newest committed record. */
+  SimNode master() {
+    return records.committed == null ? nodes.get(0) : node(records.committed.master());
+  }
+
+  List<SimClient> leaders() {
+    return clients.stream().filter(client -> client.status.leads()).toList();
+  }
+
+  private void replicate() {
+    for (SimNode node : nodes) {
+      if (!rough || !clock.oneIn(3)) {
+        node.replication.advance();
+      }
+    }
+    writes.advance();
+    clock.after(REPLICATION_MILLIS, this::replicate);
+  }
+
+  /** How long a message travels. */
+  long delay() {
+    return clock.between(0, rough && clock.oneIn(100) ? 150 : setup.latency());
+  }
+
+  /** The time between two commands of a pipeline, in which other connections are served. */
+  long gap() {
+    return leastGap + (clock.oneIn(4) ? delay() : 0);
+  }
+
+  void count(Tally what, long amount) {
+    counts[what.ordinal()] += amount;
+  }
+
+  long count(Tally what) {
+    return counts[what.ordinal()];
+  }
+
+  void check(boolean condition, String format, Object... arguments) {
+    if (!condition) {
+      throw new AssertionError(format.formatted(arguments));
+    }
+  }
+
+  void log(String format, Object... arguments) {
+    if (story != null) {
+      story.append("%6d  %s%n".formatted(clock.now, format.formatted(arguments)));
+    }
+  }
+}

@@ -1,0 +1,171 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Checks that a group without faults gets one leader and a writable master. It may wait for an
+ * operator only within the documented limits, must say so, and must work after {@code settle}.
+ */
+final class Ending {
+  private static final int LIMIT_MILLIS = 30_000;
+
+  /** The operator leaves time for a failover that is repeated after its timeout. */
+  private static final int PATIENCE_MILLIS = 2 * Setup.FAILOVER_TIMEOUT + 1_000;
+
+  private static final int LOOK_MILLIS = 50;
+  private static final String SETTLE = "jedis-failover settle";
+
+  private final ElectionWorld world;
+  private final Set<SimNode> crashed;
+
+  Ending(ElectionWorld world, Set<SimNode> crashed) {
+    this.world = world;
+    this.crashed = crashed;
+  }
+
+  void awaitHealth() {
+    world.check(await(() -> false), "LIVE: %s", problem());
+  }
+
+  void awaitHealthOrOperator() {
+    if (await(() -> isReported(SETTLE) || isReported("is not made a replica"))) {
+      return;
+    }
+    if (!isServing()) {
+      world.check(isReported(SETTLE), "LIVE: %s, and no client says why", problem());
+      world.count(limit(), 1);
+      settle();
+    } else {
+      world.check(isReported("is not made a replica"), "LIVE: %s", problem());
+      world.check(!crashed.isEmpty(), "LIVE: %s, although no node has crashed", problem());
+      world.count(Tally.NODE_LEFT_OUT, 1);
+    }
+  }
+
+  /** Returns whether the group has become healthy. */
+  private boolean await(BooleanSupplier asksForOperator) {
+    long asked = 0;
+    for (int waited = 0; waited < LIMIT_MILLIS && asked < PATIENCE_MILLIS; waited += LOOK_MILLIS) {
+      world.clock.run(LOOK_MILLIS);
+      if (problem().isEmpty()) {
+        return true;
+      }
+      asked = asksForOperator.getAsBoolean() ? asked + LOOK_MILLIS : 0;
+    }
+    return false;
+  }
+
+  /** Names the documented limit that the run has exceeded, judged by the faults themselves. */
+  private Tally limit() {
+    if (!world.guaranteed) {
+      return Tally.OPERATOR_BEYOND_ASSUMPTION;
+    } else if (world.leaders().isEmpty()) {
+      world.check(
+          world.records.current().stream().anyMatch(this::lacksMembers),
+          "LIVE: no leader is elected, although enough members are there");
+      return Tally.OPERATOR_FOR_MEMBERS;
+    }
+    if (!world.records.committed.confirmed()
+        && world.installed().stream().anyMatch(node -> node.isMaster() && node != world.master())) {
+      return Tally.OPERATOR_AFTER_RECOVERY;
+    }
+    world.check(
+        crashed.contains(world.master()) || !world.master().isMaster() && !crashed.isEmpty(),
+        "LIVE: an operator is needed, although the master has not failed");
+    world.check(
+        !hasProvenReplicas(), "LIVE: an operator is needed, although the replicas have all data");
+    return Tally.OPERATOR_FOR_DATA;
+  }
+
+  private boolean lacksMembers(ElectionRecord record) {
+    Set<NodeAddress> valid =
+        world.nodes.stream()
+            .filter(SimNode::hasValidRegister)
+            .map(node -> node.address)
+            .collect(Collectors.toSet());
+    return !RecordCheck.isQuorum(record, valid)
+        && !world.addresses().containsAll(record.members().all());
+  }
+
+  /** Whether the record names enough running replicas that are known to have caught up. */
+  private boolean hasProvenReplicas() {
+    PersistentState.Group group = world.records.committed.group();
+    if (world.setup.copies() == 0) {
+      return group.nodes().record().members().keySet().stream()
+          .map(world::node)
+          .anyMatch(node -> !crashed.contains(node) && node.replication.knowsOffset);
+    }
+    long proven =
+        group.attached().stream()
+            .map(world::node)
+            .filter(node -> node.alive && group.nodes().level().contains(node.runId))
+            .count();
+    return proven > 0 && group.attached().size() - proven < world.setup.copies();
+  }
+
+  private void settle() {
+    world.guaranteed = false;
+    SimNode chosen =
+        Collections.max(world.installed(), Comparator.comparing(n -> n.info().data().keys()));
+    for (int ticket = 1_000; ticket < 1_005 && !isServing(); ticket++) {
+      world.log("the operator settles on %s", chosen);
+      world
+          .clients
+          .get(0)
+          .feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, chosen.address)));
+      for (int i = 0; i < 100 && !isServing(); i++) {
+        world.clock.run(LOOK_MILLIS);
+      }
+    }
+    world.check(isServing(), "LIVE: after settle, %s", problem());
+  }
+
+  private boolean isReported(String text) {
+    return world.clients.stream()
+        .map(client -> client.status.readiness())
+        .flatMap(r -> Stream.concat(r.obstacles().stream(), r.limits().stream()))
+        .anyMatch(remark -> remark.contains(text));
+  }
+
+  private boolean isServing() {
+    return clientProblem().isEmpty();
+  }
+
+  private String clientProblem() {
+    if (world.leaders().size() != 1 || world.records.committed == null) {
+      return "the leaders are " + world.leaders();
+    }
+    for (SimClient client : world.clients) {
+      if (client.master != world.master() || !client.hasWritableMaster()) {
+        return client + " cannot write to the master";
+      } else if (client.usesLease && client.leaseUntil <= world.clock.now) {
+        return client + " has no lease";
+      } else if (client.status.copies() != world.setup.copies()) {
+        return client + " rejects replicated writes";
+      }
+    }
+    return world.records.committed.suspect() ? "the master is suspected" : "";
+  }
+
+  /** Empty if the group is healthy. */
+  private String problem() {
+    String problem = clientProblem();
+    for (SimNode node : world.installed()) {
+      boolean linked = node.replication.up && node.replication.isConnectedTo(world.master());
+      if (problem.isEmpty() && node != world.master() && !linked) {
+        problem = node + " does not replicate from the master";
+      }
+    }
+    return problem;
+  }
+}

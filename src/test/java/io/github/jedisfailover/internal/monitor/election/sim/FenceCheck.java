@@ -1,0 +1,51 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/** Checks that a deposed leader can change nothing at a node that its successor has read. */
+final class FenceCheck {
+  private final ElectionWorld world;
+
+  /** The connection that has last read a node's register as part of a seizure. */
+  private final Map<SimNode, SimConnection> holders = new HashMap<>();
+
+  /** The highest term whose core has read or changed a node, in any of the node's processes. */
+  private final Map<SimNode, Long> terms = new HashMap<>();
+
+  FenceCheck(ElectionWorld world) {
+    this.world = world;
+  }
+
+  void read(SimConnection connection) {
+    if (connection.hasListed) {
+      connection.hasListed = false;
+      holders.put(connection.node, connection);
+    }
+  }
+
+  void look(SimNode node, long term) {
+    terms.merge(node, term, Math::max);
+  }
+
+  void checkHolder(SimConnection connection, Object command) {
+    world.check(
+        holders.get(connection.node) == connection,
+        "FENCE: %s of %s runs at %s, which another connection has seized since",
+        command,
+        connection.client,
+        connection.node);
+  }
+
+  void checkOrder(SimConnection connection, long term, Object order) {
+    checkHolder(connection, order);
+    long latest = terms.getOrDefault(connection.node, 0L);
+    world.check(
+        term >= latest || !world.guaranteed,
+        "FENCE: %s of term %d runs after the leader of term %d has read the node",
+        order,
+        term,
+        latest);
+    look(connection.node, term);
+  }
+}

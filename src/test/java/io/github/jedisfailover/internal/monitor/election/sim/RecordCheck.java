@@ -1,0 +1,167 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * Watches the writes to the registers. Checks that each term has one leader, that the committed
+ * records form one chain, and that clients use only committed masters, one for each epoch.
+ */
+final class RecordCheck {
+  /** The newest record that a majority of its members has stored; {@code null} before the first. */
+  ElectionRecord committed;
+
+  private final ElectionWorld world;
+
+  /** Each record that a leader has written, with the nodes that have stored it. */
+  private final NavigableMap<ElectionRecord, Set<NodeAddress>> written =
+      new TreeMap<>(ElectionRecord.AGE);
+
+  private final Map<Long, Term> terms = new HashMap<>();
+  private final Map<Long, NodeAddress> masters = new HashMap<>();
+
+  /**
+   * @param parent the newest earlier record with the state that the term began with, if any
+   */
+  private record Term(SimClient leader, ElectionRecord parent, boolean recovers) {}
+
+  RecordCheck(ElectionWorld world) {
+    this.world = world;
+    masters.put(0L, new NodeAddress("10.0.0.0", 6379));
+  }
+
+  /** Called after the connection has changed its node's register. */
+  void stored(SimConnection connection) {
+    SimNode node = connection.node;
+    Register register = Register.parse(node.setting);
+    ElectionRecord record = register.record();
+    world.check(
+        register.operatorWords().equals(world.setup.operatorWords())
+            && register.kind() != Register.Kind.DAMAGED,
+        "%s has the setting %s",
+        node,
+        node.setting);
+    if (record == null || record.term() != register.promised()) {
+      world.log("%s stores the promise %d of %s", node, register.promised(), connection.client);
+      return;
+    }
+    world.log("%s stores %d.%d of %s", node, record.term(), record.sequence(), connection.client);
+    Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
+    Set<NodeAddress> holders = written.computeIfAbsent(record, any -> new HashSet<>());
+    check(
+        term.leader() == connection.client && record.equals(written.ceilingKey(record)),
+        "CHAIN: %s and %s both write records in term %d",
+        term.leader(),
+        connection.client,
+        record.term());
+    Map.Entry<ElectionRecord, Set<NodeAddress>> previous = written.lowerEntry(record);
+    check(
+        record.sequence() == 0 || isQuorum(previous.getKey(), previous.getValue()),
+        "CHAIN: %s goes on although its previous record is not committed",
+        connection.client);
+    boolean before = isQuorum(record, holders);
+    holders.add(node.address);
+    if (!before && isQuorum(record, holders)) {
+      commit(record);
+    }
+  }
+
+  private Term begin(SimClient leader, ElectionRecord first) {
+    ElectionRecord parent =
+        written.headMap(first, false).descendingKeySet().stream()
+            .filter(r -> r.group().equals(first.group()) && r.suspect() == first.suspect())
+            .filter(r -> r.members().all().equals(first.members().all()))
+            .findFirst()
+            .orElse(null);
+    return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
+  }
+
+  static boolean isQuorum(ElectionRecord record, Set<NodeAddress> nodes) {
+    return Stream.of(record.members().current(), record.members().next())
+        .allMatch(set -> 2 * set.stream().filter(nodes::contains).count() > set.size());
+  }
+
+  private void commit(ElectionRecord record) {
+    world.log("committed: %s", record);
+    ElectionRecord before = committed;
+    check(
+        before == null || continues(record, before) || continues(before, record),
+        "CHAIN: neither of these committed records continues the other:%n%s%n%s",
+        before,
+        record);
+    long epoch = record.group().configEpoch();
+    check(
+        masters.computeIfAbsent(epoch, any -> record.master()).equals(record.master()),
+        "CHAIN: epoch %d has two masters",
+        epoch);
+    if (before == null || ElectionRecord.AGE.compare(record, before) > 0 || !world.guaranteed) {
+      committed = record;
+      count(before, record);
+      world.writes.checkLeases();
+    }
+  }
+
+  private boolean continues(ElectionRecord later, ElectionRecord earlier) {
+    ElectionRecord ancestor = later;
+    while (ancestor != null && ancestor.term() > earlier.term()) {
+      ancestor = terms.get(ancestor.term()).parent();
+    }
+    return ancestor != null && ElectionRecord.AGE.compare(ancestor, earlier) >= 0;
+  }
+
+  private void count(ElectionRecord before, ElectionRecord record) {
+    if (before == null || before.term() != record.term()) {
+      world.count(terms.get(record.term()).recovers() ? Tally.RECOVERIES : Tally.ELECTIONS, 1);
+    }
+    if (before != null && !before.master().equals(record.master())) {
+      world.count(Tally.FAILOVERS, 1);
+    }
+    if (before != null && !before.members().current().equals(record.members().current())) {
+      world.count(Tally.MEMBER_CHANGES, 1);
+      boolean fewer = record.members().current().size() < before.members().current().size();
+      world.count(Tally.MEMBER_DROPS, fewer ? 1 : 0);
+    }
+  }
+
+  void published(SimClient client, long epoch) {
+    check(
+        client.master == null || client.master.address.equals(masters.get(epoch)),
+        "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
+        client,
+        client.master,
+        epoch,
+        masters.get(epoch));
+  }
+
+  /** The committed record, and the later ones that a leader may still continue from. */
+  Set<ElectionRecord> current() {
+    return (committed == null ? written : written.tailMap(committed, true)).keySet();
+  }
+
+  /** Whether the protocol's assumption still holds if this node loses its register. */
+  boolean tolerates(SimNode lost) {
+    return committed != null
+        && current().stream()
+            .flatMap(record -> Stream.of(record.members().current(), record.members().next()))
+            .allMatch(
+                set ->
+                    2
+                            * set.stream()
+                                .map(world::node)
+                                .filter(node -> node == lost || !node.hasValidRegister())
+                                .count()
+                        <= set.size());
+  }
+
+  private void check(boolean condition, String format, Object... arguments) {
+    world.check(condition || !world.guaranteed, format, arguments);
+  }
+}

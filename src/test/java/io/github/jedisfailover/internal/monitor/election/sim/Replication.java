@@ -1,0 +1,156 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Objects;
+
+/**
+ * A node's role and its link to its master. As in Redis, the link stays up while the master is
+ * frozen or cut off, and a replica that was refused tries again after a second.
+ */
+final class Replication {
+  private static final long RETRY_MILLIS = 1_000;
+  private static final long NEVER = -1;
+
+  /** {@code null} if the node is a master. */
+  NodeAddress master;
+
+  boolean up;
+  boolean knowsOffset;
+
+  private final ElectionWorld world;
+  private final SimClock clock;
+  private final SimNode node;
+
+  /** Increases whenever the node closes the connections of its own replicas. */
+  private int generation;
+
+  private SimNode source;
+  private int sourceGeneration;
+  private long downSince = NEVER;
+  private long connectAt;
+  private long syncedAt;
+
+  Replication(ElectionWorld world, SimNode node) {
+    this.world = world;
+    this.node = node;
+    clock = world.clock;
+  }
+
+  void startLinked(NodeAddress first) {
+    master = first;
+    if (first != null) {
+      source = world.node(first);
+      finishFullSync();
+    }
+  }
+
+  void start(NodeAddress configured, boolean withOffset) {
+    master = configured;
+    knowsOffset = withOffset;
+    up = false;
+    source = null;
+    downSince = NEVER;
+    connectAt = clock.now;
+  }
+
+  /** {@code REPLICAOF}; {@code null} stands for {@code NO ONE}. */
+  void follow(NodeAddress next) {
+    if (Objects.equals(master, next)) {
+      return;
+    }
+    if (next == null) {
+      node.data.promote(clock.newId());
+    }
+    if (next == null || master == null) {
+      start(next, true);
+    }
+    master = next;
+    dropReplicas();
+    reconnect();
+  }
+
+  void dropReplicas() {
+    generation++;
+    clock.after(2, () -> world.nodes.forEach(other -> other.replication.noticeClosedLink()));
+  }
+
+  /** {@code CLIENT KILL TYPE master}. */
+  void killLink() {
+    if (up) {
+      reconnect();
+    }
+  }
+
+  private void reconnect() {
+    downSince = up ? clock.now : downSince;
+    up = false;
+    source = null;
+    connectAt = clock.now;
+    clock.after(3, this::advance);
+  }
+
+  private void noticeClosedLink() {
+    if (source != null
+        && node.isRunning()
+        && sourceGeneration != source.replication.generation
+        && source.reachesAt(node) <= clock.now) {
+      reconnect();
+    }
+  }
+
+  boolean isConnectedTo(SimNode other) {
+    return node.alive && source == other && sourceGeneration == other.replication.generation;
+  }
+
+  boolean isSyncing() {
+    return source != null && !up;
+  }
+
+  long downSeconds() {
+    return up || master == null ? 0 : downSince == NEVER ? NEVER : (clock.now - downSince) / 1_000;
+  }
+
+  void advance() {
+    if (master == null || !node.isRunning()) {
+      return;
+    }
+    noticeClosedLink();
+    if (source == null) {
+      connect(world.node(master));
+    } else if (source.isRunning() && source.reachesAt(node) <= clock.now) {
+      if (up && !node.data.continueFrom(source.data)) {
+        reconnect();
+      } else if (!up && clock.now >= syncedAt) {
+        finishFullSync();
+      }
+    }
+  }
+
+  private void connect(SimNode target) {
+    if (target == null
+        || clock.now < connectAt
+        || !node.talksWith(target, clock.now)
+        || target.stoppedUntil > clock.now) {
+      return;
+    }
+    if (!target.isRunning() || !target.isMaster() && !target.replication.up) {
+      connectAt = clock.now + RETRY_MILLIS;
+      return;
+    }
+    source = target;
+    sourceGeneration = target.replication.generation;
+    up = knowsOffset && node.data.continueFrom(target.data);
+    if (!up) {
+      target.data.prepareFullSync(clock.newId());
+      syncedAt = clock.now + clock.between(30, 400);
+    }
+  }
+
+  private void finishFullSync() {
+    world.log("%s (%s) copies %s (%s)", node, node.data, source, source.data);
+    node.data.copyAll(source.data);
+    up = true;
+    knowsOffset = true;
+    dropReplicas();
+  }
+}

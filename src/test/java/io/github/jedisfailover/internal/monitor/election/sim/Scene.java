@@ -1,0 +1,110 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** A group for one directed test, with the same checks as a random run. Node 0 is the master. */
+final class Scene {
+  static final int DOWN_AFTER = 2_000;
+  private static final long FOR_EVER = Long.MAX_VALUE / 4;
+
+  final SimClock clock = new SimClock(1);
+  final ElectionWorld world;
+
+  private final StringBuilder story = new StringBuilder();
+
+  private Scene(int nodes) {
+    world = new ElectionWorld(clock, new Setup(nodes, 0, DOWN_AFTER, 1, 1, true, true, ""), story);
+  }
+
+  /** Plays the script, and then ends all pauses and partitions and awaits a healthy group. */
+  static void play(int nodes, Consumer<Scene> script) {
+    Scene scene = new Scene(nodes);
+    try {
+      script.accept(scene);
+      scene.world.trap = (connection, command) -> {};
+      scene.world.nodes.forEach(Host::mend);
+      scene.world.clients.forEach(Host::mend);
+      scene.awaitHealth();
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError(e.getMessage() + "\n" + scene.story, e);
+    }
+  }
+
+  SimNode node(int index) {
+    return world.nodes.get(index);
+  }
+
+  SimClient startClient() {
+    return world.addClient(world.addresses(), false);
+  }
+
+  SimClient startLeader() {
+    SimClient leader = startClient();
+    awaitHealth();
+    clock.run(200);
+    return leader;
+  }
+
+  void awaitHealth() {
+    new Ending(world, Set.of()).awaitHealth();
+  }
+
+  void await(String what, BooleanSupplier condition) {
+    for (long end = clock.now + 10_000; !condition.getAsBoolean(); clock.run(1)) {
+      world.check(clock.now < end, "LIVE: waited in vain until %s", what);
+    }
+  }
+
+  /** Runs the action when such a command has left a client for the first time. */
+  void once(String command, Consumer<SimConnection> action) {
+    world.trap =
+        (connection, sent) -> {
+          if (sent.equals(command)) {
+            world.trap = (other, any) -> {};
+            action.accept(connection);
+          }
+        };
+  }
+
+  /** The partition lasts until both sides are mended. */
+  void cut(Host one, Host... others) {
+    for (Host other : others) {
+      one.cut(other, FOR_EVER);
+      other.cut(one, FOR_EVER);
+    }
+  }
+
+  /** Ends the client's attempts to connect at once, without a sign that the node has exited. */
+  void reportNoRoute(SimClient client, SimNode node) {
+    List.copyOf(client.connections).stream()
+        .filter(connection -> connection.node == node)
+        .forEach(connection -> connection.lose(CoreInput.LinkDown.Sign.NONE));
+  }
+
+  void stop(Host host) {
+    host.stoppedUntil = FOR_EVER;
+  }
+
+  void switchOver(SimClient client, SimNode to) {
+    client.feed(
+        new ElectionInput.Operator(1, new Order.Switchover(Setup.GROUP, Optional.of(to.address))));
+  }
+
+  /** Restarts a node with this value of {@link Register#SETTING} in its file. */
+  void restart(SimNode node, String setting) {
+    node.crash(true);
+    node.start(0);
+    node.setting = setting;
+  }
+
+  long term() {
+    return world.records.committed.term();
+  }
+}

@@ -1,0 +1,215 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/** One JVM. It does the work of {@code ElectionRuntime} for a real {@link Participant}. */
+final class SimClient extends Host {
+  private static final int MAX_STEPS_PER_MILLISECOND = 5_000;
+
+  final List<SimConnection> connections = new ArrayList<>();
+  final boolean usesLease;
+  ElectionAction.Status status = ElectionAction.Status.STARTING;
+
+  /** The master of the last topology; {@code null} without one. */
+  SimNode master;
+
+  MasterProcess process = MasterProcess.HELD;
+  long leaseUntil = Long.MIN_VALUE;
+
+  /** The last value that the participant has sent for a register. */
+  String sentRegister = "";
+
+  private final ElectionWorld world;
+  private final SimClock clock;
+  private final String name;
+  private final Participant participant;
+
+  /** The origin of a monotonic clock is arbitrary. */
+  private final long clockOffset;
+
+  private final Deque<ElectionInput> inputs = new ArrayDeque<>();
+  private final Map<Long, SimLink> links = new HashMap<>();
+  private final Map<NodeAddress, SimSubscription> subscriptions = new TreeMap<>();
+  private boolean alive = true;
+  private boolean stepping;
+  private long timerAt = Long.MAX_VALUE;
+  private long steppedAt;
+  private int steps;
+
+  /** The term of {@link #sentRegister}. */
+  private long term;
+
+  SimClient(ElectionWorld world, String name, boolean usesLease) {
+    this.world = world;
+    this.name = name;
+    this.usesLease = usesLease;
+    clock = world.clock;
+    clockOffset = clock.between(1, 1_000_000_000);
+    participant =
+        new Participant(world.setup.settings(), Departures.ALL, clock.random.split()::nextLong);
+  }
+
+  void configure(List<NodeAddress> seeds) {
+    world.log("%s has the seeds %s", this, seeds);
+    feed(new ElectionInput.Nodes(new CoreInput.Seeds(Setup.GROUP, seeds, Map.of()), Map.of()));
+  }
+
+  /** Runs an action of one of this JVM's threads, which waits while the JVM is paused. */
+  void after(long millis, Runnable action) {
+    clock.after(
+        millis,
+        () -> {
+          if (alive && isPaused()) {
+            after(Math.min(100, stoppedUntil - clock.now), action);
+          } else if (alive) {
+            action.run();
+          }
+        });
+  }
+
+  boolean isPaused() {
+    return stoppedUntil > clock.now;
+  }
+
+  /**
+   * @param notifies false if the machine disappears, which leaves its connections open at the nodes
+   */
+  void crash(boolean notifies) {
+    world.log("%s crashes", this);
+    alive = false;
+    List.copyOf(connections).forEach(connection -> connection.closeAtClient(notifies));
+    world.clients.remove(this);
+  }
+
+  void feed(ElectionInput input) {
+    inputs.add(input);
+    if (!stepping) {
+      stepping = true;
+      drain();
+    }
+  }
+
+  private void drain() {
+    while (alive && !inputs.isEmpty()) {
+      if (isPaused()) {
+        after(0, this::drain);
+        return;
+      }
+      steps = steppedAt == clock.now ? steps + 1 : 0;
+      steppedAt = clock.now;
+      world.check(steps < MAX_STEPS_PER_MILLISECOND, "%s is in a busy loop", this);
+      participant.step(inputs.remove(), clock.now + clockOffset).forEach(this::carryOut);
+    }
+    stepping = false;
+    setTimer();
+  }
+
+  private void setTimer() {
+    long at = participant.wakeAt() - clockOffset;
+    if (at < timerAt) {
+      timerAt = at;
+      after(at - clock.now, () -> wake(at));
+    }
+  }
+
+  private void wake(long at) {
+    if (at == timerAt) {
+      timerAt = Long.MAX_VALUE;
+      if (participant.wakeAt() - clockOffset <= clock.now) {
+        feed(new ElectionInput.Tick());
+      } else {
+        setTimer();
+      }
+    }
+  }
+
+  private void carryOut(ElectionAction action) {
+    if (action instanceof ElectionAction.Connect connect) {
+      links.put(
+          connect.link(), new SimLink(world, this, world.node(connect.node()), connect.link()));
+    } else if (action instanceof ElectionAction.Send send) {
+      noteTerm(send.commands().get(0));
+      links.get(send.link()).offer(action, term);
+    } else if (action instanceof ElectionAction.Execute execute) {
+      links.get(execute.link()).offer(action, term);
+    } else if (action instanceof ElectionAction.Close close) {
+      links.remove(close.link()).close();
+    } else if (action instanceof ElectionAction.Subscribe subscribe) {
+      subscribe(subscribe.nodes());
+    } else if (action instanceof ElectionAction.Resubscribe again) {
+      Optional.ofNullable(subscriptions.get(again.node())).ifPresent(SimSubscription::reconnect);
+    } else if (action instanceof ElectionAction.Lease lease) {
+      leaseUntil = lease.untilMillis() - clockOffset;
+      world.count(Tally.LEASES, leaseUntil > clock.now ? 1 : 0);
+    } else if (action instanceof ElectionAction.Status next) {
+      world.log("%s: %s %s %s", this, next.summary(), next.readiness().obstacles(), next.refusal());
+      status = next;
+    } else if (action instanceof ElectionAction.Tell tell) {
+      tell(tell.action());
+    }
+  }
+
+  private void noteTerm(List<String> command) {
+    if (command.size() == 4 && command.get(2).equals(Register.SETTING)) {
+      sentRegister = command.get(3);
+      String[] fields = sentRegister.split(":");
+      term = fields.length > 4 ? Long.parseLong(fields[4]) : term;
+    }
+  }
+
+  private void subscribe(Set<NodeAddress> nodes) {
+    for (NodeAddress node : List.copyOf(subscriptions.keySet())) {
+      if (!nodes.contains(node)) {
+        subscriptions.remove(node).close();
+      }
+    }
+    for (NodeAddress node : nodes) {
+      subscriptions.computeIfAbsent(node, a -> new SimSubscription(world, this, world.node(a)));
+    }
+  }
+
+  private void tell(CoreAction action) {
+    if (action instanceof CoreAction.PublishTopology topology) {
+      master = topology.snapshot().master().map(view -> world.node(view.address())).orElse(null);
+      process = topology.process();
+      long epoch = topology.snapshot().version().configEpoch();
+      world.log("%s uses %s in epoch %d, %s %s", this, master, epoch, process, topology.trouble());
+      world.records.published(this, epoch);
+    } else if (action instanceof CoreAction.AnswerOperator answer) {
+      world.log("%s answers %s", this, answer.result());
+      world.count(Tally.ORDERS_DONE, answer.result() instanceof OrderResult.Done ? 1 : 0);
+    } else if (action instanceof CoreAction.Note note) {
+      world.log("%s: %s", this, note.text());
+    } else if (action instanceof CoreAction.Report report) {
+      world.log("%s: %s %s", this, report.name(), report.payload());
+    }
+  }
+
+  /** Whether the client would send its writes to a process that executes them. */
+  boolean hasWritableMaster() {
+    return master != null && master.takesWrites() && process.admits(master.runId);
+  }
+
+  @Override
+  public String toString() {
+    return name;
+  }
+}

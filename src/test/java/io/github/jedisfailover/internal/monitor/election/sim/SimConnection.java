@@ -1,0 +1,133 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+/** A TCP connection from a client to a node. Each end can close without the other's knowledge. */
+final class SimConnection {
+  private static final long CONNECT_MILLIS = 2_000;
+
+  final SimClient client;
+  final SimNode node;
+  final Pipe requests;
+  final Pipe replies;
+
+  /** What {@code CLIENT LIST} shows. */
+  long id;
+
+  String name = "";
+  long usedAt;
+  List<String> channels = List.of();
+  Consumer<String> subscriber = message -> {};
+
+  /** Whether the connection has listed the others, which makes its next read a seizure. */
+  boolean hasListed;
+
+  private final ElectionWorld world;
+  private final Consumer<Sign> onLoss;
+  private boolean established;
+  private boolean openAtClient = true;
+  private boolean openAtNode;
+
+  SimConnection(ElectionWorld world, SimClient client, SimNode node, Consumer<Sign> onLoss) {
+    this.world = world;
+    this.client = client;
+    this.node = node;
+    this.onLoss = onLoss;
+    requests = new Pipe(world.clock, client, node);
+    replies = new Pipe(world.clock, node, client);
+  }
+
+  void open(Runnable then) {
+    client.connections.add(this);
+    requests.send(world.delay(), () -> accept(then));
+    client.after(
+        CONNECT_MILLIS,
+        () -> {
+          if (!established && node.stoppedUntil <= world.clock.now) {
+            requests.discard();
+            lose(Sign.NONE);
+          }
+        });
+  }
+
+  private void accept(Runnable then) {
+    if (!node.alive) {
+      reply(() -> lose(Sign.REFUSED));
+      return;
+    }
+    openAtNode = true;
+    id = node.accept(this);
+    usedAt = world.clock.now;
+    reply(
+        () -> {
+          established = true;
+          then.run();
+        });
+  }
+
+  /** Sends one command, which runs unless the node has closed the connection by then. */
+  void request(long delay, LongSupplier blockedUntil, Runnable command) {
+    requests.send(
+        delay,
+        blockedUntil,
+        () -> {
+          if (openAtNode) {
+            usedAt = world.clock.now;
+            command.run();
+          } else {
+            reply(() -> lose(Sign.CLOSED));
+          }
+        });
+  }
+
+  /** Runs a command at the node, and hands its result to the client. */
+  <T> void ask(Supplier<T> command, Consumer<T> then) {
+    request(
+        world.delay(),
+        () -> 0,
+        () -> {
+          T result = command.get();
+          reply(() -> then.accept(result));
+        });
+  }
+
+  void reply(Runnable delivery) {
+    if (openAtClient) {
+      replies.send(
+          1 + world.delay(),
+          () -> {
+            if (openAtClient) {
+              delivery.run();
+            }
+          });
+    }
+  }
+
+  /** The client notices a failure. Commands that are in flight may still run. */
+  void lose(Sign sign) {
+    if (openAtClient) {
+      closeAtClient(true);
+      onLoss.accept(sign);
+    }
+  }
+
+  void closeAtClient(boolean notifies) {
+    if (openAtClient && notifies) {
+      requests.send(world.delay(), () -> closeAtNode(false));
+    }
+    openAtClient = false;
+    client.connections.remove(this);
+  }
+
+  void closeAtNode(boolean notifies) {
+    if (openAtNode && notifies) {
+      reply(() -> lose(Sign.CLOSED));
+    }
+    openAtNode = false;
+    node.connections.remove(this);
+  }
+}

@@ -1,0 +1,209 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/**
+ * Does the work of {@code ElectionLink} and {@code NodeDialogue}: executes one action at a time,
+ * with the same round trips. The node runs each command of a pipeline separately.
+ */
+final class SimLink {
+  final SimConnection connection;
+
+  private final ElectionWorld world;
+  private final SimClient client;
+  private final SimNode node;
+  private final long link;
+  private final Map<Object, Queued> queue = new LinkedHashMap<>();
+  private boolean busy = true;
+  private long term;
+
+  private record Queued(ElectionAction action, long term) {}
+
+  SimLink(ElectionWorld world, SimClient client, SimNode node, long link) {
+    this.world = world;
+    this.client = client;
+    this.node = node;
+    this.link = link;
+    connection =
+        new SimConnection(
+            world,
+            client,
+            node,
+            sign -> client.feed(new ElectionInput.LinkLost(link, "it is " + sign, sign)));
+    connection.open(this::next);
+  }
+
+  /** A command of the core replaces an earlier one of its kind. */
+  void offer(ElectionAction action, long leaderTerm) {
+    Object kind = new Object();
+    if (action instanceof ElectionAction.Execute execute) {
+      boolean promotes = execute.action() instanceof CoreAction.MakeMaster;
+      kind = promotes ? CoreAction.MakeReplicaOf.class : execute.action().getClass();
+    }
+    queue.remove(kind);
+    queue.put(kind, new Queued(action, leaderTerm));
+    if (!busy) {
+      busy = true;
+      client.after(0, this::next);
+    }
+  }
+
+  void close() {
+    queue.clear();
+    connection.closeAtClient(true);
+  }
+
+  private void next() {
+    busy = !queue.isEmpty() && client.connections.contains(connection);
+    if (busy) {
+      Queued first = queue.remove(queue.keySet().iterator().next());
+      term = first.term();
+      if (first.action() instanceof ElectionAction.Send send) {
+        send(send.commands());
+      } else {
+        execute(((ElectionAction.Execute) first.action()).action());
+      }
+    }
+  }
+
+  private void send(List<List<String>> commands) {
+    List<Object> replies = new ArrayList<>();
+    long delay = world.delay();
+    for (List<String> words : commands) {
+      delay += world.gap();
+      connection.request(
+          delay,
+          () -> words.get(0).equals("PUBLISH") ? node.writesPausedUntil : 0,
+          () -> {
+            replies.add(world.commands.run(connection, words));
+            if (replies.size() == commands.size()) {
+              connection.reply(() -> finish(new ElectionInput.Replies(link, replies)));
+            }
+          });
+    }
+    for (List<String> words : commands) {
+      if (words.size() > 2 && !words.get(1).equals("GET")) {
+        world.trap.sent(connection, words.get(0).equals("PUBLISH") ? "PUBLISH" : name(words));
+      }
+    }
+  }
+
+  private static String name(List<String> words) {
+    return words.get(0) + " " + words.get(1) + " " + words.get(2);
+  }
+
+  private void execute(CoreAction.ToLink action) {
+    Target.Redis target = (Target.Redis) action.target();
+    if (action instanceof CoreAction.Ping) {
+      client.feed(fromNode(new CoreInput.PingSent(target)));
+      ask(() -> new CoreInput.Pong(target, node.isLoading() ? "LOADING" : "PONG"));
+    } else if (action instanceof CoreAction.AskInfo question) {
+      ask(() -> new CoreInput.InfoRead(target, node.info(), question.number()));
+    } else if (action instanceof CoreAction.AskSavePoints) {
+      ask(() -> new CoreInput.SavePointsRead(target, node.data.hasSavePoints()));
+    } else if (action instanceof CoreAction.TryOrders) {
+      ask(() -> new CoreInput.OrdersTried(target, Map.of()));
+    } else {
+      long leaderTerm = term;
+      connection.ask(() -> obey(action, leaderTerm), taken -> obeyed(action, taken));
+      world.trap.sent(connection, action.getClass().getSimpleName());
+    }
+  }
+
+  private void ask(Supplier<CoreInput.FromLink> question) {
+    long leaderTerm = term;
+    connection.ask(
+        () -> {
+          world.fence.look(node, leaderTerm);
+          return question.get();
+        },
+        answer -> finish(fromNode(answer)));
+  }
+
+  /** Runs at the node. Returns whether it has accepted the order. */
+  private boolean obey(CoreAction.ToLink order, long leaderTerm) {
+    world.log("%s runs %s of %s", node, order, client);
+    world.fence.checkOrder(connection, leaderTerm, order);
+    if (node.isLoading()) {
+      return false;
+    } else if (order instanceof CoreAction.MakeMaster promotion) {
+      changeRole(null, false, promotion.dismisses());
+    } else if (order instanceof CoreAction.MakeReplicaOf demotion) {
+      changeRole(demotion.master(), true, demotion.dismisses());
+    } else if (order instanceof CoreAction.Follow follow) {
+      changeRole(follow.master(), false, false);
+    } else if (order instanceof CoreAction.Detach) {
+      changeRole(CoreAction.Detach.NOBODY, false, false);
+    } else if (order instanceof CoreAction.StepDown stepDown) {
+      changeRole(stepDown.master(), true, false);
+    } else if (order instanceof CoreAction.PauseWrites pause) {
+      node.writesPausedUntil = Math.max(node.writesPausedUntil, world.clock.now + pause.millis());
+    } else if (order instanceof CoreAction.ResumeWrites) {
+      node.writesPausedUntil = 0;
+    } else if (order instanceof CoreAction.DismissClients) {
+      node.dismissClients(connection);
+    } else if (order instanceof CoreAction.DropMasterLink) {
+      node.replication.killLink();
+    } else if (!(order instanceof CoreAction.TakeWrites)) {
+      throw new AssertionError("The simulated nodes do not know " + order);
+    }
+    return true;
+  }
+
+  private void changeRole(NodeAddress master, boolean saves, boolean dismisses) {
+    node.replication.follow(master);
+    if (saves) {
+      node.rewrite();
+    }
+    if (dismisses) {
+      node.dismissClients(connection);
+    }
+  }
+
+  /** Runs at the client, and sends the commands that follow an order. */
+  private void obeyed(CoreAction.ToLink order, boolean taken) {
+    Target.Redis target = (Target.Redis) order.target();
+    Runnable readInfo = () -> ask(() -> new CoreInput.InfoRead(target, node.info()));
+    long leaderTerm = term;
+    if (order instanceof CoreAction.Detach && taken) {
+      connection.ask(
+          node::info,
+          info -> {
+            client.feed(fromNode(new CoreInput.Detached(target, info)));
+            finish(fromNode(new CoreInput.InfoRead(target, info)));
+          });
+    } else if (order instanceof CoreAction.StepDown && taken) {
+      connection.ask(
+          () -> obey(new CoreAction.ResumeWrites(target), leaderTerm), any -> readInfo.run());
+    } else if (order instanceof CoreAction.PauseWrites) {
+      client.feed(fromNode(new CoreInput.WritesPaused(target, taken ? "" : "LOADING")));
+      readInfo.run();
+    } else if (order instanceof CoreAction.ResumeWrites
+        || order instanceof CoreAction.DismissClients
+        || order instanceof CoreAction.DropMasterLink
+        || order instanceof CoreAction.TakeWrites) {
+      next();
+    } else {
+      readInfo.run();
+    }
+  }
+
+  private ElectionInput fromNode(CoreInput.FromLink input) {
+    return new ElectionInput.FromNode(link, input);
+  }
+
+  private void finish(ElectionInput result) {
+    client.feed(result);
+    client.after(0, this::next);
+  }
+}

@@ -1,0 +1,152 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+
+/** The Redis server at one address: its process, its configuration and its clients. */
+final class SimNode extends Host {
+  final NodeAddress address;
+  final NodeData data;
+  final Replication replication;
+  final List<SimConnection> connections = new ArrayList<>();
+
+  boolean alive;
+  boolean removed;
+  String runId = "";
+
+  /** The value of {@link Register#SETTING}. */
+  String setting;
+
+  long writesPausedUntil;
+  long loadingUntil;
+
+  private final ElectionWorld world;
+  private final SimClock clock;
+  private String savedSetting;
+  private NodeAddress savedMaster;
+  private long startedAt;
+  private long lastClientId;
+
+  /**
+   * @param master the one in the configuration file; {@code null} for a master
+   */
+  SimNode(ElectionWorld world, NodeAddress address, NodeData data, NodeAddress master) {
+    this.world = world;
+    this.address = address;
+    this.data = data;
+    clock = world.clock;
+    replication = new Replication(world, this);
+    savedMaster = master;
+    savedSetting = world.setup.operatorWords();
+    setting = savedSetting;
+  }
+
+  /** Starts the process that runs when the simulation begins, an hour ago. */
+  void startEarlier() {
+    alive = true;
+    runId = clock.newId();
+    startedAt = clock.now - 3_600_000;
+    replication.startLinked(savedMaster);
+    data.save();
+  }
+
+  /** With {@code copies}, servers start with {@code --replicaof 127.0.0.1 1}, as documented. */
+  void start(long loadingMillis) {
+    alive = true;
+    runId = clock.newId();
+    startedAt = clock.now;
+    loadingUntil = clock.now + loadingMillis;
+    lastClientId = 0;
+    setting = savedSetting;
+    NodeAddress master = world.setup.copies() > 0 ? CoreAction.Detach.NOBODY : savedMaster;
+    replication.start(master, data.load(clock.newId(), master != null));
+    world.log("%s starts as a replica of %s, with %s", this, master, data);
+  }
+
+  /**
+   * @param notifies false for a power cut, which leaves the clients' connections half-open
+   */
+  void crash(boolean notifies) {
+    world.log("%s crashes", this);
+    alive = false;
+    stoppedUntil = 0;
+    writesPausedUntil = 0;
+    List.copyOf(connections).forEach(connection -> connection.closeAtNode(notifies));
+    replication.dropReplicas();
+  }
+
+  long accept(SimConnection connection) {
+    connections.add(connection);
+    return ++lastClientId;
+  }
+
+  /** {@code CONFIG REWRITE}. */
+  void rewrite() {
+    if (world.setup.hasFiles()) {
+      savedSetting = setting;
+      savedMaster = replication.master;
+    }
+  }
+
+  /** {@code CLIENT KILL TYPE normal} and {@code TYPE pubsub}, which spare their sender. */
+  void dismissClients(SimConnection sender) {
+    for (SimConnection other : List.copyOf(connections)) {
+      if (other != sender) {
+        other.closeAtNode(true);
+      }
+    }
+  }
+
+  boolean isMaster() {
+    return replication.master == null;
+  }
+
+  boolean isLoading() {
+    return clock.now < loadingUntil;
+  }
+
+  boolean isRunning() {
+    return alive && stoppedUntil <= clock.now && !isLoading();
+  }
+
+  boolean takesWrites() {
+    return isRunning() && isMaster() && writesPausedUntil <= clock.now;
+  }
+
+  boolean hasValidRegister() {
+    return alive && setting.contains(":" + runId + ":");
+  }
+
+  InfoReport info() {
+    InfoReport.Data held = data.info((clock.now - startedAt) / 1_000);
+    List<NodeAddress> replicas = new ArrayList<>();
+    for (SimNode other : world.nodes) {
+      if (other.replication.isConnectedTo(this)) {
+        replicas.add(other.address);
+      }
+    }
+    return new InfoReport(
+        runId,
+        isMaster(),
+        replicas,
+        replication.master,
+        replication.up,
+        replication.isSyncing(),
+        replication.downSeconds(),
+        100,
+        isMaster() || replication.knowsOffset ? held.offset() : 1,
+        true,
+        false,
+        "",
+        isLoading() ? new InfoReport.Data(held.history(), 0, true) : held);
+  }
+
+  @Override
+  public String toString() {
+    return address.host();
+  }
+}

@@ -1,0 +1,62 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+
+/** Does the work of {@code ElectionSubscription}: keeps one client subscribed on one node. */
+final class SimSubscription {
+  private static final long RETRY_MILLIS = 250;
+
+  private final ElectionWorld world;
+  private final SimClient client;
+  private final SimNode node;
+  private SimConnection connection;
+  private boolean subscribed;
+  private boolean closed;
+
+  SimSubscription(ElectionWorld world, SimClient client, SimNode node) {
+    this.world = world;
+    this.client = client;
+    this.node = node;
+    connect();
+  }
+
+  private void connect() {
+    if (closed) {
+      return;
+    }
+    SimConnection next = new SimConnection(world, client, node, sign -> lost());
+    connection = next;
+    next.subscriber =
+        text ->
+            client.feed(new ElectionInput.Message(node.address, ElectionChannels.HEARTBEAT, text));
+    next.open(
+        () ->
+            next.ask(
+                () -> next.channels = ElectionChannels.of(world.setup.copies()),
+                any -> {
+                  subscribed = true;
+                  client.feed(new ElectionInput.Subscribed(node.address, ""));
+                }));
+  }
+
+  private void lost() {
+    boolean worked = subscribed;
+    subscribed = false;
+    client.after(worked ? CoreInput.LinkDown.SOON_MILLIS : RETRY_MILLIS, this::connect);
+    if (worked) {
+      client.feed(new ElectionInput.SubscriptionLost(node.address));
+    }
+  }
+
+  void reconnect() {
+    subscribed = false;
+    connection.lose(CoreInput.LinkDown.Sign.NONE);
+  }
+
+  void close() {
+    closed = true;
+    connection.closeAtClient(true);
+  }
+}

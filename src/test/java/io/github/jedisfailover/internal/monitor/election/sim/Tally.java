@@ -1,0 +1,30 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+/** What the simulation counts, to show that its checks had something to check. */
+enum Tally {
+  ELECTIONS,
+  /** Elections by all members together, because too few had a valid register. */
+  RECOVERIES,
+  FAILOVERS,
+  MEMBER_CHANGES,
+  /** Member changes that left fewer members. */
+  MEMBER_DROPS,
+  ORDERS_DONE,
+  LEASES,
+  ACKNOWLEDGED_WRITES,
+  BLANK_RESTARTS,
+  OLD_REGISTER_RESTARTS,
+  /** Runs in which a majority of the members lacked a valid register at the same time. */
+  BEYOND_ASSUMPTION,
+  /** Runs that needed an operator, because a member was gone and too few others had a register. */
+  OPERATOR_FOR_MEMBERS,
+  /** Runs that needed an operator, because no node was known to have the data. */
+  OPERATOR_FOR_DATA,
+  /** Runs that needed an operator, because a recovery has found a second master. */
+  OPERATOR_AFTER_RECOVERY,
+  /** Runs that needed an operator after a majority had lost its registers. */
+  OPERATOR_BEYOND_ASSUMPTION,
+  /** Runs that ended with a working master, and a node that waits for an operator's REPLICAOF. */
+  NODE_LEFT_OUT,
+  SIMULATED_MILLIS
+}

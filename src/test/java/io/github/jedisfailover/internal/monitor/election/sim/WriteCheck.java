@@ -1,0 +1,101 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * The applications' writes. Checks that no lease outlives its master, and that the master has each
+ * write for which {@code WAIT} has counted enough replicas.
+ */
+final class WriteCheck {
+  private static final long WAIT_MILLIS = 1_000;
+
+  private final ElectionWorld world;
+  private final List<Waiting> waiting = new ArrayList<>();
+
+  /** The last acknowledged write. Each one is checked to include its predecessor. */
+  private NodeData.Write acknowledged;
+
+  private record Waiting(SimNode master, String runId, NodeData.Write write, long until) {}
+
+  WriteCheck(ElectionWorld world) {
+    this.world = world;
+  }
+
+  void advance() {
+    waiting.removeIf(this::hasEnded);
+    checkLeases();
+    for (SimClient client : world.clients) {
+      if (!client.isPaused() && client.master != null) {
+        write(client, client.master);
+      }
+    }
+  }
+
+  private void write(SimClient client, SimNode master) {
+    long now = world.clock.now;
+    if (!client.hasWritableMaster() || client.reachesAt(master) > now) {
+      if (world.clock.oneIn(10)) {
+        client.feed(new ElectionInput.Hint(master.address));
+      }
+      return;
+    }
+    if (master == world.master()) {
+      checkHasAcknowledged(master);
+    }
+    NodeData.Write write = master.data.write();
+    if (world.setup.copies() > 0 && client.status.copies() >= world.setup.copies()) {
+      waiting.add(new Waiting(master, master.runId, write, now + WAIT_MILLIS));
+    }
+  }
+
+  private boolean hasEnded(Waiting wait) {
+    SimNode master = wait.master();
+    long now = world.clock.now;
+    if (now > wait.until() || !master.runId.equals(wait.runId()) || !master.isMaster()) {
+      return true;
+    }
+    int copies = 0;
+    for (SimNode replica : world.nodes) {
+      boolean linked = replica.replication.up && replica.replication.isConnectedTo(master);
+      copies +=
+          linked && replica.reachesAt(master) <= now && replica.data.has(wait.write()) ? 1 : 0;
+    }
+    if (!master.isRunning() || copies < world.setup.copies()) {
+      return false;
+    }
+    checkHasAcknowledged(master);
+    acknowledged = wait.write();
+    world.count(Tally.ACKNOWLEDGED_WRITES, 1);
+    return true;
+  }
+
+  private void checkHasAcknowledged(SimNode master) {
+    world.check(
+        acknowledged == null || master.data.has(acknowledged) || !world.guaranteed,
+        "WRITES: master %s (%s) lacks the acknowledged %s",
+        master,
+        master.data,
+        acknowledged);
+  }
+
+  /** A lease is harmless if its process has ended or is no master any more. */
+  void checkLeases() {
+    for (SimClient client : world.clients) {
+      SimNode leased = client.master;
+      if (client.leaseUntil > world.clock.now && leased != world.master() && world.guaranteed) {
+        boolean mayWrite =
+            Math.max(leased.stoppedUntil, leased.writesPausedUntil) < client.leaseUntil;
+        world.check(
+            !(leased.alive && leased.isMaster() && client.process.admits(leased.runId) && mayWrite),
+            "LEASE: %s has a lease until %d for %s, which %s has replaced",
+            client,
+            client.leaseUntil,
+            leased,
+            world.master());
+      }
+    }
+  }
+}
