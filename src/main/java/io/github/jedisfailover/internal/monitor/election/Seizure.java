@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -11,9 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -27,13 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Seizure {
-  private static final String NAME = "jedis-failover-leader-";
-  private static final Pattern CLIENT =
-      Pattern.compile("^id=(\\d+) .*? name=" + NAME + "(\\S*) .*?idle=(\\d{1,9}) .*");
-
-  /** A leader uses each connection every second. The server counts idle time in whole seconds. */
-  private static final int IDLE_SECONDS = 2;
-
   /** Decides what happens to a seizure. */
   interface Owner {
     /** Orders competing candidates: the one with the lower rank proceeds. */
@@ -101,7 +92,7 @@ final class Seizure {
     if (!isAlias()) {
       channel.send(
           List.of(
-              List.of("CLIENT", "SETNAME", NAME + owner.rank()),
+              List.of("CLIENT", "SETNAME", LeaderConnection.NAME + owner.rank()),
               List.of("CLIENT", "ID"),
               List.of("CLIENT", "LIST", "TYPE", "normal")),
           this::closeOthers);
@@ -117,13 +108,13 @@ final class Seizure {
     }
     clientId = id;
     List<List<String>> commands = new ArrayList<>();
-    for (Matcher other : participants(clients)) {
-      if (isActive(other) && other.group(2).compareTo(owner.rank()) < 0 && !owner.insists()) {
+    for (LeaderConnection other : LeaderConnection.in(clients)) {
+      if (other.active() && other.rank().compareTo(owner.rank()) < 0 && !owner.insists()) {
         channel.fail("another participant is using it");
         return;
       }
-      if (!other.group(1).equals(id.toString())) {
-        commands.add(List.of("CLIENT", "KILL", "ID", other.group(1)));
+      if (!other.id().equals(id.toString())) {
+        commands.add(List.of("CLIENT", "KILL", "ID", other.id()));
       }
     }
     commands.add(NodeReport.READ);
@@ -149,24 +140,6 @@ final class Seizure {
     } else {
       channel.fail(objection);
     }
-  }
-
-  private static List<Matcher> participants(String clientList) {
-    return Stream.of(clientList.split("\r?\n"))
-        .filter(line -> line.contains(NAME))
-        .map(CLIENT::matcher)
-        .filter(Matcher::matches)
-        .toList();
-  }
-
-  private static boolean isActive(Matcher client) {
-    return Integer.parseInt(client.group(3)) < IDLE_SECONDS;
-  }
-
-  /** Whether a reply to {@code CLIENT LIST} shows a leader or candidate that is working. */
-  static boolean showsActiveLeader(Object reply) {
-    return reply instanceof String clients
-        && participants(clients).stream().anyMatch(Seizure::isActive);
   }
 
   /** Whether another address leads to the same process, and its connection is used instead. */

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -123,7 +124,8 @@ final class Survey {
         reader,
         commands,
         more -> {
-          if (Seizure.showsActiveLeader(more.get(0))) {
+          if (more.get(0) instanceof String clients
+              && LeaderConnection.activeIn(clients).isPresent()) {
             led.add(node);
           }
           reports.put(node, report);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
@@ -11,8 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
@@ -22,10 +21,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
 /** Reads one node's part of node election, and changes nothing. */
 @NullMarked
 final class ElectionQuestions {
-  /** A leader uses its connection every second. A paused one stays connected, but is idle. */
-  private static final Pattern ACTIVE_LEADER =
-      Pattern.compile(" addr=(\\S+) .*? name=jedis-failover-leader-\\S* .*?idle=[01] ");
-
   private static final int MAX_MESSAGES = 20;
 
   private final Connection connection;
@@ -79,7 +74,7 @@ final class ElectionQuestions {
         node,
         report,
         clients.isPresent(),
-        clients.map(ACTIVE_LEADER::matcher).filter(Matcher::find).map(found -> found.group(1)),
+        clients.flatMap(LeaderConnection::activeIn).map(LeaderConnection::address),
         counted ? OptionalLong.of(Long.parseLong(counts.get(1))) : OptionalLong.empty(),
         counted && Long.parseLong(counts.get(3)) > 0,
         List.copyOf(rejected));
