@@ -74,8 +74,8 @@ class DependencyOrderTest {
           metrics            | metrics topology
           health             | health topology
           config             | config topology internal.base.text
-          testing            | testing config event metrics topology internal.base.* internal.testkit internal.monitor.store
-          testing.junit      | testing.junit testing internal.base.runtime
+          testing            | testing config event exceptions health metrics topology internal.base.* internal.testkit internal.monitor.store internal.monitor.core.message internal.monitor.election.register
+          testing.junit      | testing.junit testing config internal.base.runtime
           testing.containers | testing.containers testing config metrics topology internal.testkit
           """)
   void aPublicPackageUsesOnlyTheListedOnes(String from, String allowed) {

@@ -5,7 +5,6 @@ import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 
 /**
@@ -38,24 +37,25 @@ public final class ReplicatedRedis implements AutoCloseable {
   private final String masterName;
   private final RedisServers servers;
   private final RedisGroup group;
-  private final LocalMonitors monitors;
+  private final GroupMonitors monitors;
   private final Optional<Partition> partition;
   private final Optional<String> password;
   private final AtExit atExit;
-  private final ReentrantLock lock = new ReentrantLock();
-  private RedisFailoverClient client;
+  private final KitClient client;
 
   ReplicatedRedis(
       ReplicatedRedisBuilder settings,
       RedisServers servers,
       RedisGroup group,
-      LocalMonitors monitors,
+      GroupMonitors monitors,
+      KitClient client,
       Optional<Partition> partition) {
     this.masterName = settings.masterName();
     this.password = settings.password();
     this.servers = servers;
     this.group = group;
     this.monitors = monitors;
+    this.client = client;
     this.partition = partition;
     this.atExit = AtExit.run("end-replicated-redis", this::end);
   }
@@ -146,7 +146,7 @@ public final class ReplicatedRedis implements AutoCloseable {
   /**
    * The monitors, which can be stopped and started one by one.
    *
-   * @return the same for the whole life
+   * @return the same for the whole life; empty with node election
    */
   public List<LocalVoter> monitors() {
     return monitors.voters();
@@ -155,10 +155,10 @@ public final class ReplicatedRedis implements AutoCloseable {
   /**
    * Where the monitors serve clients of Sentinels, in any language.
    *
-   * @return for a client's list of Sentinels
+   * @return for a client's list of Sentinels; empty with node election
    */
   public List<NodeAddress> monitorAddresses() {
-    return monitors.addresses();
+    return monitors().stream().map(LocalVoter::address).toList();
   }
 
   /**
@@ -173,8 +173,8 @@ public final class ReplicatedRedis implements AutoCloseable {
         + joined(group.nodes().stream().map(RedisNode::address).toList())
         + "/0?masterName="
         + PercentEncoding.of(masterName)
-        + "&monitors="
-        + joined(monitors.addresses());
+        + "&"
+        + monitors.uriParameters();
   }
 
   private static String joined(List<NodeAddress> addresses) {
@@ -183,29 +183,18 @@ public final class ReplicatedRedis implements AutoCloseable {
 
   /**
    * A client that follows the monitors, with Jedis' defaults otherwise; made when first asked for
-   * and closed with this.
+   * and closed with this. With node election it is open from the start and takes part. Close it to
+   * leave failovers to other clients; {@link #heal()}, {@link #awaitAllWell()} and a switchover
+   * open it again.
    *
    * @return the same each time, unless somebody closed it: then a new one
    */
   public RedisFailoverClient client() {
-    lock.lock();
-    try {
-      if (client == null || client.isClosed()) {
-        client = clientBuilder().build();
-      }
-      return client;
-    } finally {
-      lock.unlock();
-    }
+    return client.get();
   }
 
   Optional<RedisFailoverClient> openClient() {
-    lock.lock();
-    try {
-      return Optional.ofNullable(client).filter(c -> !c.isClosed());
-    } finally {
-      lock.unlock();
-    }
+    return client.ifOpen();
   }
 
   /**
@@ -215,11 +204,7 @@ public final class ReplicatedRedis implements AutoCloseable {
    * @return a new builder each time; who builds closes
    */
   public RedisFailoverClient.Builder clientBuilder() {
-    return RedisFailoverClient.builder()
-        .masterName(masterName)
-        .nodes(group.addresses())
-        .clientConfig(servers.access().client().build())
-        .monitor(monitors.observer());
+    return client.builder();
   }
 
   /**
@@ -272,8 +257,7 @@ public final class ReplicatedRedis implements AutoCloseable {
    */
   public RedisNode switchover() {
     RedisNode old = master();
-    runningMonitor().monitor().switchover(masterName);
-    well().awaitFailoverEnded();
+    monitors.switchover(Optional.empty());
     return awaitMasterOtherThan(old);
   }
 
@@ -285,15 +269,7 @@ public final class ReplicatedRedis implements AutoCloseable {
    * @throws IllegalStateException if all monitors are stopped
    */
   public void switchover(RedisNode target) {
-    runningMonitor().monitor().switchover(masterName, target.address());
-    well().awaitFailoverEnded();
-  }
-
-  private LocalVoter runningMonitor() {
-    return monitors().stream()
-        .filter(LocalVoter::isRunning)
-        .findFirst()
-        .orElseThrow(() -> new IllegalStateException("All monitors are stopped. " + dump()));
+    monitors.switchover(Optional.of(target.address()));
   }
 
   /**
@@ -386,7 +362,7 @@ public final class ReplicatedRedis implements AutoCloseable {
    * @return one line each
    */
   public String dump() {
-    return binary() + "\n" + group.describe() + "\n" + monitors.describe(masterName);
+    return binary() + "\n" + group.describe() + "\n" + monitors.describe();
   }
 
   /** Ends clients, monitors, servers and cuts, and deletes all files. Later calls do nothing. */
@@ -397,14 +373,7 @@ public final class ReplicatedRedis implements AutoCloseable {
   }
 
   private void end() {
-    lock.lock();
-    try {
-      if (client != null) {
-        client.close();
-      }
-    } finally {
-      lock.unlock();
-    }
+    client.close();
     monitors.close();
     servers.close();
     partition.ifPresent(Partition::close);

@@ -1,13 +1,17 @@
 package io.github.jedisfailover.testing;
 
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The settings of a {@link ReplicatedRedis}. Each setter checks its own value. Not thread-safe. */
 public final class ReplicatedRedisBuilder {
@@ -16,6 +20,7 @@ public final class ReplicatedRedisBuilder {
   private String masterName = LocalMonitors.NAME;
   private Optional<String> password = Optional.empty();
   private Access access = Access.OPEN;
+  private ElectionMode election = ElectionMode.VOTERS;
   private int replicas = 2;
   private int monitors = 3;
   private int quorum;
@@ -36,6 +41,19 @@ public final class ReplicatedRedisBuilder {
    */
   public ReplicatedRedisBuilder replicas(int number) {
     this.replicas = inRange("replicas", number, 0, 20);
+    return this;
+  }
+
+  /**
+   * Sets how the monitors agree on a failover; default {@link ElectionMode#VOTERS}. With {@link
+   * ElectionMode#NODES}, each client runs its own monitor, so {@link #monitors} and {@link #quorum}
+   * have no effect. That mode needs at least two replicas.
+   *
+   * @param mode the mode
+   * @return this builder
+   */
+  public ReplicatedRedisBuilder election(ElectionMode mode) {
+    this.election = Objects.requireNonNull(mode, "election");
     return this;
   }
 
@@ -168,7 +186,8 @@ public final class ReplicatedRedisBuilder {
   }
 
   /**
-   * Adds a listener of all monitors; their events name the monitor as {@code monitor-<port>}.
+   * Adds a listener of all monitors; their events name the monitor as {@code monitor-<port>}. With
+   * node election, it listens to the clients of {@link ReplicatedRedis#clientBuilder()}.
    *
    * @param listener hears of failovers, on the monitors' event threads
    * @return this builder
@@ -200,12 +219,15 @@ public final class ReplicatedRedisBuilder {
    *
    * @return the running whole
    * @throws IllegalArgumentException if the quorum is greater than the number of monitors, or
-   *     copies than that of replicas
+   *     copies than that of replicas, or if node election has fewer than two replicas
    * @throws UnsupportedOperationException if {@link #partitions()} are not possible here
    * @throws IllegalStateException if there is no redis-server, or it does not start: says why
    */
   public ReplicatedRedis start() {
     inRange("copies", copies, 0, replicas);
+    if (election == ElectionMode.NODES) {
+      inRange("replicas with node election", replicas, 2, 20);
+    }
     Optional<Partition> partition =
         partitions ? Optional.of(Partition.open()) : Optional.<Partition>empty();
     try {
@@ -225,18 +247,70 @@ public final class ReplicatedRedisBuilder {
   private ReplicatedRedis start(RedisServers servers, Optional<Partition> partition) {
     String[] arguments = serverArguments.toArray(String[]::new);
     RedisGroup group = RedisGroup.launch(servers, nodeAddresses(servers.ports()), arguments);
+    return election == ElectionMode.NODES
+        ? startElection(servers, group, partition)
+        : startVoters(servers, group, partition);
+  }
+
+  private ReplicatedRedis startVoters(
+      RedisServers servers, RedisGroup group, Optional<Partition> partition) {
     // While the servers come up.
     LocalMonitors voters = monitors(servers);
     try {
       group.connect();
       voters.watch(masterName, group);
-      ReplicatedRedis redis = new ReplicatedRedis(this, servers, group, voters, partition);
+      KitClient client = client(servers, group, builder -> builder.monitor(voters.observer()));
+      GroupMonitors voting = new VotingMonitors(voters, masterName, group);
+      ReplicatedRedis redis = new ReplicatedRedis(this, servers, group, voting, client, partition);
       redis.awaitAllWell();
       return redis;
     } catch (RuntimeException | Error e) {
       voters.close();
       throw e;
     }
+  }
+
+  private ReplicatedRedis startElection(
+      RedisServers servers, RedisGroup group, Optional<Partition> partition) {
+    Map<String, String> settings =
+        Map.of(
+            "election",
+            "nodes",
+            "downAfter",
+            downAfter.toMillis() + "ms",
+            "failoverTimeout",
+            "10s",
+            "copies",
+            Integer.toString(copies));
+    List<FailoverListener> fixed = List.copyOf(listeners);
+    KitClient client =
+        client(servers, group, builder -> fixed.forEach(builder.settings(settings)::listener));
+    try {
+      group.connect();
+      client.get(); // If the servers do not permit node election, this reports why at once.
+      GroupMonitors elected = new ElectedMonitors(client, settings, group);
+      ReplicatedRedis redis = new ReplicatedRedis(this, servers, group, elected, client, partition);
+      redis.awaitAllWell();
+      return redis;
+    } catch (RuntimeException | Error e) {
+      client.close();
+      throw e;
+    }
+  }
+
+  private KitClient client(
+      RedisServers servers, RedisGroup group, Consumer<RedisFailoverClient.Builder> mode) {
+    String name = masterName; // This builder may change later.
+    return new KitClient(
+        () -> {
+          RedisFailoverClient.Builder builder =
+              RedisFailoverClient.builder()
+                  .masterName(name)
+                  .nodes(group.addresses())
+                  .clientConfig(servers.access().client().build());
+          mode.accept(builder);
+          return builder;
+        });
   }
 
   private LocalMonitors monitors(RedisServers servers) {

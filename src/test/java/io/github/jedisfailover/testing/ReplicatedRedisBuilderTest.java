@@ -3,6 +3,7 @@ package io.github.jedisfailover.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.jedisfailover.config.ElectionMode;
 import java.time.Duration;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,9 @@ class ReplicatedRedisBuilderTest {
         "downAfter must be 100 ms..1 h, was PT0.099S");
     refused(() -> builder.preferredPorts(80, 26379), "firstNode must be 1024..65000, was 80");
     refused(() -> builder.password(""), "password must not be empty");
+    refused(
+        () -> builder.election(ElectionMode.NODES).replicas(1).start(),
+        "replicas with node election must be 2..20, was 1");
   }
 
   @Test

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -11,6 +12,7 @@ final class ClientAssembly {
   private static final String[] OF_THE_GROUP = {
     "nodes",
     "sentinels",
+    "election",
     "monitors",
     "listen",
     "stateDirectory",
@@ -18,6 +20,8 @@ final class ClientAssembly {
     "addressMap",
     "user",
     "password",
+    "monitorUser",
+    "monitorPassword",
     "sentinelUser",
     "sentinelPassword"
   };
@@ -54,12 +58,19 @@ final class ClientAssembly {
   }
 
   private void take(JedisFailoverConnectionDetails details) {
+    boolean configured =
+        "nodes".equalsIgnoreCase(String.valueOf(values.all().get("election")).strip());
+    boolean elected = details.election().map(ElectionMode.NODES::equals).orElse(configured);
     values.remove(OF_THE_GROUP);
     values.put("nodes", texts(details.nodes()));
     values.put("sentinels", texts(details.sentinels()));
     values.put("monitors", texts(details.monitors()));
     if (details.sentinels().isEmpty() && details.monitors().isEmpty()) {
-      values.put("staticNodes", true);
+      if (elected) {
+        values.put("election", "nodes");
+      } else {
+        values.put("staticNodes", true);
+      }
     }
     details.masterName().ifPresent(n -> values.put("masterName", n));
     details.username().ifPresent(u -> values.put("user", u));

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -32,12 +33,22 @@ public interface JedisFailoverConnectionDetails extends ConnectionDetails {
 
   /**
    * Voters to follow as an observer. With neither these nor {@link #sentinels()} nobody monitors
-   * the nodes: {@code static-nodes}.
+   * the nodes: {@code static-nodes}, unless {@link #election()} selects node election.
    *
    * @return at most 15 different addresses; none by default
    */
   default List<NodeAddress> monitors() {
     return List.of();
+  }
+
+  /**
+   * Returns the election mode. It is ignored if there are {@link #sentinels()} or {@link
+   * #monitors()}.
+   *
+   * @return the mode; empty by default, so that {@code jedis-failover.election} applies
+   */
+  default Optional<ElectionMode> election() {
+    return Optional.empty();
   }
 
   /**

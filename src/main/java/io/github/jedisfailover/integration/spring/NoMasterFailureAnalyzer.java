@@ -10,10 +10,10 @@ final class NoMasterFailureAnalyzer extends AbstractFailureAnalyzer<MasterUnavai
   protected FailureAnalysis analyze(Throwable root, MasterUnavailableException none) {
     return new FailureAnalysis(
         "No Redis master: " + none.getMessage(),
-        "Check that the Redis servers and the monitors or Sentinels are running and reachable, that"
-            + " the credentials are valid, and that jedis-failover.master-name matches theirs. If"
-            + " this application should run a monitor, set jedis-failover.listen. To start without"
-            + " a master, set jedis-failover.start-timeout to 0.",
+        "Check that the Redis servers and any monitors or Sentinels are running and reachable, that"
+            + " the credentials are valid, and that jedis-failover.master-name is the same everywhere."
+            + " With jedis-failover.monitors, set jedis-failover.listen if this application should"
+            + " run a monitor. To start without a master, set jedis-failover.start-timeout to 0.",
         none);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.containers.ContainerNode;
 import io.github.jedisfailover.testing.containers.RedisReplicationContainers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -47,6 +48,11 @@ final class ReplicationContainersConnectionDetailsFactory
     @Override
     public List<NodeAddress> monitors() {
       return getContainer().monitors();
+    }
+
+    @Override
+    public Optional<ElectionMode> election() {
+      return Optional.of(getContainer().election());
     }
 
     @Override

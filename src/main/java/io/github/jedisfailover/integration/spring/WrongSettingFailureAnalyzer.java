@@ -79,9 +79,9 @@ final class WrongSettingFailureAnalyzer extends AbstractFailureAnalyzer<WrongSet
           + PAGE;
     }
     return message.contains("failover mode is configured")
-        ? "Set exactly one of jedis-failover.monitors (embedded monitors), jedis-failover.sentinels"
-            + " (existing Redis Sentinels) and jedis-failover.static-nodes=true (no automatic"
-            + " failover)."
+        ? "Set exactly one of jedis-failover.election=nodes (node election),"
+            + " jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis"
+            + " Sentinels) and jedis-failover.static-nodes=true (no automatic failover)."
             + PAGE
         : "Correct the jedis-failover properties." + PAGE;
   }

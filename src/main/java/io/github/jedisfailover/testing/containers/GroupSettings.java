@@ -37,12 +37,17 @@ record GroupSettings(
     MONITORS,
     /** Redis Sentinels in containers. */
     SENTINELS,
+    /** The clients, by node election. */
+    CLIENTS,
     NOBODY
   }
 
   /** Checks the relations. */
   GroupSettings checked() {
-    if (watch != Watch.NOBODY && givenQuorum > watchers) {
+    if (watch == Watch.CLIENTS) {
+      between("replicas with node election", replicas, 2, MOST_REPLICAS);
+    }
+    if (watchers > 0 && givenQuorum > watchers) {
       throw new IllegalArgumentException(
           "quorum must be 1.." + watchers + " (monitors or Sentinels), was " + givenQuorum);
     }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.testing.containers;
 
 import io.github.jedisfailover.FailoverBuilder;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.testing.containers.GroupSettings.Watch;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -88,7 +89,7 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
 
   /**
    * Has voters in this JVM watch the group; the default, with 3. The last call of this, {@link
-   * #withSentinels} and {@link #withStaticNodes} counts.
+   * #withSentinels}, {@link #withNodeElection} and {@link #withStaticNodes} counts.
    *
    * @param monitors 1 to 9
    * @return this group
@@ -107,6 +108,16 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
    */
   public RedisReplicationContainers withSentinels(int sentinels) {
     return with(settings.watchedBy(Watch.SENTINELS, watchers("sentinels", sentinels)));
+  }
+
+  /**
+   * Uses node election, which needs at least two replicas. A failover is possible while a client
+   * runs.
+   *
+   * @return this group
+   */
+  public RedisReplicationContainers withNodeElection() {
+    return with(settings.watchedBy(Watch.CLIENTS, 0));
   }
 
   /**
@@ -295,6 +306,15 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
     return switch (settings.watch()) {
       case MONITORS -> builder.monitor(voters.first());
       case SENTINELS -> builder.sentinels(addresses(sentinels()));
+      case CLIENTS ->
+          builder
+              .election(ElectionMode.NODES)
+              .settings(
+                  Map.of(
+                      "downAfter",
+                      settings.downAfter(),
+                      "failoverTimeout",
+                      settings.failoverTimeout()));
       case NOBODY -> builder.staticNodes();
     };
   }
@@ -317,6 +337,15 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
   public List<NodeAddress> monitors() {
     running();
     return voters == null ? List.of() : voters.addresses();
+  }
+
+  /**
+   * Returns the election mode of the group's clients.
+   *
+   * @return {@link ElectionMode#NODES} only after {@link #withNodeElection}
+   */
+  public ElectionMode election() {
+    return settings.watch() == Watch.CLIENTS ? ElectionMode.NODES : ElectionMode.VOTERS;
   }
 
   /**

@@ -149,6 +149,7 @@ public final class ReplicatedRedisExtension
     ReplicatedRedisBuilder builder =
         ReplicatedRedis.builder()
             .replicas(values.replicas())
+            .election(values.election())
             .monitors(values.monitors())
             .downAfter(Duration.ofMillis(values.downAfterMillis()));
     if (!values.password().isEmpty()) {

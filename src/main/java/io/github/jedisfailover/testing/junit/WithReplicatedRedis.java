@@ -1,5 +1,6 @@
 package io.github.jedisfailover.testing.junit;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.lang.annotation.Documented;
@@ -43,6 +44,13 @@ public @interface WithReplicatedRedis {
    * @return 0 to 20
    */
   int replicas() default 2;
+
+  /**
+   * How the monitors agree on a failover.
+   *
+   * @return the mode; with {@link ElectionMode#NODES}, {@link #monitors()} has no effect
+   */
+  ElectionMode election() default ElectionMode.VOTERS;
 
   /**
    * How many monitors.

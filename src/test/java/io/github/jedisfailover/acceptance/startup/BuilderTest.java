@@ -23,7 +23,8 @@ class BuilderTest {
     assertThatThrownBy(() -> RedisFailoverClient.builder().nodes("h:1").build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessage(
-            "No failover mode is configured. Set 'monitors' (embedded monitors; in Java,"
+            "No failover mode is configured. Set 'election' to nodes (automatic failover with at"
+                + " least three nodes and nothing else), 'monitors' (voting monitors; in Java,"
                 + " monitor(..)), 'sentinels' (existing Redis Sentinels) or 'staticNodes' (no"
                 + " automatic failover).");
   }

@@ -65,7 +65,9 @@ class StartFailureTest {
           down-after=2sec     | downAfter must be a duration with its unit; Property: jedis-failover.down-after
           uri=redis://?quorum=0 | quorum must be 1..15, was 0; Correct quorum in jedis-failover.uri.
           monitors=m:0        | Property: jedis-failover.monitors
-          database=0          | No failover mode is configured; Set exactly one of jedis-failover.monitors (embedded monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
+          election=nodes      | nodes must have at least three addresses when election is nodes; Property: jedis-failover.nodes
+          election=raft       | Property: jedis-failover.election; Value: "raft"
+          database=0          | No failover mode is configured; Set exactly one of jedis-failover.election=nodes (node election), jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {
     assertThat(told("nodes=127.0.0.1:1", setting)).contains(List.of(expected.split("; ")));
