@@ -46,9 +46,9 @@ function showHealth({ status, reasons, waiting, nodes }) {
   if (waiting === 0) {
     health(status, reasons[0] ?? "Reads and writes are served.");
   } else if (master?.process === "frozen") {
-    health("CALLS WAITING", `Master ${master.port} is frozen. Calls to it get no reply until the monitors replace it.`);
+    health("CALLS WAITING", `Master ${master.port} is frozen. Calls to it get no reply until it is replaced.`);
   } else if (master?.process === "killed") {
-    health("CALLS WAITING", `Master ${master.port} was killed. Writes block until the monitors replace it.`);
+    health("CALLS WAITING", `Master ${master.port} was killed. Writes block until it is replaced.`);
   } else {
     health("CALLS WAITING", reasons[0] ?? "Calls are waiting for replies.");
   }
@@ -94,10 +94,10 @@ function showOrders(nodes) {
 
 function showMonitors(monitors) {
   $("monitors").replaceChildren(
-    ...monitors.map(({ port, opinion, content }) => {
+    ...monitors.map(({ name, opinion, content }) => {
       const item = document.createElement("li");
       item.className = content ? "" : "alarmed";
-      append(item, "b", port);
+      append(item, "b", name);
       append(item, "span", opinion);
       return item;
     }),
@@ -126,7 +126,7 @@ function line({ since, monitors, text, kind }, all) {
   item.className = kind;
   append(item, "time", kind === "order" ? "" : `+${since.toLocaleString("en")} ms`);
   const words = append(item, "span", text);
-  if (monitors.length > 0) {
+  if (monitors.length > 0 && all > 1) {
     const who = monitors.length === all ? "all monitors" : `monitor${monitors.length > 1 ? "s" : ""} ${monitors.join(", ")}`;
     append(words, "small", who);
   }

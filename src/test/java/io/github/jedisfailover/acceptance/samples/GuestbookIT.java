@@ -58,7 +58,9 @@ class GuestbookIT {
       page.await("all is well", () -> page.text("#status").equals("UP"));
       page.photograph("after");
       aFrozenMasterLooksFrozen(page);
-      assertThat(page.text("#all-errors")).as("errors since the start").isEqualTo("0");
+      assertThat(page.text("#all-errors"))
+          .as(() -> "errors since the start: " + page.text("#story"))
+          .isEqualTo("0");
     } finally {
       guestbook.destroy(); // SIGTERM: its servers go too
       assertThat(guestbook.waitFor(30, TimeUnit.SECONDS)).as("it ends").isTrue();

@@ -83,8 +83,11 @@ public final class FailoverDemo {
 
   private Outcome play() {
     int socketsBefore = Leaks.openSockets();
-    screen.title("Starting a master, two replicas, three monitors and the application's client");
-    Timeline timeline = new Timeline(screen);
+    screen.title(
+        options.election()
+            ? "Starting a master, two replicas and the application's client with node election"
+            : "Starting a master, two replicas, three monitors and the application's client");
+    Timeline timeline = new Timeline(screen, options.election());
     Outcome outcome;
     List<RedisNode> nodes;
     try (Scene scene = Scene.open(screen, timeline, options)) {

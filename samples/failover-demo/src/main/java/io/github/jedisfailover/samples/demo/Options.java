@@ -8,8 +8,10 @@ package io.github.jedisfailover.samples.demo;
  * @param runs how often, each time with fresh servers
  * @param quick leave out the loss of a replica and shorten the rest
  * @param durable whether a write is acknowledged only once a replica has it
+ * @param election whether the Redis nodes elect the client's monitor, instead of three voters
  */
-record Options(long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable) {
+record Options(
+    long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable, boolean election) {
   static final String USAGE =
       """
       options: --down-after-ms N    mark a node as down after N ms without a reply (default 1000)
@@ -17,6 +19,7 @@ record Options(long downAfterMillis, Fault fault, int runs, boolean quick, boole
                --runs N             run N times with fresh servers, and print the median (default 1)
                --quick              skip the replica failure
                --durable            acknowledge a write only after a replica has it
+               --election           use node election instead of three voting monitors
       """;
 
   enum Fault {
@@ -36,6 +39,7 @@ record Options(long downAfterMillis, Fault fault, int runs, boolean quick, boole
     int runs = 1;
     boolean quick = false;
     boolean durable = false;
+    boolean election = false;
     for (int i = 0; i < args.length; i++) {
       switch (args[i]) {
         case "--down-after-ms" -> downAfter = number(args, ++i, 100, 60_000);
@@ -43,10 +47,11 @@ record Options(long downAfterMillis, Fault fault, int runs, boolean quick, boole
         case "--fault" -> fault = fault(args, ++i);
         case "--quick" -> quick = true;
         case "--durable" -> durable = true;
+        case "--election" -> election = true;
         default -> throw new IllegalArgumentException("unknown option " + args[i]);
       }
     }
-    return new Options(downAfter, fault, runs, quick, durable);
+    return new Options(downAfter, fault, runs, quick, durable, election);
   }
 
   private static Fault fault(String[] args, int i) {

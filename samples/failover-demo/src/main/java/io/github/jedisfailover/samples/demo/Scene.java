@@ -2,6 +2,7 @@ package io.github.jedisfailover.samples.demo;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisBinary;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -33,6 +34,7 @@ final class Scene implements AutoCloseable {
     ReplicatedRedis redis =
         ReplicatedRedis.builder()
             .preferredPorts(FIRST_NODE, FIRST_VOTER)
+            .election(options.election() ? ElectionMode.NODES : ElectionMode.VOTERS)
             .quorum(QUORUM)
             .copies(options.durable() ? 1 : 0)
             .downAfter(Duration.ofMillis(options.downAfterMillis()))
@@ -41,26 +43,36 @@ final class Scene implements AutoCloseable {
     try {
       RedisBinary server = redis.binary();
       screen.say(server.serverName() + " " + server.version() + ", " + server.origin());
-      return new Scene(screen, redis, client(redis, timeline, options));
+      Scene scene = new Scene(screen, redis, client(redis, timeline, options));
+      if (options.election()) {
+        redis.client().close(); // The application's client takes over the lead.
+      }
+      return scene;
     } catch (RuntimeException | Error e) {
       redis.close();
       throw e;
     }
   }
 
-  /** In one JVM with the first monitor, as an application that is a voter. */
+  /**
+   * In one JVM with the first monitor, as an application that is a voter, or with node election.
+   */
   private static RedisFailoverClient client(
       ReplicatedRedis redis, Timeline timeline, Options options) {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(4 * Load.THREADS);
     pool.setMaxIdle(4 * Load.THREADS);
-    return RedisFailoverClient.builder()
-        .masterName(redis.masterName())
+    RedisFailoverClient.Builder builder =
+        options.election()
+            ? redis.clientBuilder()
+            : RedisFailoverClient.builder()
+                .masterName(redis.masterName())
+                .nodes(redis.group().addresses())
+                .monitor(redis.monitors().get(0).monitor());
+    return builder
         .clientName("demo")
-        .nodes(redis.group().addresses())
         .poolConfig(pool)
         .durability(options.durable() ? Durability.REPLICATED : Durability.ASYNC)
-        .monitor(redis.monitors().get(0).monitor())
         .listener(timeline.client())
         .build();
   }
@@ -96,6 +108,9 @@ final class Scene implements AutoCloseable {
     for (LocalVoter voter : redis.monitors()) {
       String quorum = "quorum " + QUORUM + " of " + redis.monitors().size();
       rows.add(List.of("monitor", voter.toString(), "voting", quorum, "this JVM"));
+    }
+    if (redis.monitors().isEmpty()) {
+      rows.add(List.of("monitor", "no port", "elected", "by 2 of 3 nodes", "this JVM"));
     }
     screen.table(rows);
   }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -32,13 +33,29 @@ final class Timeline {
           Map.entry("+convert-to-slave", "DEMOTES the old master to a replica"),
           Map.entry("+tilt", "TILT: suspends actions after a pause"));
 
+  /** With node election, the leader was elected before the fault and needs no votes. */
+  private static final Map<String, String> WITH_NODE_ELECTION =
+      Map.of(
+          "+odown",
+          "ODOWN: the leader has confirmed it",
+          "+try-failover",
+          "starts a failover",
+          "+vote-for-leader",
+          "",
+          "+elected-leader",
+          "the nodes have stored the new epoch");
+
+  private final Map<String, String> meanings = new HashMap<>(MEANING);
   private final Screen screen;
   private final Map<String, Long> first = new ConcurrentHashMap<>();
   private final List<String> switches = new CopyOnWriteArrayList<>();
   private volatile Instant zero = Instant.now();
   private volatile boolean shown;
 
-  Timeline(Screen screen) {
+  Timeline(Screen screen, boolean election) {
+    if (election) {
+      meanings.putAll(WITH_NODE_ELECTION);
+    }
     this.screen = screen;
   }
 
@@ -84,8 +101,8 @@ final class Timeline {
         if (event.name().equals("+switch-master")) {
           switches.add(event.payload());
         }
-        String meaning = MEANING.get(event.name());
-        if (meaning != null) {
+        String meaning = meanings.getOrDefault(event.name(), "");
+        if (!meaning.isEmpty()) {
           String what = event.name() + " " + event.payload();
           String label = event.client().replace('-', ' ');
           mark(event.at(), event.name(), String.format("%-14s %-38s %s", label, meaning, what));

@@ -45,7 +45,7 @@ final class Camera {
         errors,
         shop.kept(),
         nodes,
-        shop.redis().monitors().stream().map(this::monitor).toList(),
+        monitors(),
         List.copyOf(rates),
         shop.story().moments(),
         shop.book().newest());
@@ -90,8 +90,17 @@ final class Camera {
     return Math.round((count - (last == null ? count : last)) / seconds);
   }
 
-  private Picture.Monitor monitor(LocalVoter voter) {
-    TopologySnapshot seen = voter.view(shop.redis().masterName()).current();
+  /** With node election, the only monitor is the one in the client. */
+  private List<Picture.Monitor> monitors() {
+    List<LocalVoter> voters = shop.redis().monitors();
+    return voters.isEmpty()
+        ? List.of(monitor("client", shop.client().topology().current()))
+        : voters.stream()
+            .map(v -> monitor("" + v.address().port(), v.view(shop.redis().masterName()).current()))
+            .toList();
+  }
+
+  private static Picture.Monitor monitor(String name, TopologySnapshot seen) {
     String opinion =
         seen.master()
             .map(
@@ -104,6 +113,6 @@ final class Camera {
             .map(r -> "; " + r.address().port() + " is unreachable")
             .collect(Collectors.joining());
     boolean content = seen.master().filter(NodeView::reachable).isPresent();
-    return new Picture.Monitor(voter.address().port(), opinion + silent, content);
+    return new Picture.Monitor(name, opinion + silent, content);
   }
 }

@@ -30,7 +30,10 @@ public final class GuestbookServer {
     if (LoggerFactory.getILoggerFactory() instanceof NOPLoggerFactory) {
       System.err.println("No SLF4J binding on the class path: the library's log is not shown.");
     }
-    System.out.println("Starting a master, two replicas and three monitors ...");
+    System.out.println(
+        options.election()
+            ? "Starting a master and two replicas with node election ..."
+            : "Starting a master, two replicas and three monitors ...");
     try {
       Shop shop = new Shop(options);
       Viewers viewers = new Viewers();

@@ -56,11 +56,11 @@ record Picture(
   /**
    * One monitor.
    *
-   * @param port where it listens
+   * @param name the port where it listens, or {@code client} with node election
    * @param opinion in words
    * @param content whether it sees a master that answers
    */
-  record Monitor(int port, String opinion, boolean content) {}
+  record Monitor(String name, String opinion, boolean content) {}
 
   /**
    * Calls per second of all nodes.

@@ -2,6 +2,7 @@ package io.github.jedisfailover.samples.guestbook;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.testing.RedisNode;
@@ -13,8 +14,8 @@ import java.time.Duration;
  * its visitors.
  */
 final class Shop {
-  private final Story story = new Story();
-  private final Tally tally = new Tally();
+  private final Story story;
+  private final Tally tally;
   private final ReplicatedRedis redis;
   private final RedisFailoverClient client;
   private final Guestbook book;
@@ -23,9 +24,12 @@ final class Shop {
 
   Shop(Options options) {
     durable = options.durable();
+    story = new Story(options.election());
+    tally = new Tally(story::callFailed);
     redis =
         ReplicatedRedis.builder()
             .preferredPorts(7000, 26379)
+            .election(options.election() ? ElectionMode.NODES : ElectionMode.VOTERS)
             .quorum(2)
             .copies(durable ? 1 : 0)
             .downAfter(Duration.ofMillis(options.downAfterMillis()))
@@ -33,7 +37,10 @@ final class Shop {
             .listener(story.monitors())
             .start();
     try {
-      client = connect();
+      client = connect(options.election() ? redis.clientBuilder() : besideFirstVoter());
+      if (options.election()) {
+        redis.client().close(); // The application's client takes over the lead.
+      }
       book = new Guestbook(client);
       ledger = new Ledger(client);
       Visitors.welcome(client, ledger);
@@ -44,12 +51,16 @@ final class Shop {
   }
 
   /** In one JVM with the first monitor, as an application that is a voter. */
-  private RedisFailoverClient connect() {
+  private RedisFailoverClient.Builder besideFirstVoter() {
     return RedisFailoverClient.builder()
         .masterName(redis.masterName())
-        .clientName("guestbook")
         .nodes(redis.group().addresses())
-        .monitor(redis.monitors().get(0).monitor())
+        .monitor(redis.monitors().get(0).monitor());
+  }
+
+  private RedisFailoverClient connect(RedisFailoverClient.Builder builder) {
+    return builder
+        .clientName("guestbook")
         // All that is written here can be written twice without harm.
         .retry(RetryPolicy.DEFAULT.repeating(SideEffect.LAST_WRITE_WINS))
         .durability(durable ? Durability.REPLICATED : Durability.ASYNC)

@@ -15,7 +15,12 @@ final class Story {
 
   private final ReentrantLock lock = new ReentrantLock();
   private final List<Moment> moments = new ArrayList<>();
+  private final boolean election;
   private Instant begin = Instant.now();
+
+  Story(boolean election) {
+    this.election = election;
+  }
 
   /**
    * One line of the story.
@@ -49,6 +54,15 @@ final class Story {
   /** Something that was ordered and did not work. */
   void failed(String what) {
     tell(Instant.now(), what, "event");
+  }
+
+  /** Adds the reason why a call threw, unless the previous line has it. */
+  void callFailed(String reason) {
+    String text = "A call failed: " + reason;
+    List<Moment> all = moments();
+    if (all.isEmpty() || !all.get(all.size() - 1).text().equals(text)) {
+      failed(text);
+    }
   }
 
   List<Moment> moments() {
@@ -126,15 +140,16 @@ final class Story {
    * @param payload {@code <kind> <name> <host> <port> ...}; of a switch {@code <name> <old host>
    *     <old port> <new host> <new port>}
    */
-  private static String inWords(String event, String[] payload) {
+  private String inWords(String event, String[] payload) {
     String port = payload.length > 3 ? payload[3] : "";
     String node = (payload[0].equals("slave") ? "Replica " : "Master ") + port;
     return switch (event) {
       case "+sdown" -> node + " is unreachable";
       case "-sdown" -> port + " is reachable again";
-      case "+odown" -> "A quorum agrees that " + port + " is down";
-      case "+vote-for-leader" -> "Votes are cast for a failover leader";
-      case "+elected-leader" -> "A failover leader is elected";
+      case "+odown" ->
+          (election ? "The leader confirms that " : "A quorum agrees that ") + port + " is down";
+      case "+vote-for-leader" -> election ? "" : "Votes are cast for a failover leader";
+      case "+elected-leader" -> election ? "" : "A failover leader is elected";
       case "+selected-slave" -> port + " is the best replica";
       case "-failover-abort-no-good-slave" -> "No replica can be promoted";
       case "+promoted-slave" -> port + " is promoted";

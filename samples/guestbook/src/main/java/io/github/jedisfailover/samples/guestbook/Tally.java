@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** Counts the client's calls and by which node they were served; what metrics would tell. */
 final class Tally implements FailoverMetrics {
@@ -19,7 +20,12 @@ final class Tally implements FailoverMetrics {
   private final Map<NodeAddress, LongAdder> writes = new ConcurrentHashMap<>();
   private final LongAdder errors = new LongAdder();
   private final Set<UnderWay> underWay = ConcurrentHashMap.newKeySet();
+  private final Consumer<String> failures;
   private volatile ClientFigures figures;
+
+  Tally(Consumer<String> failures) {
+    this.failures = failures;
+  }
 
   @Override
   public FailoverMetrics ofClient(ClientFigures client) {
@@ -54,6 +60,7 @@ final class Tally implements FailoverMetrics {
   private void count(String operation, CallObserver.Result result) {
     if (result.failure() != null) {
       errors.increment();
+      failures.accept(result.failure().getMessage());
     } else if (result.node() != null) {
       (WRITES.contains(operation) ? writes : reads)
           .computeIfAbsent(result.node(), n -> new LongAdder())
