@@ -40,6 +40,14 @@ groups:
           summary: 'Only {{ $value }} monitors of {{ $labels.client }} are reachable. No failover is possible.'
           runbook: runbook.md#too-few-monitors-are-left
 
+      - alert: RedisNoElectionLeader
+        expr: sum by (group) (jedis_failover_election_leader) == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'No client leads node election for {{ $labels.group }}. No failover is possible unless Sentinels or voters manage the group.'
+          runbook: runbook.md#no-client-leads-node-election
+
       - alert: RedisMonitorDown
         expr: >-
           max by (client) (jedis_failover_voters_up)

@@ -41,6 +41,7 @@
     </menu>
     <menu name="Operate">
       <item name="Deployment" href="deployment.html"/>
+      <item name="Node election" href="node-election.html"/>
       <item name="Kubernetes" href="kubernetes.html"/>
       <item name="Security" href="security.html"/>
       <item name="Monitoring" href="monitoring.html"/>

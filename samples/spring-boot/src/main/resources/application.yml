@@ -1,5 +1,6 @@
 # The five lines of Jedis Failover. The monitors run in JVMs of your own (EmbeddedMonitor), with
 # `listen` in this one, or are Redis Sentinels (`sentinels` instead of `monitors`).
+# With `election: nodes` instead of `monitors`, no other process is needed.
 jedis-failover:
   nodes: ${REDIS_NODES:127.0.0.1:6379,127.0.0.1:6380,127.0.0.1:6381}
   monitors: ${REDIS_MONITORS:127.0.0.1:26379,127.0.0.1:26380,127.0.0.1:26381}

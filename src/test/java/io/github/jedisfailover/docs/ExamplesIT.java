@@ -35,9 +35,10 @@ class ExamplesIT {
           .map(Path::of)
           .toList();
 
-  /** What looks for a master by itself: a voter of this JVM, or Sentinels. */
+  /** What looks for a master by itself: a voter of this JVM, node election, or Sentinels. */
   private static final Pattern STARTS =
-      Pattern.compile("listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(");
+      Pattern.compile(
+          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|election: nodes");
 
   private static final Pattern VARIABLE = Pattern.compile("(?m)^\\w+ (\\w+) = ");
   private static final Pattern WROTE = Pattern.compile("wrote (\\d+) ");
@@ -100,8 +101,8 @@ class ExamplesIT {
     for (TinyHost host : hosts) {
       applications.add(application(block, main, host));
     }
-    boolean plain = block.text().contains("JedisSentinelPool");
-    int voters = plain ? 0 : oneMachine ? 1 : 3;
+    boolean seesNoVoters = block.text().matches("(?s).*(JedisSentinelPool|election: nodes).*");
+    int voters = seesNoVoters ? 0 : oneMachine ? 1 : 3;
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 
     master.kill();

@@ -11,9 +11,14 @@ import org.yaml.snakeyaml.Yaml;
 /** The resources of the page about Kubernetes, and what a pod gets from them. */
 record Manifest(List<Map<?, ?>> resources) {
   static Manifest ofThePage() {
+    return with("StatefulSet");
+  }
+
+  /** The manifest that contains a resource of this kind. */
+  static Manifest with(String kind) {
     List<Map<?, ?>> resources = new ArrayList<>();
     PageCommands.blocks("yaml").stream()
-        .filter(text -> text.startsWith("apiVersion:"))
+        .filter(text -> text.startsWith("apiVersion:") && text.contains("kind: " + kind))
         .forEach(text -> new Yaml().loadAll(text).forEach(r -> resources.add((Map<?, ?>) r)));
     return new Manifest(resources);
   }

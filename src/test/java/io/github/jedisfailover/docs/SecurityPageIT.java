@@ -5,8 +5,12 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -18,8 +22,6 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
@@ -31,29 +33,38 @@ class SecurityPageIT {
   private RedisGroup group;
   private LocalMonitors monitors;
 
-  private void start(String monitorUser) {
+  private static List<String> users() {
+    return PageCommands.blocks().stream()
+        .filter(b -> b.page().endsWith("security.md") && b.name().equals("redis"))
+        .flatMap(b -> b.text().lines())
+        .toList();
+  }
+
+  private void startNodes() {
     assumeFalse(servers.binary().version().toString().startsWith("6."), "the lines need Redis 7");
     group = servers.group(2);
-    List<String> users =
-        PageCommands.blocks().stream()
-            .filter(b -> b.page().endsWith("security.md") && b.name().equals("redis"))
-            .flatMap(b -> b.text().lines())
-            .toList();
+    List<String> users = users();
     assertThat(users).hasSize(4);
     for (String user : users) {
       group
           .nodes()
           .forEach(node -> node.command("ACL", user.substring("ACL ".length()).split(" ")));
     }
+  }
+
+  private void startVoters() {
+    startNodes();
     ListenerConfig port = ListenerConfig.builder().requirePass(PORT_PASSWORD).build();
     monitors =
         LocalMonitors.builder(servers)
             .downAfter(Duration.ofSeconds(5))
-            .settings((config, voter) -> config.copies(1).listener(port))
+            .settings(
+                (config, voter) ->
+                    config.copies(1).listener(port).credentials("monitor", "monitor-secret"))
             .start();
-    FailoverConfig asMonitor =
-        FailoverConfig.builder().nodes(group.addresses()).clientConfig(user(monitorUser)).build();
-    monitors.voters().forEach(voter -> voter.watch(asMonitor));
+    FailoverConfig asApplication =
+        FailoverConfig.builder().nodes(group.addresses()).clientConfig(user("app")).build();
+    monitors.voters().forEach(voter -> voter.watch(asApplication));
     monitors.awaitAgreement(group, group.master());
   }
 
@@ -69,18 +80,64 @@ class SecurityPageIT {
     return DefaultJedisClientConfig.builder().user(name).password(name + "-secret").build();
   }
 
-  @ParameterizedTest
-  @CsvSource({"app, monitor", "app-and-monitor, app-and-monitor"})
-  void theUsersWorkThroughASwitchoverAndAFailover(String appUser, String monitorUser) {
-    start(monitorUser);
-    try (RedisFailoverClient redis =
-        RedisFailoverClient.builder()
-            .nodes(group.addresses())
-            .clientConfig(user(appUser))
-            .callTimeout(Duration.ofSeconds(60))
-            .copyTimeout(Duration.ofSeconds(30))
-            .monitor(monitors.first())
-            .build()) {
+  @Test
+  void theUsersWorkWithNodeElection() {
+    assertThat(users())
+        .contains(
+            "ACL SETUSER elected-monitor on >elected-monitor-secret " + ElectionChannels.ACL_RULES);
+    startNodes();
+    MonitorConfig monitor =
+        MonitorConfig.builder()
+            .election(ElectionMode.NODES)
+            .credentials("elected-monitor", "elected-monitor-secret")
+            .copies(1)
+            .downAfter(Duration.ofSeconds(5))
+            .build();
+    try (RedisFailoverClient redis = application().monitor(monitor).build()) {
+      use(redis, 1);
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(
+                          Printed.here(
+                                  Map.of("JEDIS_FAILOVER_PASSWORD", "operator-secret"),
+                                  "doctor",
+                                  "--user",
+                                  "operator",
+                                  "--nodes",
+                                  group.master().toString())
+                              .out())
+                      .contains("examined")
+                      .doesNotContain(
+                          "NOPERM",
+                          "settings-unseen",
+                          "election-unseen",
+                          "no-leader",
+                          "failover-limited",
+                          "failover-prevented"));
+      RedisNode first = group.master();
+      group.nodes().forEach(node -> assertThat(denials(node)).isEmpty());
+      first.kill();
+      RedisNode second = group.awaitMasterOtherThan(first);
+      await().until(() -> Stage.knows(redis.topology(), second));
+      use(redis, 2);
+      assertThat(denials(second)).isEmpty();
+    }
+  }
+
+  private RedisFailoverClient.Builder application() {
+    return RedisFailoverClient.builder()
+        .nodes(group.addresses())
+        .clientConfig(user("app"))
+        .startTimeout(Duration.ofSeconds(60))
+        .callTimeout(Duration.ofSeconds(60))
+        .copyTimeout(Duration.ofSeconds(30));
+  }
+
+  @Test
+  void theUsersWorkThroughASwitchoverAndAFailover() {
+    startVoters();
+    try (RedisFailoverClient redis = application().monitor(monitors.first()).build()) {
       use(redis, 1);
       assertThat(operator("status").out()).contains("master");
       // A monitor that was asked before it watched the group counts as a voter a second later.
@@ -109,7 +166,7 @@ class SecurityPageIT {
 
   @Test
   void theMonitorsPortRejectsAnOperatorWithoutThePassword() {
-    start("monitor");
+    startVoters();
     Printed status = Printed.here("status", "--sentinels", monitors.addresses().get(0).toString());
 
     assertThat(status.status()).isEqualTo(3);
