@@ -1,0 +1,149 @@
+package io.github.jedisfailover.acceptance.election;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.election.ChaosWrite.Command;
+import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.testsupport.ServingJvm;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
+
+/**
+ * The program of each JVM in {@link ElectionChaosIT}. It makes paced {@code replicated} writes,
+ * prints the outcome of each one, and answers any request with its {@link Status}.
+ */
+final class ChaosApplication {
+  private static final int WRITERS = 2;
+  private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+  private static final int TURNS_PER_LIST = 200;
+  private static final long TIME_TO_LIVE_MILLIS = 500;
+
+  private final RedisFailoverClient client;
+
+  /** What a client reports of itself. The master is empty and the epoch is -1 while it starts. */
+  record Status(boolean leads, long epoch, String master, HealthStatus health, String reasons) {
+    static final Status STARTING = new Status(false, -1, "", HealthStatus.DOWN, "starting");
+
+    static Status parse(String line) {
+      String[] words = line.split(" ", 5);
+      return new Status(
+          Boolean.parseBoolean(words[0]),
+          Long.parseLong(words[1]),
+          words[2],
+          HealthStatus.valueOf(words[3]),
+          words[4]);
+    }
+
+    String toLine() {
+      return leads + " " + epoch + " " + master + " " + health.name() + " " + reasons;
+    }
+  }
+
+  private ChaosApplication(String name, String... nodes) {
+    client =
+        RedisFailoverClient.builder()
+            .clientName(name)
+            .nodes(nodes)
+            .election(ElectionMode.NODES)
+            .settings(Map.of("downAfter", "1s", "copies", 1))
+            .durability(Durability.REPLICATED)
+            .callTimeout(Duration.ofSeconds(5))
+            .startTimeout(Duration.ofMinutes(5))
+            .jmx(false)
+            .build();
+  }
+
+  /**
+   * Runs until its input ends.
+   *
+   * @param arguments a name that no other JVM has, and the nodes separated by commas
+   */
+  public static void main(String... arguments) throws IOException {
+    AtomicReference<ChaosApplication> started = new AtomicReference<>();
+    start(
+        "start",
+        () -> {
+          started.set(new ChaosApplication(arguments[0], arguments[1].split(",")));
+          for (int i = 0; i < WRITERS; i++) {
+            String writer = arguments[0] + ":" + i;
+            start(writer, () -> started.get().write(writer));
+          }
+        });
+    ServingJvm.serve(
+        request -> (started.get() == null ? Status.STARTING : started.get().status()).toLine());
+  }
+
+  /** An exception ends the JVM, which the test notices at its next request. */
+  private static void start(String name, Runnable body) {
+    Thread thread = new Thread(body, name);
+    thread.setDaemon(true);
+    thread.setUncaughtExceptionHandler(
+        (failed, e) -> {
+          failed.getThreadGroup().uncaughtException(failed, e);
+          Runtime.getRuntime().halt(1);
+        });
+    thread.start();
+  }
+
+  private Status status() {
+    HealthReport health = client.health();
+    return new Status(
+        ElectionStage.leads(client),
+        health.epoch(),
+        client.topology().current().master().map(m -> m.address().toString()).orElse(""),
+        health.status(),
+        health.reasons().toString().replace('\n', ' '));
+  }
+
+  private void write(String writer) {
+    for (long turn = 0; !Thread.currentThread().isInterrupted(); turn++) {
+      String list = writer + ":list:" + turn / TURNS_PER_LIST;
+      String element = Long.toString(turn);
+      String key = writer + ":key:" + turn;
+      call(Command.RPUSH, list, turn, () -> client.rpush(list, element));
+      if (!call(Command.INCR, key, turn, () -> client.incr(key))) {
+        continue;
+      }
+      if (turn % 2 == 0) {
+        call(Command.DEL, key, turn, () -> client.del(key));
+      } else {
+        call(Command.PEXPIRE, key, turn, () -> client.pexpire(key, TIME_TO_LIVE_MILLIS));
+      }
+    }
+  }
+
+  /** Returns whether the write was acknowledged. */
+  private static boolean call(Command command, String key, long turn, LongSupplier call) {
+    LockSupport.parkNanos(PAUSE_NANOS);
+    long begin = System.nanoTime();
+    ChaosWrite write;
+    try {
+      String reply = Long.toString(call.getAsLong());
+      write = new ChaosWrite(command, key, turn, begin, Outcome.ACKNOWLEDGED, reply);
+    } catch (RuntimeException e) {
+      write = new ChaosWrite(command, key, turn, begin, outcome(e), e.toString());
+    }
+    System.out.println(write);
+    return write.isAcknowledged();
+  }
+
+  private static Outcome outcome(RuntimeException e) {
+    if (e instanceof OutcomeUnknownException) {
+      return Outcome.UNKNOWN;
+    }
+    boolean refused = e instanceof NotAppliedException || e instanceof MasterUnavailableException;
+    return refused ? Outcome.NOT_APPLIED : Outcome.UNEXPECTED;
+  }
+}

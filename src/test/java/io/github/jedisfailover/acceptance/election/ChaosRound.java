@@ -1,0 +1,64 @@
+package io.github.jedisfailover.acceptance.election;
+
+import io.github.jedisfailover.acceptance.election.ChaosFault.Trait;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * The plan of one round.
+ *
+ * @param faults one or two, of which at most one loses a node's data
+ * @param gapMillis the time between the faults
+ * @param holdMillis how long the faults last at least
+ * @param awaitsWrites whether the faults last until a write has succeeded despite them
+ * @param snapshot whether the nodes save their data first, so that a restart loads old data
+ */
+record ChaosRound(
+    List<ChaosFault> faults,
+    int gapMillis,
+    int holdMillis,
+    boolean awaitsWrites,
+    boolean snapshot) {
+  /**
+   * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
+   * replaces all JVMs.
+   */
+  static ChaosRound draw(int number, Random random, boolean partitions) {
+    boolean snapshot = random.nextInt(4) == 0;
+    if (number % 10 == 1) {
+      List<ChaosFault> both = List.of(ChaosFault.KILL_LEADER, ChaosFault.KILL_MASTER);
+      return new ChaosRound(both, 0, 0, true, snapshot);
+    }
+    List<ChaosFault> possible =
+        Stream.of(ChaosFault.values()).filter(f -> partitions || !f.has(Trait.PARTITION)).toList();
+    List<ChaosFault> faults = new ArrayList<>();
+    faults.add(number % 10 == 5 ? ChaosFault.REPLACE_ALL_JVMS : any(possible, f -> true, random));
+    if (random.nextInt(5) > 0) {
+      // Each pair includes a node, because the leader has nothing to do while all nodes are
+      // healthy.
+      ChaosFault first = faults.get(0);
+      Predicate<ChaosFault> fits =
+          f ->
+              (first.has(Trait.NODE) || f.has(Trait.NODE))
+                  && !(first.has(Trait.LOSES_DATA) && f.has(Trait.LOSES_DATA));
+      faults.add(any(possible, fits, random));
+      Collections.shuffle(faults, random);
+    }
+    boolean tolerated =
+        faults.stream().noneMatch(f -> f.has(Trait.BLOCKS_WRITES))
+            && faults.stream().filter(f -> f.has(Trait.NODE)).count() <= 1;
+    int gapMillis = random.nextBoolean() ? 0 : random.nextInt(1_500);
+    int holdMillis = random.nextInt(3_000);
+    return new ChaosRound(
+        faults, gapMillis, holdMillis, random.nextInt(3) > 0 && tolerated, snapshot);
+  }
+
+  private static ChaosFault any(List<ChaosFault> all, Predicate<ChaosFault> fits, Random random) {
+    List<ChaosFault> fitting = all.stream().filter(fits).toList();
+    return fitting.get(random.nextInt(fitting.size()));
+  }
+}

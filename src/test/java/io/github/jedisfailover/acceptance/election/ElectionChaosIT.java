@@ -1,0 +1,167 @@
+package io.github.jedisfailover.acceptance.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.testing.RedisBinary;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.exceptions.JedisException;
+
+/**
+ * Three JVMs with node election make {@code replicated} writes while nodes and JVMs are killed,
+ * frozen and partitioned at random. After each round, the group must be healthy, and every node
+ * must have each acknowledged write exactly once.
+ *
+ * <p>{@code -Drounds=100} runs more rounds, and {@code -Dchaos.seed=2} runs other ones. {@code
+ * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
+ * server of embedded-redis. Partitions are left out unless the test has root and iptables.
+ */
+class ElectionChaosIT {
+  private static final int ROUNDS = Integer.getInteger("rounds", 2);
+  private static final int FIRST = Integer.getInteger("chaos.first", 1);
+  private static final long SEED = Long.getLong("chaos.seed", 8);
+  private static final boolean CARRIED = "6.2".equals(System.getProperty("chaos.server"));
+
+  @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+  private Path logs;
+
+  private ChaosStage stage;
+
+  @Test
+  void everyAcknowledgedWriteSurvivesOnceAndTheGroupRecovers()
+      throws InterruptedException, IOException {
+    try (RedisServers servers = CARRIED ? RedisServers.carried() : RedisServers.open();
+        ChaosStage opened = new ChaosStage(servers, logs)) {
+      stage = opened;
+      try {
+        playAll();
+      } catch (AssertionError | RuntimeException e) {
+        for (RedisNode node : stage.group().nodes()) {
+          Files.writeString(logs.resolve("redis-" + node.port() + ".log"), node.output());
+        }
+        System.out.printf("The logs are in %s.%n%s%n", logs, stage.describe());
+        throw e;
+      }
+      summarize(servers.binary());
+    }
+  }
+
+  private void playAll() throws InterruptedException {
+    List<ChaosWrite> writes = recover();
+    int audited = 0;
+    for (int number = FIRST; number < FIRST + ROUNDS; number++) {
+      int before = writes.size();
+      writes = play(number);
+      // A fault can also destroy older writes, so the audit includes the previous round.
+      audit("round " + number, writes.subList(audited, writes.size()));
+      audited = before;
+    }
+    audit("all rounds", writes);
+  }
+
+  /** Returns the writes that every node must now reflect. */
+  private List<ChaosWrite> play(int number) throws InterruptedException {
+    Random random = new Random(new SplittableRandom(SEED * 1_000_000 + number).nextLong());
+    ChaosRound round = ChaosRound.draw(number, random, stage.canPartition());
+    System.out.printf("%tT.%<tL seed %d, round %d: %s%n", LocalTime.now(), SEED, number, round);
+    if (round.snapshot()) {
+      stage.group().nodes().forEach(node -> node.command("SAVE"));
+    }
+    ChaosTargets targets = new ChaosTargets(stage, random);
+    targets.refresh();
+    round.faults().get(0).begin(stage, targets);
+    if (round.faults().size() > 1) {
+      if (round.gapMillis() > 0) {
+        TimeUnit.MILLISECONDS.sleep(round.gapMillis());
+        targets.refresh();
+      }
+      round.faults().get(1).begin(stage, targets);
+    }
+    long struck = System.nanoTime();
+    System.out.printf("%tT.%<tL   struck %s%n", LocalTime.now(), targets);
+    TimeUnit.MILLISECONDS.sleep(round.holdMillis());
+    if (round.awaitsWrites()) {
+      patiently("a write despite the faults")
+          .until(() -> stage.jvms().stream().anyMatch(jvm -> jvm.hasWrittenSince(struck)));
+    }
+    long repaired = System.nanoTime();
+    List<ChaosWrite> writes = recover();
+    System.out.printf(
+        "%tT.%<tL   repaired after %d ms, healthy %d ms later%n",
+        LocalTime.now(),
+        TimeUnit.NANOSECONDS.toMillis(repaired - struck),
+        TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - repaired));
+    return writes;
+  }
+
+  /** Ends all faults, and returns the writes that had ended before the group was seen healthy. */
+  private List<ChaosWrite> recover() {
+    stage.repair();
+    long repaired = System.nanoTime();
+    AtomicReference<List<ChaosWrite>> writes = new AtomicReference<>();
+    patiently("a healthy group")
+        .untilAsserted(
+            () -> {
+              writes.set(stage.writes());
+              stage.assertHealthy(repaired);
+            });
+    return writes.get();
+  }
+
+  /** Repeats an audit only if the node does not answer. A violation fails the test at once. */
+  private void audit(String scope, List<ChaosWrite> writes) {
+    assertThat(writes).anyMatch(ChaosWrite::isAcknowledged);
+    for (RedisNode node : stage.group().nodes()) {
+      List<String> violations =
+          patiently("the data of " + node)
+              .until(() -> ChaosAudit.violations(writes, node.address()), Objects::nonNull);
+      assertThat(violations).as("seed %d, %s, node %s", SEED, scope, node).isEmpty();
+    }
+  }
+
+  private static ConditionFactory patiently(String condition) {
+    return await(condition)
+        .pollInSameThread()
+        .pollDelay(Duration.ZERO)
+        .pollInterval(Duration.ofMillis(250))
+        .atMost(ElectionStage.PATIENCE)
+        .ignoreExceptionsInstanceOf(JedisException.class);
+  }
+
+  private void summarize(RedisBinary server) {
+    Map<Outcome, Long> outcomes =
+        stage.writes().stream()
+            .collect(
+                Collectors.groupingBy(ChaosWrite::outcome, TreeMap::new, Collectors.counting()));
+    System.out.printf(
+        "%s %s: %d rounds %s partitions, %d JVMs, epoch %d, writes %s%n",
+        server.serverName(),
+        server.version(),
+        ROUNDS,
+        stage.canPartition() ? "with" : "without",
+        stage.jvms().stream().mapToInt(ChaosJvm::starts).sum(),
+        stage.jvms().get(0).status().epoch(),
+        outcomes);
+  }
+}
