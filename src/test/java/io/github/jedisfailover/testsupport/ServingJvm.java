@@ -25,7 +25,7 @@ import java.util.function.UnaryOperator;
  */
 public final class ServingJvm implements AutoCloseable {
   private static final String REPLY = "#reply ";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   private final Process process;
   private final Path log;
@@ -93,7 +93,7 @@ public final class ServingJvm implements AutoCloseable {
     }
   }
 
-  /** Returns the reply. Throws if the JVM has exited or does not reply within a minute. */
+  /** Returns the reply. Throws if the JVM has exited or does not reply within two minutes. */
   public String request(String request) {
     try {
       process.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
-import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.RedisBinary;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -42,6 +41,9 @@ class ElectionChaosIT {
   private static final int FIRST = Integer.getInteger("chaos.first", 1);
   private static final long SEED = Long.getLong("chaos.seed", 8);
   private static final boolean CARRIED = "6.2".equals(System.getProperty("chaos.server"));
+
+  /** Three new JVMs can take a minute to start on an overloaded machine. */
+  private static final Duration PATIENCE = Duration.ofMinutes(2);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   private Path logs;
@@ -145,7 +147,7 @@ class ElectionChaosIT {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(250))
-        .atMost(ElectionStage.PATIENCE)
+        .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(JedisException.class);
   }
 
