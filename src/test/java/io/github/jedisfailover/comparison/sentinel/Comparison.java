@@ -2,28 +2,18 @@ package io.github.jedisfailover.comparison.sentinel;
 
 import java.time.Duration;
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The outcomes of one scenario with both kinds of monitors, and the verdict on them. */
-record Comparison(String scenarioId, Outcome embedded, Outcome sentinel) {
+record Comparison(Pairing pairing, String scenarioId, Outcome subject, Outcome reference) {
   /**
    * Outages that differ by no more than this count as equal. The end of an outage depends on the
    * phases of up to three timers with a period of one second: the monitors' PING, their INFO, and
    * the servers' replication timer. Two runs of the same monitors can differ by that much.
    */
   static final Duration TOLERANCE = Duration.ofSeconds(3);
-
-  /** The scenarios in which the manual documents that the embedded monitors do worse. */
-  private static final Map<String, Exemption> EXEMPTIONS =
-      Map.of(
-          "25",
-          new Exemption(
-              EnumSet.of(Measure.OUTAGE, Measure.OPERATOR),
-              "with copies, no restarted server can prove that it has all acknowledged writes,"
-                  + " so the monitors wait for settle"));
 
   /** A respect in which one outcome can be worse than another. */
   enum Measure {
@@ -38,29 +28,27 @@ record Comparison(String scenarioId, Outcome embedded, Outcome sentinel) {
     }
   }
 
-  private record Exemption(Set<Measure> measures, String reason) {}
-
-  /** Returns whether the embedded monitors did worse in a respect that is not documented. */
+  /** Returns whether the subject did worse in a respect that is not documented. */
   boolean fails() {
-    Set<Measure> worse = worse(embedded, sentinel);
+    Set<Measure> worse = worse(subject, reference);
     exemption().ifPresent(exemption -> worse.removeAll(exemption.measures()));
     return !worse.isEmpty();
   }
 
   String verdict() {
-    Set<Measure> worse = worse(embedded, sentinel);
+    Set<Measure> worse = worse(subject, reference);
     if (fails()) {
       return "WORSE: " + titles(worse);
     }
     if (!worse.isEmpty()) {
       return "worse, as documented: " + exemption().orElseThrow().reason();
     }
-    Set<Measure> better = worse(sentinel, embedded);
+    Set<Measure> better = worse(reference, subject);
     return better.isEmpty() ? "same" : "better: " + titles(better);
   }
 
-  private Optional<Exemption> exemption() {
-    return Optional.ofNullable(EXEMPTIONS.get(scenarioId));
+  private Optional<Pairing.Exemption> exemption() {
+    return Optional.ofNullable(pairing.exemptions().get(scenarioId));
   }
 
   private static Set<Measure> worse(Outcome one, Outcome other) {

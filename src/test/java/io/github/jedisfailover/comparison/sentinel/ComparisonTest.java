@@ -7,6 +7,10 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ComparisonTest {
+  private static Comparison againstSentinel(String id, Outcome voters, Outcome sentinel) {
+    return new Comparison(Pairing.VOTERS_AND_SENTINEL, id, voters, sentinel);
+  }
+
   private static Outcome recovered(int seconds, int lostWrites) {
     return new Outcome(Duration.ofSeconds(seconds), true, lostWrites, Optional.empty());
   }
@@ -17,27 +21,27 @@ class ComparisonTest {
 
   @Test
   void oneMoreLostWriteFailsDespiteAShorterOutage() {
-    assertThat(new Comparison("1", recovered(0, 16), recovered(9, 15)).fails()).isTrue();
+    assertThat(againstSentinel("1", recovered(0, 16), recovered(9, 15)).fails()).isTrue();
   }
 
   @Test
   void aLongerOutageFailsOnlyBeyondTheTolerance() {
-    assertThat(new Comparison("1", recovered(7, 0), recovered(4, 0)).fails()).isFalse();
-    assertThat(new Comparison("1", recovered(8, 0), recovered(4, 0)).fails()).isTrue();
+    assertThat(againstSentinel("1", recovered(7, 0), recovered(4, 0)).fails()).isFalse();
+    assertThat(againstSentinel("1", recovered(8, 0), recovered(4, 0)).fails()).isTrue();
   }
 
   @Test
   void needingAnOperatorFailsUnlessSentinelNeedsOneToo() {
     Outcome splitBrain = new Outcome(Duration.ZERO, true, 0, Optional.of("second master"));
 
-    assertThat(new Comparison("1", splitBrain, recovered(4, 0)).fails()).isTrue();
-    assertThat(new Comparison("1", splitBrain, splitBrain).fails()).isFalse();
-    assertThat(new Comparison("1", unavailable(0), splitBrain).fails()).isTrue();
+    assertThat(againstSentinel("1", splitBrain, recovered(4, 0)).fails()).isTrue();
+    assertThat(againstSentinel("1", splitBrain, splitBrain).fails()).isFalse();
+    assertThat(againstSentinel("1", unavailable(0), splitBrain).fails()).isTrue();
   }
 
   @Test
   void theDocumentedExceptionDoesNotCoverLostWrites() {
-    assertThat(new Comparison("25", unavailable(0), recovered(0, 0)).fails()).isFalse();
-    assertThat(new Comparison("25", unavailable(1), recovered(0, 0)).fails()).isTrue();
+    assertThat(againstSentinel("25", unavailable(0), recovered(0, 0)).fails()).isFalse();
+    assertThat(againstSentinel("25", unavailable(1), recovered(0, 0)).fails()).isTrue();
   }
 }

@@ -5,8 +5,6 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.event.FailoverEvent;
-import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -22,7 +20,7 @@ import redis.clients.jedis.UnifiedJedis;
  * Embedded monitors in this JVM. The client is a {@link RedisFailoverClient} that does not vote, so
  * it survives the restart of any monitor, as a Sentinel client does.
  */
-final class EmbeddedMonitors extends Monitors {
+final class EmbeddedMonitors extends ListeningMonitors {
   private final Setup setup;
   private final Workspace workspace;
   private final NodeAddress[] nodes;
@@ -49,27 +47,15 @@ final class EmbeddedMonitors extends Monitors {
     if (setup.hasMonitorState()) {
       config.stateDirectory(workspace.directory(name));
     }
-    FailoverListener logger =
-        new FailoverListener() {
-          @Override
-          public void onMonitorReported(FailoverEvent.MonitorReported event) {
-            workspace.log("  " + name + ": " + event.name() + " " + event.payload());
-          }
-        };
     EmbeddedMonitor monitor =
-        EmbeddedMonitor.start(config.build(), List.of(logger), FailoverMetrics.NONE);
+        EmbeddedMonitor.start(
+            config.build(), List.of(workspace.eventLogger(name)), FailoverMetrics.NONE);
     running.put(index, monitor);
     monitor.watch(groupConfig());
   }
 
   private MonitorConfig.Builder sharedConfig() {
-    return MonitorConfig.builder()
-        .voters(addresses(ports()))
-        .quorum(QUORUM)
-        .downAfter(setup.downAfter())
-        .failoverTimeout(Setup.FAILOVER_TIMEOUT)
-        .restartGrace(setup.restartGrace())
-        .copies(setup.copies());
+    return setup.monitorConfig().voters(addresses(ports())).quorum(QUORUM);
   }
 
   private FailoverConfig groupConfig() {

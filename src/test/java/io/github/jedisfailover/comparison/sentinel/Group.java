@@ -24,8 +24,13 @@ final class Group implements AutoCloseable {
     this.program = program;
   }
 
-  /** Starts the servers, loads the initial keys and waits until the replicas have them. */
-  void provision(Ledger ledger) {
+  /**
+   * Starts the servers, loads the initial keys and waits until the replicas have them.
+   *
+   * @param fewestNodes the size to which the group is extended. Replicas beyond those of the setup
+   *     are never promoted, so that the scenario keeps its candidates.
+   */
+  void provision(Ledger ledger, int fewestNodes) {
     Node master = addStandalone();
     master.start();
     if (setup.needsDebugCommand() && !master.info("redis_version").startsWith("6.")) {
@@ -47,6 +52,9 @@ final class Group implements AutoCloseable {
     for (int i = 0; i < setup.replicas(); i++) {
       addReplicaOf(master).start();
     }
+    while (nodes.size() < fewestNodes) {
+      addReplicaOf(master, "replica-priority 0").start();
+    }
     Waiting.forStaging("the initial synchronization", this::isSynchronized);
     master.configure(SYNC_DELAY, defaultDelay);
   }
@@ -57,8 +65,9 @@ final class Group implements AutoCloseable {
   }
 
   /** Adds a node that is configured as a replica, and does not start it. */
-  Node addReplicaOf(Node master) {
+  Node addReplicaOf(Node master, String... moreOptions) {
     List<String> options = new ArrayList<>(setup.serverOptions());
+    options.addAll(List.of(moreOptions));
     options.add("replicaof " + RedisServers.LOOPBACK + " " + master.port());
     return add(options);
   }

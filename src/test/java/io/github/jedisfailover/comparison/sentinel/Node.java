@@ -3,6 +3,7 @@ package io.github.jedisfailover.comparison.sentinel;
 import io.github.jedisfailover.internal.testkit.Signals;
 import io.github.jedisfailover.internal.testkit.TempDirs;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
@@ -47,6 +48,10 @@ final class Node {
 
   int port() {
     return port;
+  }
+
+  NodeAddress address() {
+    return new NodeAddress(RedisServers.LOOPBACK, port);
   }
 
   boolean isRunning() {

@@ -108,7 +108,7 @@ final class ReconfigurationScenarios {
       replica.upgrade(run.program(release));
       run.awaitSynchronized();
     }
-    Waiting.forRecovery("SENTINEL FAILOVER to be accepted", run.monitors()::requestFailover);
+    Waiting.forRecovery("the switchover to be accepted", run.monitors()::requestFailover);
     run.awaitReplacementOf(master);
     master.upgrade(run.program(release));
   }

@@ -14,7 +14,7 @@ import redis.clients.jedis.RedisSentinelClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Sentinel processes of the servers' own build, and Jedis' Sentinel client with its defaults. */
-final class RedisSentinels extends Monitors {
+final class RedisSentinels extends ListeningMonitors {
   private final Setup setup;
   private final Workspace workspace;
   private final Path program;

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.comparison.sentinel;
 
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ final class Setup {
   static final String MASTER_NAME = "mymaster";
   static final Duration FAILOVER_TIMEOUT = Duration.ofSeconds(15);
   static final String MONITOR_USER = "monitor";
+  static final String ELECTION_USER = "election";
   static final String MONITOR_PASSWORD = "secret";
 
   private final Workload workload;
@@ -99,11 +102,17 @@ final class Setup {
     return this;
   }
 
-  /** The monitors authenticate as a user that has only these ACL permissions. */
+  /**
+   * The monitors authenticate as a user that has only these ACL permissions, or only those that
+   * node election requires.
+   */
   Setup withMonitorUser(String permissions) {
     monitorUser = true;
-    return withServerOption(
-        "user " + MONITOR_USER + " on >" + MONITOR_PASSWORD + " " + permissions);
+    return withUser(MONITOR_USER, permissions).withUser(ELECTION_USER, ElectionChannels.ACL_RULES);
+  }
+
+  private Setup withUser(String name, String permissions) {
+    return withServerOption("user " + name + " on >" + MONITOR_PASSWORD + " " + permissions);
   }
 
   /** Enables {@code DEBUG}, which is disabled by default from Redis 7.0 on. */
@@ -136,8 +145,13 @@ final class Setup {
     return downAfter;
   }
 
-  Duration restartGrace() {
-    return restartGrace;
+  /** Returns the settings that voters and node election have in common. */
+  MonitorConfig.Builder monitorConfig() {
+    return MonitorConfig.builder()
+        .downAfter(downAfter)
+        .failoverTimeout(FAILOVER_TIMEOUT)
+        .restartGrace(restartGrace)
+        .copies(copies);
   }
 
   int copies() {

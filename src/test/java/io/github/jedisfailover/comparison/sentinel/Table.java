@@ -7,18 +7,6 @@ import java.util.Locale;
 
 /** Formats the comparisons as a Markdown table. */
 final class Table {
-  private static final List<String> HEADER =
-      List.of(
-          "#",
-          "Scenario",
-          "Embedded: s without writes",
-          "Lost writes",
-          "Operator needed",
-          "Sentinel: s without writes",
-          "Lost writes",
-          "Operator needed",
-          "Verdict");
-
   private static final String LEGEND =
       """
       Server: %s, unless the scenario names a release. The seconds include the time during which
@@ -27,22 +15,34 @@ final class Table {
       In a cache, only outdated values count as lost writes.
       """;
 
+  private final List<String> header;
   private final String server;
   private final List<List<String>> rows = new ArrayList<>();
 
-  Table(String server) {
+  Table(Pairing pairing, String server) {
+    header =
+        List.of(
+            "#",
+            "Scenario",
+            pairing.subject().title() + ": s without writes",
+            "Lost writes",
+            "Operator needed",
+            pairing.reference().title() + ": s without writes",
+            "Lost writes",
+            "Operator needed",
+            "Verdict");
     this.server = server;
   }
 
   void add(Scenario scenario, Comparison comparison) {
-    List<String> cells = new ArrayList<>(cells(comparison.embedded()));
-    cells.addAll(cells(comparison.sentinel()));
+    List<String> cells = new ArrayList<>(cells(comparison.subject()));
+    cells.addAll(cells(comparison.reference()));
     add(scenario, cells, comparison.verdict());
   }
 
   /** Adds a scenario that was skipped or could not be staged. */
   void addWithoutResult(Scenario scenario, String reason) {
-    add(scenario, Collections.nCopies(HEADER.size() - 3, ""), reason);
+    add(scenario, Collections.nCopies(header.size() - 3, ""), reason);
   }
 
   private void add(Scenario scenario, List<String> results, String verdict) {
@@ -61,7 +61,7 @@ final class Table {
   }
 
   String toMarkdown() {
-    StringBuilder text = new StringBuilder(line(HEADER));
+    StringBuilder text = new StringBuilder(line(header));
     text.append("|---|---|--:|--:|---|--:|--:|---|---|\n");
     rows.forEach(row -> text.append(line(row)));
     return text + "\n" + LEGEND.formatted(server, Comparison.TOLERANCE.toSeconds());

@@ -15,26 +15,45 @@ import java.util.Map;
 record Testbed(Path defaultProgram, Map<Release, Path> releases, Path logs) {
   /** The kind of monitors. */
   enum Side {
-    EMBEDDED,
-    SENTINEL
+    EMBEDDED("Voters"),
+    ELECTION("Node election"),
+    SENTINEL("Sentinel");
+
+    private final String title;
+
+    Side(String title) {
+      this.title = title;
+    }
+
+    String title() {
+      return title;
+    }
   }
 
   List<Release> missingReleases(Scenario scenario) {
     return scenario.setup().releases().stream().filter(r -> !releases.containsKey(r)).toList();
   }
 
-  Outcome run(Scenario scenario, Side side) {
+  /** Returns a name that is the same for two runs only if they are interchangeable. */
+  static String runName(Scenario scenario, Side side, int fewestNodes) {
+    String suffix = fewestNodes > 1 + scenario.setup().replicas() ? "-extended" : "";
+    return scenario.id() + "-" + side.name().toLowerCase(Locale.ROOT) + suffix;
+  }
+
+  Outcome run(Scenario scenario, Side side, int fewestNodes) {
     Setup setup = scenario.setup();
     Path program = setup.releases().stream().findFirst().map(releases::get).orElse(defaultProgram);
-    String name = scenario.id() + "-" + side.name().toLowerCase(Locale.ROOT);
+    String name = runName(scenario, side, fewestNodes);
     Ledger ledger = new Ledger(setup.isCache());
     try (Workspace workspace = new Workspace(logs.resolve(name));
         Group group = new Group(setup, workspace, program)) {
-      group.provision(ledger);
+      group.provision(ledger, fewestNodes);
       try (Monitors monitors =
-              side == Side.EMBEDDED
-                  ? new EmbeddedMonitors(setup, workspace, group)
-                  : new RedisSentinels(setup, workspace, group, program);
+              switch (side) {
+                case EMBEDDED -> new EmbeddedMonitors(setup, workspace, group);
+                case ELECTION -> new ElectedMonitors(setup, workspace, group);
+                case SENTINEL -> new RedisSentinels(setup, workspace, group, program);
+              };
           Application application = new Application(setup.workload(), ledger, monitors::connect)) {
         Inspection inspection = new Inspection(group, monitors, application, ledger);
         Outcome outcome = new Run(inspection, releases).execute(scenario);

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.comparison.sentinel;
 
+import io.github.jedisfailover.event.FailoverEvent;
+import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.internal.testkit.TempDirs;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
@@ -43,6 +45,16 @@ final class Workspace implements AutoCloseable {
     List<String> line = List.of(LocalTime.now().format(TIME) + " " + message);
     Path file = logFile("timeline");
     unchecked(() -> Files.write(file, line, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+  }
+
+  /** Returns a listener that appends a monitor's events to the timeline. */
+  FailoverListener eventLogger(String name) {
+    return new FailoverListener() {
+      @Override
+      public void onMonitorReported(FailoverEvent.MonitorReported event) {
+        log("  " + name + ": " + event.name() + " " + event.payload());
+      }
+    };
   }
 
   static void write(Path file, List<String> lines) {
