@@ -6,6 +6,9 @@ import java.util.List;
 /** The client with its threads and their models, in this JVM or in a child JVM. */
 interface Application extends AutoCloseable {
 
+  /** Waits until the client leads node election. */
+  void awaitLead();
+
   /** Starts the threads with the programs of a phase. */
   void begin(Phase phase, NodeAddress master);
 

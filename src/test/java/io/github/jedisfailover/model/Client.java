@@ -7,22 +7,33 @@ import java.util.function.Supplier;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The client under test, which all threads of a scenario share. */
-record Client(Supplier<Session> sessions, Runnable closer) implements AutoCloseable {
+record Client(Supplier<Session> sessions, Supplier<String> dump, Runnable closer)
+    implements AutoCloseable {
 
   static Client open(Setup setup, Endpoints endpoints) {
     return switch (setup.client()) {
-      case FAILOVER_CLIENT -> of(setup.configure(RedisFailoverClient.builder(), endpoints).build());
-      case REDIS_CLIENT ->
-          of(setup.configure(RedisFailover.builder(), endpoints).build().redisClient());
+      case FAILOVER_CLIENT -> {
+        RedisFailoverClient client =
+            setup.configure(RedisFailoverClient.builder(), endpoints).build();
+        yield of(client, client::dump);
+      }
+      case REDIS_CLIENT -> {
+        RedisFailover failover = setup.configure(RedisFailover.builder(), endpoints).build();
+        yield of(failover.redisClient(), failover::dump);
+      }
       case JEDIS_POOL -> {
         JedisFailoverPool pool = setup.configure(JedisFailoverPool.builder(), endpoints).build();
-        yield new Client(() -> new BorrowingSession(pool::getResource), pool::close);
+        yield new Client(() -> new BorrowingSession(pool::getResource), pool::dump, pool::close);
       }
     };
   }
 
   static Client of(UnifiedJedis jedis) {
-    return new Client(() -> new UnifiedSession(jedis), jedis::close);
+    return of(jedis, () -> "");
+  }
+
+  private static Client of(UnifiedJedis jedis, Supplier<String> dump) {
+    return new Client(() -> new UnifiedSession(jedis), dump, jedis::close);
   }
 
   Session session() {

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  *       so a race may need several replays.
  *   <li>{@code -Dmodel.first=N -Dmodel.minutes=M} runs the seeds from N on for M minutes. It
  *       continues after failures and lists all of them at the end.
+ *   <li>The seeds from 1000000 on use node election, whose leader is also closed or frozen.
  * </ul>
  */
 class ClientModelIT {

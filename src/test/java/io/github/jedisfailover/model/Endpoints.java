@@ -1,7 +1,6 @@
 package io.github.jedisfailover.model;
 
 import io.github.jedisfailover.EmbeddedMonitor;
-import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -20,14 +19,6 @@ record Endpoints(
     List<NodeAddress> monitors,
     Optional<EmbeddedMonitor> embeddedVoter) {
 
-  static Endpoints of(ReplicatedRedis redis) {
-    return new Endpoints(
-        redis.masterName(),
-        List.of(redis.group().addresses()),
-        redis.monitorAddresses(),
-        Optional.of(redis.monitors().get(0).monitor()));
-  }
-
   /** Reads what {@link #toArguments} wrote. */
   static Endpoints fromArguments(List<String> arguments) {
     return new Endpoints(
@@ -43,7 +34,10 @@ record Endpoints(
   }
 
   private static List<NodeAddress> split(String addresses) {
-    return Stream.of(addresses.split(",")).map(NodeAddress::parse).toList();
+    return Stream.of(addresses.split(","))
+        .filter(address -> !address.isEmpty())
+        .map(NodeAddress::parse)
+        .toList();
   }
 
   /** Opens a plain connection that bypasses the library. */

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +19,7 @@ import redis.clients.jedis.exceptions.JedisException;
 final class FaultInjector {
   private static final int DROP_ROUNDS = 8;
 
-  private final ReplicatedRedis redis;
+  private final Deployment deployment;
   private final Application application;
   private final Phase phase;
   private final Draw draw;
@@ -28,16 +27,20 @@ final class FaultInjector {
   private final List<RedisNode> replicas;
 
   /** Reads the roles now, so the deployment must be healthy. */
-  FaultInjector(ReplicatedRedis redis, Application application, Phase phase, Draw draw) {
-    this.redis = redis;
+  FaultInjector(Deployment deployment, Application application, Phase phase, Draw draw) {
+    this.deployment = deployment;
     this.application = application;
     this.phase = phase;
     this.draw = draw;
-    master = redis.master();
-    replicas = redis.replicas();
+    master = deployment.group().master();
+    replicas = deployment.group().replicas();
   }
 
   void inject() {
+    deployment.withFailingLeader(phase.leader(), this::injectFault);
+  }
+
+  private void injectFault() {
     RedisNode replica = draw.from(replicas);
     switch (phase.fault()) {
       case NONE -> application.awaitSteps(200);
@@ -58,10 +61,10 @@ final class FaultInjector {
       }
       case KILL_MASTER -> {
         master.kill();
-        redis.awaitMasterOtherThan(master);
+        deployment.awaitMasterOtherThan(master);
       }
       case FREEZE_UNTIL_FAILOVER ->
-          freeze(List.of(master), () -> redis.awaitMasterOtherThan(master));
+          freeze(List.of(master), () -> deployment.awaitMasterOtherThan(master));
       case PAUSE_JVM -> application.whilePaused(this::hold);
       case PAUSE_JVM_DURING_SWITCHOVER -> application.whilePaused(this::switchover);
     }
@@ -74,12 +77,17 @@ final class FaultInjector {
       if (draw.percent(50)) {
         delayReplication(50);
       }
-      redis.nodes().stream().filter(RedisNode::isAlive).forEach(this::dropSomeConnections);
+      deployment.group().nodes().stream()
+          .filter(RedisNode::isAlive)
+          .forEach(this::dropSomeConnections);
     }
   }
 
   private void delayReplication(int millis) {
-    redis.replicas().forEach(r -> operate(r, "CLIENT", "PAUSE", Integer.toString(millis), "WRITE"));
+    deployment
+        .group()
+        .replicas()
+        .forEach(r -> operate(r, "CLIENT", "PAUSE", Integer.toString(millis), "WRITE"));
   }
 
   private void hold() {
@@ -99,7 +107,7 @@ final class FaultInjector {
         Waiting.until(
             () -> {
               try {
-                redis.switchover();
+                deployment.switchover();
                 return true;
               } catch (SwitchoverFailedException e) {
                 refusals.add(e);

@@ -27,6 +27,11 @@ final class LocalApplication implements Application {
   }
 
   @Override
+  public void awaitLead() {
+    require("the client does not take the lead", () -> client.dump().get().contains(Peer.LEADS));
+  }
+
+  @Override
   public void begin(Phase phase, NodeAddress master) {
     deliveries.awaitDelivered(master);
     model = new PhaseModel(new Guarantees(scenario.setup(), phase), violations, stalls, deliveries);

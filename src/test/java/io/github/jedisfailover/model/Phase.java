@@ -19,7 +19,8 @@ record Phase(
     int leadSteps,
     int millis,
     boolean interrupts,
-    boolean dropsConnections) {
+    boolean dropsConnections,
+    LeaderFault leader) {
 
   /** The kinds of steps that the threads prefer. */
   enum Load {
@@ -50,6 +51,9 @@ record Phase(
         draw.magnitude(3, 100),
         millis,
         draw.percent(35) && setup.hasFaults(),
-        draw.percent(50) && setup.hasFaults());
+        draw.percent(50) && setup.hasFaults(),
+        setup.discovery() == Setup.Discovery.NODE_ELECTION
+            ? LeaderFault.draw(draw)
+            : LeaderFault.NONE);
   }
 }

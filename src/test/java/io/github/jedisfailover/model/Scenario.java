@@ -6,8 +6,11 @@ import java.util.stream.IntStream;
 /** Everything that a seed determines, except for the programs, which are drawn as they run. */
 record Scenario(long seed, Setup setup, List<Phase> phases) {
 
+  /** The seeds from this one on use node election, and all lower ones use voters. */
+  private static final long FIRST_ELECTION_SEED = 1_000_000;
+
   static Scenario draw(long seed) {
-    Setup setup = Setup.draw(new Draw(seed, 0));
+    Setup setup = Setup.draw(new Draw(seed, 0), seed >= FIRST_ELECTION_SEED);
     int count =
         switch (setup.conditions()) {
           case CALM, FAILOVERS -> 2;

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.model;
 
-import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,16 +26,22 @@ final class ScenarioRun {
 
   private void run() {
     Object stage = "the start";
-    try (ReplicatedRedis redis = scenario.setup().deploy();
-        Application application = start(Endpoints.of(redis))) {
+    try (Deployment deployment = deploy();
+        Application application = start(deployment.endpoints())) {
       for (Phase phase : scenario.phases()) {
         stage = phase;
-        run(redis, application, phase).forEach(violation -> add(phase, violation));
+        run(deployment, application, phase).forEach(violation -> add(phase, violation));
       }
     } catch (RuntimeException e) {
       String origin = Stream.of(e.getStackTrace()).limit(8).toList().toString();
       add(stage, new Violation(Violation.Kind.ABORTED, e + " at " + origin));
     }
+  }
+
+  private Deployment deploy() {
+    return scenario.setup().discovery() == Setup.Discovery.NODE_ELECTION
+        ? new ElectionDeployment(scenario)
+        : new VoterDeployment(scenario.setup());
   }
 
   private Application start(Endpoints endpoints) {
@@ -45,17 +50,18 @@ final class ScenarioRun {
         : new LocalApplication(scenario, endpoints);
   }
 
-  private List<Violation> run(ReplicatedRedis redis, Application application, Phase phase) {
-    redis.master().command("FLUSHALL");
-    redis.heal();
+  private List<Violation> run(Deployment deployment, Application application, Phase phase) {
+    deployment.group().master().command("FLUSHALL");
+    deployment.heal();
+    deployment.chooseLeader(phase.leader(), application);
     FaultInjector injector =
-        new FaultInjector(redis, application, phase, scenario.faultChoices(phase));
+        new FaultInjector(deployment, application, phase, scenario.faultChoices(phase));
     if (phase.whileIdle()) {
       injector.inject();
-      redis.heal();
+      deployment.heal();
     }
-    redis.nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
-    application.begin(phase, redis.master().address());
+    deployment.group().nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
+    application.begin(phase, deployment.group().master().address());
     application.awaitSteps(phase.leadSteps());
     if (!phase.whileIdle()) {
       injector.inject();
@@ -65,8 +71,8 @@ final class ScenarioRun {
     }
     application.awaitSteps(STEPS_AFTER_FAULT);
     application.end();
-    redis.heal();
-    return application.audit(redis.master().address());
+    deployment.heal();
+    return application.audit(deployment.group().master().address());
   }
 
   private void add(Object stage, Violation violation) {

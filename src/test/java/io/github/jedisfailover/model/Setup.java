@@ -3,22 +3,23 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.FailoverBuilder;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.config.SideEffect;
-import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
+import java.util.List;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 
 /**
  * The configuration of the client and the monitors in one scenario. To add a dimension, add a
- * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or {@link
- * #deploy}.
+ * component, draw it at the end of {@link #draw}, and apply it in {@link #configure} or a {@link
+ * Deployment}.
  *
  * @param retriesWrites whether the client opts in to retrying writes with an unknown outcome
  * @param childJvm whether the client runs in a separate JVM, which can be paused
@@ -38,6 +39,9 @@ record Setup(
 
   /** The name of the client's connections in {@code CLIENT LIST}. */
   static final String CONNECTION_NAME = "model-application";
+
+  /** With the default backlog, each large pipeline could force a full resynchronization. */
+  static final List<String> SERVER_ARGUMENTS = List.of("--repl-backlog-size", "64mb");
 
   /** The faults that a scenario may contain. */
   enum Conditions {
@@ -62,10 +66,11 @@ record Setup(
   enum Discovery {
     EMBEDDED_VOTER,
     OBSERVER,
-    SENTINEL_PROTOCOL
+    SENTINEL_PROTOCOL,
+    NODE_ELECTION
   }
 
-  static Setup draw(Draw draw) {
+  static Setup draw(Draw draw, boolean nodeElection) {
     Conditions conditions =
         draw.oneOf(
             Conditions.CALM,
@@ -84,7 +89,10 @@ record Setup(
             ReadFrom.REPLICA_PREFERRED, ReadFrom.REPLICA_PREFERRED, ReadFrom.ANY, ReadFrom.MASTER);
     boolean retriesWrites = draw.percent(25);
     RedisProtocol protocol = draw.oneOf(RedisProtocol.RESP2, RedisProtocol.RESP3);
-    Discovery discovery = draw.oneOf(Discovery.values());
+    Discovery discovery =
+        nodeElection
+            ? Discovery.NODE_ELECTION
+            : draw.oneOf(Discovery.EMBEDDED_VOTER, Discovery.OBSERVER, Discovery.SENTINEL_PROTOCOL);
     boolean childJvm = draw.percent(20) && hasFaults(conditions);
     int threads = draw.between(3, 6);
     return new Setup(
@@ -120,18 +128,21 @@ record Setup(
     return Duration.ofMillis(hasFaults() ? 700 : 10_000);
   }
 
-  private Duration downAfter() {
+  Duration downAfter() {
     return Duration.ofSeconds(conditions == Conditions.FAILOVERS ? 1 : 30);
   }
 
-  /** Starts a master, two replicas and three monitors. */
-  ReplicatedRedis deploy() {
-    return ReplicatedRedis.builder()
-        .copies(durability == Durability.REPLICATED ? 1 : 0)
+  int copies() {
+    return durability == Durability.REPLICATED ? 1 : 0;
+  }
+
+  /** Returns the settings that all clients have in node election. */
+  MonitorConfig election() {
+    return MonitorConfig.builder()
+        .election(ElectionMode.NODES)
         .downAfter(downAfter())
-        // With the default backlog, each large pipeline could force a full resynchronization.
-        .serverArguments("--repl-backlog-size", "64mb")
-        .start();
+        .copies(copies())
+        .build();
   }
 
   <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints) {
@@ -170,6 +181,7 @@ record Setup(
       case OBSERVER ->
           builder.monitor(MonitorConfig.builder().voters(monitors).downAfter(downAfter()).build());
       case SENTINEL_PROTOCOL -> builder.sentinels(monitors);
+      case NODE_ELECTION -> builder.monitor(election());
     };
   }
 }
