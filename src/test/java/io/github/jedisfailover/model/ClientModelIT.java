@@ -26,11 +26,12 @@ import org.junit.jupiter.api.TestFactory;
  */
 class ClientModelIT {
   /**
-   * These seeds cover all conditions, client types and durabilities, and a paused JVM. Most of them
-   * have found a fault. Any change to the order of the draws gives them other scenarios, so check
-   * what they cover after such a change.
+   * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
+   * node election that is closed as the master crashes. Most of them have found a fault. Any change
+   * to the order of the draws gives them other scenarios, so check what they cover after such a
+   * change.
    */
-  private static final String SHORT_ROUND = "12,13,32,39,40,47,136,138,451,567";
+  private static final String SHORT_ROUND = "12,13,32,39,40,47,136,138,451,567,1000011";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {

@@ -11,6 +11,10 @@ class ComparisonTest {
     return new Comparison(Pairing.VOTERS_AND_SENTINEL, id, voters, sentinel);
   }
 
+  private static Comparison againstVoters(String id, Outcome election, Outcome voters) {
+    return new Comparison(Pairing.ELECTION_AND_VOTERS, id, election, voters);
+  }
+
   private static Outcome recovered(int seconds, int lostWrites) {
     return new Outcome(Duration.ofSeconds(seconds), true, lostWrites, Optional.empty());
   }
@@ -37,6 +41,15 @@ class ComparisonTest {
     assertThat(againstSentinel("1", splitBrain, recovered(4, 0)).fails()).isTrue();
     assertThat(againstSentinel("1", splitBrain, splitBrain).fails()).isFalse();
     assertThat(againstSentinel("1", unavailable(0), splitBrain).fails()).isTrue();
+  }
+
+  @Test
+  void nodeElectionMayOnlyWaitLongerWhileAMajorityHasNoElectionState() {
+    assertThat(againstVoters("8", recovered(9, 0), recovered(0, 0)).fails()).isFalse();
+    assertThat(againstVoters("8", recovered(9, 1), recovered(0, 0)).fails()).isTrue();
+    assertThat(againstVoters("8", unavailable(0), recovered(0, 0)).fails()).isTrue();
+    assertThat(againstVoters("9", recovered(9, 0), recovered(0, 0)).fails()).isTrue();
+    assertThat(againstVoters("25", unavailable(0), recovered(0, 0)).fails()).isTrue();
   }
 
   @Test

@@ -29,7 +29,16 @@ record Pairing(
                       + " so the monitors wait for settle")));
 
   static final Pairing ELECTION_AND_VOTERS =
-      new Pairing("election-comparison", Side.ELECTION, Side.EMBEDDED, 3, Map.of());
+      new Pairing(
+          "election-comparison",
+          Side.ELECTION,
+          Side.EMBEDDED,
+          3,
+          Map.of(
+              "8",
+              new Exemption(
+                  EnumSet.of(Measure.OUTAGE),
+                  "if one of three nodes is down and the master restarts, no client can lead, so writes wait until that node returns")));
 
   /** The respects in which the subject may do worse, and the limit that causes it. */
   record Exemption(Set<Measure> measures, String reason) {}
