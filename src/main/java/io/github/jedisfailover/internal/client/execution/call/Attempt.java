@@ -84,7 +84,8 @@ public final class Attempt {
     Duration maxWait = rounds.remaining();
     int patience = guard == null ? 0 : guard.patienceMillis(lane);
     int left = rounds.patienceMillis();
-    BooleanSupplier worth = patience == 0 ? null : () -> guard.isWorthWaiting(lane);
+    BooleanSupplier worth =
+        patience == 0 ? null : new WaitDecision(() -> guard.isWorthWaiting(lane));
     patience = patience == 0 || left > 0 && left < patience ? left : patience;
     try {
       return patience == 0
