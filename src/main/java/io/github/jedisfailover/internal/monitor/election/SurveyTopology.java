@@ -74,12 +74,11 @@ final class SurveyTopology {
                     .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
   }
 
-  /** A replica is told about a new master only after the promotion is committed. */
-  private boolean showsCommit(ElectionRecord record) {
+  /** The record of a promotion has no replicas yet. Any later one follows its commit. */
+  private static boolean showsCommit(ElectionRecord record) {
     return record.group().configEpoch() == 0
         || record.group().nodes().record().members().values().stream()
-            .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA)
-        || !registers.where(node -> record.master().equals(node.info().masterAddress())).isEmpty();
+            .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA);
   }
 
   private Stream<NodeReport> masters() {
