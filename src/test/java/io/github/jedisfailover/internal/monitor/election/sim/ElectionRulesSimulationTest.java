@@ -74,6 +74,24 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
+  void aNewClientDoesNotUseTheMasterOfAnUncommittedSwitchover() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient first = s.startLeader();
+          s.once("StepDown", any -> s.cut(first, s.node(1), s.node(2)));
+          s.switchOver(first, s.node(1));
+          s.await("the old master has stepped down", () -> !s.node(0).isMaster());
+          s.clock.run(100);
+          assertThat(Register.parse(s.node(0).setting).record().master())
+              .isEqualTo(s.node(1).address);
+          assertThat(s.world.master()).isSameAs(s.node(0));
+          first.crash(true);
+          s.startClient();
+        });
+  }
+
+  @Test
   void aTermWhoseFirstRecordHasReachedOneNodeIsNotUsedAgain() {
     Scene.play(
         3,
