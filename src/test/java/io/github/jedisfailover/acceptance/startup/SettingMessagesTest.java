@@ -212,7 +212,7 @@ class SettingMessagesTest {
 
   static Stream<Arguments> relations() {
     return Stream.of(
-        row("monitors must be set when quorum is set, unless election is nodes", "quorum=2"),
+        row("monitors must be set when quorum is set", "quorum=2"),
         row("quorum must be 1..1 (the number of monitors), was 2", "monitors=a:1", "quorum=2"),
         row("zones must be set when zone is set", "staticNodes=true", "zone=a"),
         row(

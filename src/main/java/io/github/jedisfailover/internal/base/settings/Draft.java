@@ -161,8 +161,13 @@ final class Draft {
 
   MonitorConfig buildMonitor() {
     if (!votersSet && election != ElectionMode.NODES) {
+      boolean forVoters =
+          monitorNeeds.matches("election|listen.*|stateDirectory|quorum|voterTls.*");
       throw new IllegalArgumentException(
-          "monitors must be set when " + monitorNeeds + " is set, unless election is nodes");
+          "monitors must be set when "
+              + monitorNeeds
+              + " is set"
+              + (forVoters ? "" : ", unless election is nodes"));
     }
     Needs.check("monitorPassword", login.monitorPassword, "monitorUser", login.monitorUser);
     if (login.monitorPassword != null) {
