@@ -72,10 +72,13 @@ final class ElectionDeployment implements Deployment {
     long offset = offsetOf(master, Long.MAX_VALUE);
     return group.nodes().stream()
         .filter(node -> !node.equals(master))
-        .allMatch(
-            node -> node.isInSyncWith(master.address()) && offsetOf(node, -1) >= offset); }
+        .allMatch(node -> node.isInSyncWith(master.address()) && offsetOf(node, -1) >= offset);
+  }
 
-private static long offsetOf(RedisNode node, long ifUnknown) { String offset = node.info("replication").get("master_repl_offset"); return offset == null ? ifUnknown : Long.parseLong(offset); }
+  private static long offsetOf(RedisNode node, long ifUnknown) {
+    String offset = node.info("replication").get("master_repl_offset");
+    return offset == null ? ifUnknown : Long.parseLong(offset);
+  }
 
   private Optional<RedisNode> knownMaster() {
     return operator.master().map(group::node).filter(node -> group.masters().equals(List.of(node)));

@@ -45,7 +45,8 @@ final class Reference {
     JedisClientConfig config =
         DefaultJedisClientConfig.builder().protocol(setup.protocol()).timeoutMillis(30_000).build();
     if (setup.client() == Setup.ClientType.JEDIS_POOL) {
-      return new Client(() -> new BorrowingSession(() -> new Jedis(server, config)), () -> "", () -> {});
+      return new Client(
+          () -> new BorrowingSession(() -> new Jedis(server, config)), () -> "", () -> {});
     }
     return Client.of(RedisClient.builder().hostAndPort(server).clientConfig(config).build());
   }

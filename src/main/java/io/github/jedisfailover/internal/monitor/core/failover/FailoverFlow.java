@@ -286,6 +286,12 @@ public final class FailoverFlow {
       abort(g, "-failover-abort-not-elected");
       return;
     }
+    boolean neverAccepted = s.elected && g.configEpoch() == 0 && g.record().runId().isEmpty();
+    if (neverAccepted && !g.master().sDown() && g.master().isKnownProcess()) {
+      abort(g, "-failover-abort-master-is-back"); // It can be accepted only outside a failover.
+      g.election.endBackoff();
+      return;
+    }
     Optional<WatchedNode> next = witnesses.choose(g);
     if (next.isPresent()) {
       select(g, next.get());

@@ -225,7 +225,10 @@ public final class ReadinessRule {
           "%smaster %s has restarted without data and no replica that has data can be promoted. Start the missing nodes, or %s"
               .formatted(CLIENTS_WAIT, shown(g.master()), SETTLE));
     }
-    boolean unconfirmed = !g.term().isConfirmed() && g.master().info() != null;
+    boolean unconfirmed =
+        !g.term().isConfirmed()
+            && g.master().info() != null
+            && !(s.elected && StoredMasterRule.rivals(g).isEmpty());
     if (unconfirmed && s.now - g.term().unconfirmedSince() >= Times.JUDGEMENT) {
       return Optional.of(
           "%s%s may have replaced the stored master %s, and %s, or %s"
