@@ -22,7 +22,9 @@ import java.util.stream.Stream;
  *   <li>{@code --parts master,leader,threads,idle}. The part {@code leader} kills the leader's JVM,
  *       or a voter's, together with the master, and needs at least three JVMs.
  *   <li>{@code --jvms 1,3,20}, and {@code --kills 5} for each number of JVMs and each mode
- *   <li>{@code --clients 300} that are idle for {@code --seconds 30}
+ *   <li>{@code --clients 300} whose commands are counted for {@code --seconds 30}, after they have
+ *       been idle for {@code --settle 2} seconds. Until 90 s after its last call, a client's pool
+ *       also sends {@code PING} on its idle connection, in every mode.
  * </ul>
  */
 public final class ElectionAgainstVoters {
@@ -37,6 +39,7 @@ public final class ElectionAgainstVoters {
     int kills = Integer.parseInt(option(args, "--kills", "5"));
     int clients = Integer.parseInt(option(args, "--clients", "300"));
     int seconds = Integer.parseInt(option(args, "--seconds", "30"));
+    int settle = Integer.parseInt(option(args, "--settle", "2"));
     int[] sizes =
         Stream.of(option(args, "--jvms", "1,3,20").split(","))
             .mapToInt(Integer::parseInt)
@@ -61,7 +64,7 @@ public final class ElectionAgainstVoters {
         compareThreads(servers);
       }
       if (parts.contains("idle")) {
-        IdleCommands.measure(servers, clients, seconds);
+        IdleCommands.measure(servers, clients, settle, seconds);
       }
     }
   }

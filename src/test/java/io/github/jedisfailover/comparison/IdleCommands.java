@@ -23,12 +23,12 @@ import java.util.stream.IntStream;
 final class IdleCommands {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final int STARTS_AT_ONCE = 10;
-  private static final long SETTLE_SECONDS = 2;
 
   private IdleCommands() {}
 
   /** Each client writes and reads once first. The counts include the commands of replication. */
-  static void measure(RedisServers servers, int count, int seconds) throws InterruptedException {
+  static void measure(RedisServers servers, int count, int settleSeconds, int seconds)
+      throws InterruptedException {
     RedisGroup group = servers.group(Fleet.NODES - 1);
     List<RedisFailoverClient> clients = new CopyOnWriteArrayList<>();
     try {
@@ -46,7 +46,7 @@ final class IdleCommands {
             .join();
       }
       Await.until("healthy clients", PATIENCE, () -> countUp(clients) == count, group::describe);
-      TimeUnit.SECONDS.sleep(SETTLE_SECONDS);
+      TimeUnit.SECONDS.sleep(settleSeconds);
       group.nodes().forEach(node -> node.command("CONFIG", "RESETSTAT"));
       TimeUnit.SECONDS.sleep(seconds);
       System.out.printf("%nCommands per second with %d idle clients, over %d s%n", count, seconds);
