@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.function.Supplier;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.PooledObjectFactory;
+import org.apache.commons.pool2.PooledObjectState;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -162,7 +163,9 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
    */
   @Override
   public void activateObject(PooledObject<Connection> pooled) throws StaleConnection {
-    if (!mayBeLent((NodeConnection) pooled.getObject(), pooled)) {
+    NodeConnection connection = (NodeConnection) pooled.getObject();
+    boolean validatedNext = pooled.getState() == PooledObjectState.EVICTION; // one PING is enough
+    if (!(validatedNext ? isCurrent(connection) : mayBeLent(connection, pooled))) {
       throw StaleConnection.INSTANCE;
     }
   }
