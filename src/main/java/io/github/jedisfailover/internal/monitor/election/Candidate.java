@@ -156,6 +156,11 @@ final class Candidate implements Seizure.Owner {
       failure = failure.isEmpty() ? "too few nodes could be taken over" + lastLoss : failure;
       return;
     }
+    if (previous.isEmpty() && !addresses(registers.own()).contains(group.get().master())) {
+      // Participants with different lists may share only the master.
+      failure = "the first election needs the master " + group.get().master() + lastLoss;
+      return;
+    }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
     boolean omits =
         needsAll

@@ -73,7 +73,7 @@ final class SurveyVerdict {
       }
     }
     String why =
-        registers.newest().isEmpty()
+        registers.newest().isEmpty() && !survey.reports.isEmpty()
             ? "the first election needs all nodes"
             : "fewer than a majority of the nodes answer and have kept their election state";
     return missing.isEmpty()

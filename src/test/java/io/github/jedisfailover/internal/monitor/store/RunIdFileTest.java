@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState.Nodes;
+import io.github.jedisfailover.internal.monitor.wire.NodeLinesTest;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

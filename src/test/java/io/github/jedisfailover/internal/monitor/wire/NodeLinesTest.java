@@ -15,10 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class NodeLinesTest {
-  static final NodeAddress MASTER = new NodeAddress("10.0.0.1", 7000);
+public class NodeLinesTest {
+  public static final NodeAddress MASTER = new NodeAddress("10.0.0.1", 7000);
   static final NodeAddress REPLICA = new NodeAddress("::1", 7001);
-  static final Nodes NODES =
+  public static final Nodes NODES =
       new Nodes(
           new GroupRecord(
               "m",
