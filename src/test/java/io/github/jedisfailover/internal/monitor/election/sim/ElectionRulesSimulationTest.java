@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,35 @@ class ElectionRulesSimulationTest {
           assertThat(s.world.master()).isSameAs(s.node(0));
           first.crash(true);
           s.startClient();
+        });
+  }
+
+  @Test
+  void theFirstElectionNeedsTheMasterEvenIfItIsNotConfigured() {
+    Scene.play(
+        4,
+        s -> {
+          SimClient client = s.world.addClient(s.world.addresses().subList(1, 4), false);
+          s.once("CLIENT LIST TYPE", any -> s.cut(client, s.node(0)));
+          s.await("the client stands", () -> !client.talksWith(s.node(0), s.clock.now));
+          s.clock.run(2_500);
+          assertThat(s.world.records.committed).isNull();
+        });
+  }
+
+  @Test
+  void aMasterThatFreezesBeforeItsFirstInfoIsAcceptedWhenItReturns() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          s.startClient();
+          s.await("the client leads", () -> s.world.records.committed != null);
+          s.stop(s.node(0));
+          s.await(
+              "the failover has begun",
+              () -> CoreAction.Detach.NOBODY.equals(s.node(1).replication.master));
+          assertThat(s.world.records.committed.masterRunId()).isEmpty();
         });
   }
 

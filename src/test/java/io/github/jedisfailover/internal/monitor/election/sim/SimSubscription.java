@@ -6,7 +6,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionChanne
 
 /** Does the work of {@code ElectionSubscription}: keeps one client subscribed on one node. */
 final class SimSubscription {
-  private static final long RETRY_MILLIS = 250;
+  private static final long RETRY_MILLIS = 100;
 
   private final ElectionWorld world;
   private final SimClient client;
