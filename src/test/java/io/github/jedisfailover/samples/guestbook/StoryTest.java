@@ -3,7 +3,6 @@ package io.github.jedisfailover.samples.guestbook;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.event.FailoverEvent;
-import io.github.jedisfailover.internal.monitor.core.sim.Story;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
