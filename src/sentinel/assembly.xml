@@ -15,9 +15,11 @@
       <includes>
         <include>io/github/jedisfailover/config/**</include>
         <include>io/github/jedisfailover/event/**</include>
+        <include>io/github/jedisfailover/exceptions/**</include>
         <include>io/github/jedisfailover/metrics/**</include>
         <include>io/github/jedisfailover/topology/**</include>
         <include>io/github/jedisfailover/internal/base/connection/**</include>
+        <include>io/github/jedisfailover/internal/base/jedis/**</include>
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/program/sentinel/**</include>
         <include>io/github/jedisfailover/internal/base/runtime/**</include>
