@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -156,9 +157,16 @@ final class Candidate implements Seizure.Owner {
       failure = failure.isEmpty() ? "too few nodes could be taken over" + lastLoss : failure;
       return;
     }
-    if (previous.isEmpty() && !addresses(registers.own()).contains(group.get().master())) {
+    if (previous.isEmpty()
+        && forcedMaster().isEmpty()
+        && !addresses(registers.own()).contains(group.get().master())) {
       // Participants with different lists may share only the master.
-      failure = "the first election needs the master " + group.get().master() + lastLoss;
+      failure =
+          "the first election needs the master "
+              + group.get().master()
+              + lastLoss
+              + ". Start it, or "
+              + Readiness.SETTLE;
       return;
     }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
