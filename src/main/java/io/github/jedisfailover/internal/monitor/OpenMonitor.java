@@ -75,19 +75,20 @@ public final class OpenMonitor implements AutoCloseable {
    * @param copies that the groups count
    */
   public void rehearse(int copies) {
-    rehearse(threads, clock, copies);
+    rehearse(threads, clock, () -> CoreWarmUp.play(copies));
   }
 
   /** As {@link #rehearse(int)}, for a monitor without a port. */
-  public static void rehearse(DaemonThreads threads, MonotonicClock clock, int copies) {
-    threads.start("rehearsal", () -> playFailovers(threads, clock, copies));
+  public static void rehearse(DaemonThreads threads, MonotonicClock clock, Runnable failover) {
+    threads.start("rehearsal", () -> playFailovers(threads, clock, failover));
   }
 
-  private static void playFailovers(DaemonThreads threads, MonotonicClock clock, int copies) {
+  private static void playFailovers(
+      DaemonThreads threads, MonotonicClock clock, Runnable failover) {
     boolean goesOn = DaemonThreads.pause(STARTED_MILLIS);
     long end = clock.millis() + REHEARSED_MILLIS;
     for (int i = 0; goesOn && i < REHEARSALS; i++) {
-      CoreWarmUp.play(copies);
+      failover.run();
       goesOn = !threads.isClosed() && clock.millis() < end;
     }
   }

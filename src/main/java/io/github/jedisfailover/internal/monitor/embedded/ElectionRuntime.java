@@ -18,6 +18,7 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.ElectionWarmUp;
 import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.link.ElectionLinks;
@@ -102,7 +103,7 @@ public final class ElectionRuntime implements AutoCloseable {
     threads.startLasting("election", this::run);
     threads.startLasting("names", watch);
     if (!REHEARSED.getAndSet(true)) {
-      OpenMonitor.rehearse(threads, clock, config.copies());
+      OpenMonitor.rehearse(threads, clock, () -> ElectionWarmUp.play(config.copies()));
     }
   }
 
