@@ -65,7 +65,7 @@ final class SurveyTopology {
                 record
                     .map(
                         r -> !r.suspect() && r.masterRunId().equals(node.runId()) && showsCommit(r))
-                    .orElse(true))
+                    .orElseGet(() -> ignoresRecord || !isOrphan(node)))
         .findAny()
         .map(
             node ->
@@ -79,6 +79,11 @@ final class SurveyTopology {
     return record.group().configEpoch() == 0
         || record.group().nodes().record().members().values().stream()
             .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA);
+  }
+
+  /** A promoted node without replicas may be left over from a failover that was not committed. */
+  private static boolean isOrphan(NodeReport node) {
+    return !node.info().data().former().isEmpty() && node.info().replicas().isEmpty();
   }
 
   private Stream<NodeReport> masters() {
