@@ -20,8 +20,6 @@ final class ClientAssembly {
     "addressMap",
     "user",
     "password",
-    "monitorUser",
-    "monitorPassword",
     "sentinelUser",
     "sentinelPassword"
   };
@@ -62,6 +60,9 @@ final class ClientAssembly {
         "nodes".equalsIgnoreCase(String.valueOf(values.all().get("election")).strip());
     boolean elected = details.election().map(ElectionMode.NODES::equals).orElse(configured);
     values.remove(OF_THE_GROUP);
+    if (!configured) {
+      values.remove("monitorUser", "monitorPassword"); // The details cannot supply them.
+    }
     values.put("nodes", texts(details.nodes()));
     values.put("sentinels", texts(details.sentinels()));
     values.put("monitors", texts(details.monitors()));

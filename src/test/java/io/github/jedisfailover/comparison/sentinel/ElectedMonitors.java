@@ -6,6 +6,7 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -110,9 +111,10 @@ final class ElectedMonitors extends Monitors {
 
   @Override
   boolean hasDiscovered(int index, List<Node> replicas) {
-    String status = status(index);
-    return status.contains("client leads")
-        && replicas.stream().allMatch(replica -> status.contains(replica.address().toString()));
+    List<NodeAddress> listed =
+        running.get(index).topology().current().replicas().stream().map(NodeView::address).toList();
+    return status(index).contains("client leads")
+        && replicas.stream().map(Node::address).allMatch(listed::contains);
   }
 
   @Override

@@ -18,6 +18,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Makes and checks the connections of one pool. */
@@ -260,6 +261,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       return connection.ping();
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
+      if (e instanceof JedisConnectionException
+          && pooled.getState() == PooledObjectState.EVICTION) {
+        live.distrust(connection.era()); // or each of the others would cost a timeout too
+      }
       return false;
     }
   }

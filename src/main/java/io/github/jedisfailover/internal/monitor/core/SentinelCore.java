@@ -243,6 +243,8 @@ public final class SentinelCore implements MonitorCore {
       return s.groups.values();
     } else if (input instanceof CoreInput.Watch in) {
       groups.watch(in);
+    } else if (input instanceof CoreInput.AwaitOperator in) {
+      s.awaitsOperator = in.waits();
     } else if (input instanceof CoreInput.HostResolved in) {
       s.names.resolved(in.host(), in.ip());
     } else if (input instanceof CoreInput.HelloHeard in) {

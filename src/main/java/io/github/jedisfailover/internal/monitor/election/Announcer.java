@@ -68,6 +68,11 @@ final class Announcer {
     unexamined.add(record.master());
   }
 
+  /** Makes the next heartbeat due now, with the current readiness. */
+  void refresh() {
+    sentAt = Context.NEVER;
+  }
+
   void awaitNode(NodeAddress node) {
     if (!settled) {
       unexamined.add(node);

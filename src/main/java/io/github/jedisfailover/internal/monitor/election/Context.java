@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -19,6 +20,8 @@ final class Context {
   /** A time in the distant past. Differences with it do not overflow. */
   static final long NEVER = Long.MIN_VALUE / 4;
 
+  private static final long SETTLE_RETRY_MILLIS = 5_000;
+
   final MasterSettings settings;
   final Departures departures;
   final LongSupplier random;
@@ -31,6 +34,9 @@ final class Context {
   ElectionInput.Nodes nodes;
   long now;
   long wakeAt;
+
+  /** Until when an operator is expected to choose the master. A rejected command is repeated. */
+  long settlesUntil = NEVER;
 
   /** The highest term for which this participant has resigned. Its next one exceeds that. */
   long outbidBy;
@@ -74,6 +80,11 @@ final class Context {
       wakeAt = Math.min(wakeAt, time);
     }
     return now >= time;
+  }
+
+  /** Called for each command that has not been answered yet. */
+  void awaits(Order order) {
+    settlesUntil = order instanceof Order.Settle ? now + SETTLE_RETRY_MILLIS : settlesUntil;
   }
 
   long randomBelow(long bound) {

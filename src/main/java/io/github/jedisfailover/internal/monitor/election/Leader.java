@@ -77,6 +77,7 @@ final class Leader implements LeaderLinks.Listener {
   private long copiesWantedAt;
   private long leasesEndAt = Context.NEVER;
   private boolean coreAwaitsLeases;
+  private boolean coreAwaitsOperator;
   private String resignation = "";
   private boolean yields;
 
@@ -210,6 +211,7 @@ final class Leader implements LeaderLinks.Listener {
     } else if (links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager)) {
       resign(OtherManagers.PRESENT);
     }
+    orders.forEach(order -> context.awaits(order.order()));
     boolean more = true;
     while (more && resignation.isEmpty()) {
       more = workOnce();
@@ -229,6 +231,9 @@ final class Leader implements LeaderLinks.Listener {
         return false;
       }
       finishCommit();
+    } else if (coreAwaitsOperator != context.now < context.settlesUntil) {
+      coreAwaitsOperator = !coreAwaitsOperator; // The core could overwrite the chosen node first.
+      step(new CoreInput.AwaitOperator(coreAwaitsOperator));
     } else if (links.beginJoins()) {
       record = record.next();
     } else if (context.isDue(tickedAt + SentinelCore.TICK_MILLIS)) {
@@ -290,6 +295,9 @@ final class Leader implements LeaderLinks.Listener {
     }
     links.finishJoins().forEach(this::linkUp);
     carryOutActions();
+    if (before != null && !before.group().equals(record.group())) {
+      announcer.refresh(); // Health must show at once that a new replica has not caught up.
+    }
     if (before != null && !before.master().equals(record.master())) {
       links.carrier(record.master()).ifPresent(LeaderLink::rewrite);
     }
@@ -331,6 +339,8 @@ final class Leader implements LeaderLinks.Listener {
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       if (tickets.remove(answer.ticket())) {
         answers.add(answer);
+        context.settlesUntil =
+            answer.result() instanceof OrderResult.Done ? Context.NEVER : context.settlesUntil;
       }
     } else if (action instanceof CoreAction.Report
         || action instanceof CoreAction.Note

@@ -69,6 +69,7 @@ public final class Participant {
     context.now = nowMillis;
     context.wakeAt = nowMillis + RETRY_MILLIS;
     take(input);
+    orders.forEach(order -> context.awaits(order.order()));
     if (context.seeds().isEmpty()) {
       return List.of(); // The host names are not resolved yet.
     }

@@ -68,6 +68,7 @@ public final class ElectionRuntime implements AutoCloseable {
   private final BlockingQueue<ElectionInput> inputs = new LinkedBlockingQueue<>();
   private final Set<ElectionInput> pendingHints = ConcurrentHashMap.newKeySet();
   private final Map<Long, CompletableFuture<OrderResult>> orders = new ConcurrentHashMap<>();
+  private final AtomicBoolean started = new AtomicBoolean();
   private final AtomicLong tickets = new AtomicLong();
   private CoreInput.@Nullable Seeds seeds; // Only the thread that resolves host names uses it.
   private volatile boolean closed;
@@ -96,7 +97,11 @@ public final class ElectionRuntime implements AutoCloseable {
     links = new ElectionLinks(threads, access, ElectionChannels.of(config.copies()), this::feed);
   }
 
+  /** Later calls do nothing. */
   public void start() {
+    if (started.getAndSet(true)) {
+      return;
+    }
     SeedWatch watch = new SeedWatch(this::resolved);
     watch.add(settings.name(), names);
     metrics.start(threads);
@@ -196,6 +201,7 @@ public final class ElectionRuntime implements AutoCloseable {
         return Optional.of("ERR the monitor is closed");
       }
       feed(new ElectionInput.Operator(ticket, order));
+      start(); // A participant that exists only for this command must not lead without it.
       return result.get(limit.toMillis(), TimeUnit.MILLISECONDS)
               instanceof OrderResult.Refused refused
           ? Optional.of(refused.text())

@@ -103,8 +103,7 @@ public record ElectionFacts(
 
   /** Whether the next leader can count on this replica for an election and for its data. */
   public boolean counts(NodeFacts replica) {
-    return members().contains(replica.address())
-        && state(replica.address()) == State.VALID
+    return (!members().contains(replica.address()) || state(replica.address()) == State.VALID)
         && stored
             .filter(s -> s.copies() == 0 || s.caughtUp().contains(replica.info().runId()))
             .isPresent();

@@ -122,6 +122,29 @@ class NodeElectionCommandsIT {
   }
 
   @Test
+  void theCommandsOwnLeaderDoesNotOverwriteTheChosenNodeFirst() {
+    RedisNode reader = stage.servers().start();
+    reader.replicaOf(master);
+    try (RedisFailoverClient client = stage.client()) {
+      second.command("CONFIG", "SET", "rdb-del-sync-files", "no");
+      client.set("order", "restored");
+      group.awaitReplicated();
+      second.command("SAVE");
+      client.set("order", "corrupt");
+      eventually().until(() -> record(master).group().nodes().record().members().size() == 3);
+      stage.group().awaitReplicated();
+    }
+    master.kill();
+    second.kill();
+    second.start();
+
+    run(first, "settle " + second + " --save-to " + saved).ends(Exit.FINE);
+
+    assertThat(List.of(first, second, reader))
+        .allSatisfy(node -> assertThat(node.command("GET", "order")).isEqualTo("restored"));
+  }
+
+  @Test
   void aMasterIsForcedWithoutAnyRegister() {
     Printed unmanaged = run(first, "status --json").ends(Exit.FINE);
     assertThat(unmanaged.json().has("election")).isFalse();

@@ -112,7 +112,7 @@ public final class FailoverFlow {
     }
     Row row = g.term().decision().row();
     boolean tableWaits = row == Row.UNDECIDED || row == Row.GUARDED;
-    if (!s.remembers || s.diskFails || !election.mayStand() || tableWaits) {
+    if (!s.remembers || s.diskFails || !election.mayStand() || tableWaits || s.awaitsOperator) {
       return;
     }
     if (g.election.lacksCandidate()) {

@@ -226,6 +226,12 @@ public sealed interface CoreInput {
    */
   record PersistFailed() implements CoreInput {}
 
+  /**
+   * While this holds, the monitor replaces no master and overwrites no node, because an operator is
+   * about to choose the master.
+   */
+  record AwaitOperator(boolean waits) implements CoreInput {}
+
   /** No client has a lease any more, after a {@link CoreAction.Suspect} that still applies. */
   record LeasesExpired(String masterName) implements CoreInput {}
 

@@ -61,7 +61,7 @@ public final class ReplicaRule {
 
   /** Called after an INFO reply of a node that is not the master. */
   public void read(Group g, WatchedNode n) {
-    if (g.failingOver() || n.loads() && s.departures.provenDemotion()) {
+    if (g.failingOver() || s.awaitsOperator || n.loads() && s.departures.provenDemotion()) {
       return;
     }
     String why = whyLeftAlone(s, g, n);

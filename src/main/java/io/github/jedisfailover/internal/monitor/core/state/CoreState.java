@@ -63,6 +63,9 @@ public final class CoreState {
   /** Whether the stored master is known to be the latest one, so that it needs no confirmation. */
   public boolean storedIsCurrent;
 
+  /** See {@code CoreInput.AwaitOperator}. */
+  public boolean awaitsOperator;
+
   public Periods periods = Periods.DEFAULT;
   public GlobalSettings global;
   public int simulated;

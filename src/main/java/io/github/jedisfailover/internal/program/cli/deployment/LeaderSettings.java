@@ -57,8 +57,7 @@ public final class LeaderSettings {
   }
 
   /**
-   * A leader forgets an absent replica that is not among its nodes, so those of the record are
-   * always included.
+   * A leader makes its nodes members, so they include the present members but no other replicas.
    *
    * @param more nodes that belong to the group in addition to those of the record
    */
@@ -73,7 +72,9 @@ public final class LeaderSettings {
         .stored()
         .ifPresent(
             stored -> {
-              nodes.addAll(stored.nodes());
+              nodes.addAll(stored.members());
+              // A client needs three addresses.
+              stored.nodes().stream().filter(any -> nodes.size() < 3).forEach(nodes::add);
               settings.put("downAfter", stored.downAfterMillis() + "ms");
               settings.put("copies", Integer.toString(stored.copies()));
             });

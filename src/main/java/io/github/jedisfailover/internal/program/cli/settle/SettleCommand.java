@@ -237,7 +237,11 @@ public final class SettleCommand implements Callable<Integer> {
                     ReplicaCatchUp.missing(collector, known(before), next))
                 .print(cli.terminal(), json);
     if (target.monitors().isEmpty()) {
-      List<NodeAddress> nodes = known(SettleChecks.withoutForeign(before));
+      boolean isNew = before.election().orElseThrow().stored().isEmpty();
+      List<NodeAddress> nodes =
+          known(SettleChecks.withoutForeign(before)).stream()
+              .filter(node -> isNew || node.equals(next) || target.nodes().contains(node))
+              .toList();
       try (TemporaryLeader leader =
           new TemporaryLeader(LeaderSettings.of(target, before.election().orElseThrow(), nodes))) {
         ExitDelay.during(cli.terminal(), "change of the master", () -> leader.settle(next));

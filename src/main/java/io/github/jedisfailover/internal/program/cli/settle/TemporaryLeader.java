@@ -43,7 +43,7 @@ final class TemporaryLeader implements AutoCloseable {
    */
   void settle(NodeAddress master) {
     long start = MonotonicClock.SYSTEM.millis();
-    runtime.start();
+
     Optional<String> error;
     do {
       error = runtime.order(new Order.Settle(group, master), LIMIT);
