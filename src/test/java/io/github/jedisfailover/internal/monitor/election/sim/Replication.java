@@ -22,7 +22,7 @@ final class Replication {
   private final SimNode node;
 
   /** Increases whenever the node closes the connections of its own replicas. */
-  private int generation;
+  int generation;
 
   private SimNode source;
   private int sourceGeneration;
