@@ -264,7 +264,9 @@ public final class FailoverFlow {
   }
 
   private void keepMaster(Group g) {
-    if (isTheSameProcess(g) && renewals.mayKeep(g)) {
+    // A new epoch forgets who has caught up. The previous leader may have demoted this master.
+    boolean demoted = s.elected && !g.master().reportsMaster();
+    if (isTheSameProcess(g) && !demoted && renewals.mayKeep(g)) {
       renewals.keepMaster(g);
     } else if (!election.stillOurs(g)) {
       abort(g, "-failover-abort-not-elected");

@@ -97,13 +97,20 @@ final class Ending {
         && !world.addresses().containsAll(record.members().all());
   }
 
-  /** Whether the record names enough running replicas that are known to have caught up. */
+  /**
+   * Whether the record names enough running replicas that are known to have caught up. A replica
+   * that has since copied an empty master has no data, although it has not crashed.
+   */
   private boolean hasProvenReplicas() {
     PersistentState.Group group = world.records.committed.group();
     if (world.setup.copies() == 0) {
       return group.nodes().record().members().keySet().stream()
           .map(world::node)
-          .anyMatch(node -> !crashed.contains(node) && node.replication.knowsOffset);
+          .anyMatch(
+              node ->
+                  !crashed.contains(node)
+                      && node.replication.knowsOffset
+                      && !node.info().data().empty());
     }
     long proven =
         group.attached().stream()
