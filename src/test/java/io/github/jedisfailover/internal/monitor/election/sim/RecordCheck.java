@@ -131,9 +131,12 @@ final class RecordCheck {
     }
   }
 
+  /** A client that has seen no register does not know the epoch, and reports 0. */
   void published(SimClient client, long epoch) {
     check(
-        client.master == null || client.master.address.equals(masters.get(epoch)),
+        client.master == null
+            || client.master.address.equals(masters.get(epoch))
+            || epoch == 0 && masters.containsValue(client.master.address),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,
         client.master,
