@@ -179,7 +179,7 @@ final class RecordText {
     }
   }
 
-  /** Reads a counter, which must leave room to count on. */
+  /** Parses a counter, and rejects a value that is negative or large enough to overflow later. */
   static long number(String word) {
     long number = Long.parseLong(word);
     if (number < 0 || number > Long.MAX_VALUE / 4) {
