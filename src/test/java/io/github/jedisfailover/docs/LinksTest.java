@@ -45,7 +45,13 @@ class LinksTest {
     if (page.startsWith("src/site") && parts[0].startsWith("images/")) {
       target = Path.of("src/site/resources", parts[0]); // where the site has it
     }
-    return Files.exists(target) && (parts.length == 1 || headings(target).contains(parts[1]));
+    if (!Files.exists(target) || parts.length == 1) {
+      return Files.exists(target);
+    }
+    // The generated site derives other IDs from headings, so its pages need explicit anchors.
+    return headings(target).contains(parts[1])
+        && (!page.startsWith("src/site")
+            || Files.readString(target).contains("<a id=\"" + parts[1] + "\">"));
   }
 
   private static List<String> headings(Path page) throws IOException {
