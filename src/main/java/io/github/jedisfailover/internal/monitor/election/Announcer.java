@@ -91,9 +91,19 @@ final class Announcer {
     }
   }
 
-  void change(CoreAction.PublishTopology next) {
+  /**
+   * Returns whether clients that wait for a master can continue with this topology. A heartbeat
+   * wakes every client, so a change of the failure's description alone causes none.
+   */
+  boolean change(CoreAction.PublishTopology next) {
+    CoreAction.PublishTopology before = topology;
+    boolean sameMaster =
+        before != null
+            && before.snapshot().master().equals(next.snapshot().master())
+            && before.process().equals(next.process());
+    changed |= before == null || !sameMaster || !before.snapshot().equals(next.snapshot());
     topology = next;
-    changed = true;
+    return !sameMaster && next.snapshot().master().filter(NodeView::reachable).isPresent();
   }
 
   /**

@@ -20,9 +20,13 @@ final class Follower {
   /** Two heartbeats may be missed. */
   private static final long PATIENCE_MILLIS = 5 * Heartbeat.PERIOD_MILLIS / 2;
 
-  /** The first of any number of participants is expected to react after this time. */
-  private static final long SPREAD_MILLIS = 10;
+  /**
+   * The expected time between the reactions of two participants. If it is much shorter than an
+   * election on a busy machine, all participants stand and delay each other.
+   */
+  private static final long SPREAD_MILLIS = 40;
 
+  private static final long MIN_SPREAD_MILLIS = 10;
   private static final long MAX_SPREAD_MILLIS = 5_000;
 
   /** A change of the leader takes less, and does not affect the topology. */
@@ -129,9 +133,10 @@ final class Follower {
   }
 
   private long spread() {
-    long participants = last == null ? 1 : last.participants();
+    // Neither this participant nor the leader is a rival.
+    long rivals = last == null ? 0 : Math.max(0, last.participants() - 2);
     return context.randomBelow(
-        1 + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, participants) * SPREAD_MILLIS);
+        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals) * SPREAD_MILLIS);
   }
 
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */

@@ -294,23 +294,23 @@ final class Leader implements LeaderLinks.Listener {
       leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
     }
     links.finishJoins().forEach(this::linkUp);
+    if (before != null && !before.master().equals(record.master())) {
+      // The node writes its file while the clients replace their pools.
+      links.carrier(record.master()).ifPresent(LeaderLink::rewrite);
+    }
     carryOutActions();
     if (before != null && !before.group().equals(record.group())) {
       announcer.refresh(); // Health must show at once that a new replica has not caught up.
-    }
-    if (before != null && !before.master().equals(record.master())) {
-      links.carrier(record.master()).ifPresent(LeaderLink::rewrite);
     }
   }
 
   /** The clients hear of a new master before the commands that follow it occupy the nodes. */
   private void carryOutActions() {
     for (CoreAction action : awaitingCommit) {
-      if (action instanceof CoreAction.PublishTopology topology) {
-        announcer.change(topology);
-        announce();
-      } else {
+      if (!(action instanceof CoreAction.PublishTopology topology)) {
         carryOut(action);
+      } else if (announcer.change(topology)) {
+        announce();
       }
     }
     awaitingCommit = List.of();
