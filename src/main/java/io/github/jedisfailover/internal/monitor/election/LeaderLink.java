@@ -44,7 +44,10 @@ final class LeaderLink {
   Object subscribers = List.of();
 
   private final Context context;
+
+  /** When the next attempt to connect is due, or when the current one began. */
   private long connectAt;
+
   private int failures;
   private long stored = -1;
   private String written = "";
@@ -77,7 +80,10 @@ final class LeaderLink {
     failures = isJoined() ? 0 : failures + 1;
     boolean soon = failures < CoreInput.LinkDown.SOON;
     long pause = loss.sign() == CoreInput.LinkDown.Sign.NONE ? CHECK_MILLIS : RETRY_MILLIS;
-    connectAt = context.now + (failures == 0 ? 0 : soon ? CoreInput.LinkDown.SOON_MILLIS : pause);
+    connectAt =
+        failures == 0
+            ? context.now
+            : soon ? connectAt + CoreInput.LinkDown.SOON_MILLIS : context.now + pause;
     seizure = null;
     state = State.SEIZING;
     problem = loss.reason();
@@ -91,6 +97,7 @@ final class LeaderLink {
 
   void advance(Seizure.Owner owner) {
     if (seizure == null && context.isDue(connectAt)) {
+      connectAt = context.now;
       seizure = new Seizure(context, address, owner);
     }
     if (!isJoined() || seizure().isAlias()) {
