@@ -93,7 +93,8 @@ final class Announcer {
 
   /**
    * Returns whether clients that wait for a master can continue with this topology. A heartbeat
-   * wakes every client, so a change of the failure's description alone causes none.
+   * wakes every client, which delays a failover on a busy machine. While the master is unreachable,
+   * news of the other nodes therefore waits for the periodic one.
    */
   boolean change(CoreAction.PublishTopology next) {
     CoreAction.PublishTopology before = topology;
@@ -101,9 +102,10 @@ final class Announcer {
         before != null
             && before.snapshot().master().equals(next.snapshot().master())
             && before.process().equals(next.process());
-    changed |= before == null || !sameMaster || !before.snapshot().equals(next.snapshot());
+    boolean reachable = next.snapshot().master().filter(NodeView::reachable).isPresent();
+    changed |= !sameMaster || reachable && !next.equals(before);
     topology = next;
-    return !sameMaster && next.snapshot().master().filter(NodeView::reachable).isPresent();
+    return !sameMaster && reachable;
   }
 
   /**
@@ -142,8 +144,8 @@ final class Announcer {
       changed = false;
       Heartbeat heartbeat =
           new Heartbeat(committed, ++number, participants, settled ? current : null, readiness);
-      links.publish(heartbeat);
       own.accept(heartbeat);
+      links.publish(heartbeat);
     }
   }
 
