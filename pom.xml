@@ -171,6 +171,12 @@
       <artifactId>spring-boot-testcontainers</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- The store of the client-side cache. -->
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Figures and spans. -->
     <dependency>
       <groupId>io.micrometer</groupId>

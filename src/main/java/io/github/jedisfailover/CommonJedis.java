@@ -15,7 +15,7 @@ import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.json.JsonObjectMapper;
 import redis.clients.jedis.providers.ConnectionProvider;
 
-/** What a client, its views and its sessions have in common; no cache. */
+/** What a client, its views and its sessions have in common. */
 abstract class CommonJedis extends UnifiedJedis {
   private final CallContext context;
   private volatile CommandKeyArgumentPreProcessor keys;

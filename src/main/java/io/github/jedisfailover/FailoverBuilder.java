@@ -1,5 +1,6 @@
 package io.github.jedisfailover;
 
+import io.github.jedisfailover.config.CacheLimits;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
@@ -31,6 +32,7 @@ import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPortMapper;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.csc.CacheConfig;
 
 /**
  * The settings that {@link RedisFailoverClient}, {@link RedisFailover} and {@link
@@ -248,6 +250,31 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    */
   public final B sharedConnections(SharedConnections when) {
     config.sharedConnections(when);
+    return self();
+  }
+
+  /**
+   * Enables client-side caching, which is off by default and needs Caffeine on the class path. The
+   * cache gives reads the same consistency as a replica, and is emptied when the master changes.
+   *
+   * @param cache Jedis' configuration, of which {@code maxSize} and {@code cacheable} are supported
+   * @return this builder
+   * @throws IllegalArgumentException if it has an eviction policy or a cache class
+   */
+  public final B cacheConfig(CacheConfig cache) {
+    config.cacheConfig(cache);
+    return self();
+  }
+
+  /**
+   * Sets the client-side cache's limits for memory and staleness; default {@link
+   * CacheLimits#DEFAULT}.
+   *
+   * @param limits the limits
+   * @return this builder
+   */
+  public final B cacheLimits(CacheLimits limits) {
+    config.cacheLimits(limits);
     return self();
   }
 

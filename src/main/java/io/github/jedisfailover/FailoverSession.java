@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.execution.consistency.SessionStat
 import io.github.jedisfailover.internal.client.lag.Position;
 import java.util.Optional;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.csc.Cache;
 
 /**
  * A view of a client whose reads see its own writes. Made by {@link RedisFailoverClient#session()};
@@ -107,6 +108,16 @@ public final class FailoverSession extends CommonJedis {
             ? Optional.empty()
             : Optional.of(new Position(token.replicationId(), token.offset()));
     return runtime.views().session(position);
+  }
+
+  /**
+   * Returns the client's cache.
+   *
+   * @return the cache, or {@code null} if client-side caching is off
+   */
+  @Override
+  public Cache getCache() {
+    return runtime.cache();
   }
 
   /** Closes nothing: the client does. */

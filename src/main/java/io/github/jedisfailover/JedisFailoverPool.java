@@ -361,6 +361,10 @@ public final class JedisFailoverPool extends JedisPool {
 
     @Override
     FailoverConfig connecting(FailoverConfig group) {
+      if (group.cacheConfig().isPresent()) {
+        throw new IllegalArgumentException(
+            "cache.enabled must be false for a JedisFailoverPool, because a Jedis object sends each command over its own connection. Use RedisFailoverClient for client-side caching");
+      }
       return JedisPoolSettings.withLateLogin(group);
     }
 

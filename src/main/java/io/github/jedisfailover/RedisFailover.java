@@ -10,6 +10,7 @@ import java.util.Objects;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;
 
@@ -152,6 +153,17 @@ public final class RedisFailover implements AutoCloseable {
    */
   public String dump() {
     return runtime.observation().dump();
+  }
+
+  /**
+   * Returns the client-side cache that {@link FailoverBuilder#cacheConfig} has enabled. It serves
+   * every client over {@link #commandExecutor()}. A cache that is configured on Jedis' own builder
+   * stays empty.
+   *
+   * @return the cache, or {@code null} if caching is off
+   */
+  public Cache getCache() {
+    return runtime.cache();
   }
 
   /**

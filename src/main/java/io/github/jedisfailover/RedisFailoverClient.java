@@ -62,9 +62,8 @@ import redis.clients.jedis.UnifiedJedis;
  * continued on another server: {@code CursorLostException}. Each waiting call and each subscription
  * holds a connection of the pool.
  *
- * <p>Client-side caching is not offered, {@link #getCache()} is {@code null}: connections of an old
- * master, or a replica that lags, could fill a cache that was flushed. Thread-safe; friendly to
- * virtual threads.
+ * <p><b>Client-side caching</b> is off unless the builder is given a {@link
+ * FailoverBuilder#cacheConfig cacheConfig}. Thread-safe; friendly to virtual threads.
  */
 public final class RedisFailoverClient extends RoutedJedis {
   private final FailoverSettings settings;

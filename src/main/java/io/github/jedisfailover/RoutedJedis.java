@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.ScanIteration;
+import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.providers.ConnectionProvider;
 
 /** What a client and its views have in common: pipelines, transactions, iterations and views. */
@@ -168,6 +169,26 @@ abstract class RoutedJedis extends CommonJedis {
    */
   public FailoverView failingFast() {
     return view(terms().failingFast());
+  }
+
+  /**
+   * Returns a view whose reads neither use nor fill the client-side cache. It suits keys that
+   * change about as often as they are read.
+   *
+   * @return the view; thread-safe
+   */
+  public FailoverView uncached() {
+    return view(terms().uncached());
+  }
+
+  /**
+   * Returns the client-side cache, which the client shares with its views and sessions.
+   *
+   * @return the cache, or {@code null} if caching is off
+   */
+  @Override
+  public Cache getCache() {
+    return runtime.cache();
   }
 
   /**

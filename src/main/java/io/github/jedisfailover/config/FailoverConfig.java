@@ -7,11 +7,13 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.csc.CacheConfig;
 
 /**
  * One client: where the nodes are, how to connect, and what a call may do.
@@ -36,6 +38,8 @@ public final class FailoverConfig {
   private final Durability durability;
   private final Duration copyTimeout;
   private final SharedConnections sharedConnections;
+  private final CacheConfig cacheConfig;
+  private final CacheLimits cacheLimits;
 
   private FailoverConfig(Builder b) {
     this.masterName = b.masterName;
@@ -54,6 +58,8 @@ public final class FailoverConfig {
     this.durability = b.durability;
     this.copyTimeout = b.copyTimeout;
     this.sharedConnections = b.sharedConnections;
+    this.cacheConfig = b.cacheConfig;
+    this.cacheLimits = b.cacheLimits;
   }
 
   /**
@@ -89,6 +95,8 @@ public final class FailoverConfig {
     copy.durability = durability;
     copy.copyTimeout = copyTimeout;
     copy.sharedConnections = sharedConnections;
+    copy.cacheConfig = cacheConfig;
+    copy.cacheLimits = cacheLimits;
     return copy;
   }
 
@@ -236,6 +244,24 @@ public final class FailoverConfig {
     return sharedConnections;
   }
 
+  /**
+   * The configuration of the client-side cache.
+   *
+   * @return Jedis' configuration; empty if caching is off
+   */
+  public Optional<CacheConfig> cacheConfig() {
+    return Optional.ofNullable(cacheConfig);
+  }
+
+  /**
+   * The limits of the client-side cache for memory and staleness.
+   *
+   * @return the limits
+   */
+  public CacheLimits cacheLimits() {
+    return cacheLimits;
+  }
+
   /** Collects the settings; each setter checks its own value. Not thread-safe. */
   public static final class Builder {
     private String clientName;
@@ -254,6 +280,8 @@ public final class FailoverConfig {
     private Durability durability = Durability.ASYNC;
     private Duration copyTimeout = Duration.ofSeconds(1);
     private SharedConnections sharedConnections = SharedConnections.OFF;
+    private CacheConfig cacheConfig;
+    private CacheLimits cacheLimits = CacheLimits.DEFAULT;
     private boolean nodesFound;
 
     private Builder() {}
@@ -524,6 +552,43 @@ public final class FailoverConfig {
     public Builder sharedConnections(SharedConnections when) {
       this.sharedConnections = Objects.requireNonNull(when, "sharedConnections");
       return this;
+    }
+
+    /**
+     * Enables client-side caching, which is off by default and needs Caffeine on the class path.
+     * The cache gives reads the same consistency as a replica, and is emptied when the master
+     * changes.
+     *
+     * @param cache Jedis' configuration, of which {@code maxSize} and {@code cacheable} are
+     *     supported
+     * @return this builder
+     * @throws IllegalArgumentException if it has an eviction policy or a cache class
+     */
+    public Builder cacheConfig(CacheConfig cache) {
+      this.cacheConfig = CacheConfigCheck.supported(Objects.requireNonNull(cache, "cacheConfig"));
+      return this;
+    }
+
+    /**
+     * Sets the client-side cache's limits for memory and staleness; default {@link
+     * CacheLimits#DEFAULT}.
+     *
+     * @param limits the limits
+     * @return this builder
+     */
+    public Builder cacheLimits(CacheLimits limits) {
+      this.cacheLimits = Objects.requireNonNull(limits, "cacheLimits");
+      return this;
+    }
+
+    /**
+     * Disables client-side caching, and resets its limits.
+     *
+     * @return this builder
+     */
+    public Builder withoutCache() {
+      this.cacheConfig = null;
+      return cacheLimits(CacheLimits.DEFAULT);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.View;
 import io.github.jedisfailover.internal.client.execution.Views;
 import io.github.jedisfailover.internal.client.execution.adapter.MasterConnectionProvider;
@@ -40,6 +41,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
+import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** One client's parts, built in order and closed about in reverse order. */
@@ -59,6 +61,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final NodePools pools;
   private final Probes probes;
   private final Routes routes;
+  private final ClientCache cache; // null without client-side caching
   private final TopologyHub hub;
   private final CallContext context;
   private final MasterConnectionProvider provider;
@@ -95,6 +98,10 @@ public final class ClientRuntime implements AutoCloseable {
             following);
     probes = new Probes(protocol.connections(), clock, threads);
     routes = new Routes(pools, config.readFrom());
+    cache =
+        config.cacheConfig().isPresent()
+            ? new ClientCache(settings::config, clock, threads, metrics)
+            : null;
     hub = new TopologyHub(this::changed);
     source = opened(choice);
     observation.calls().explainOutagesWith(() -> Opinions.of(source).outlook().firstObstacle());
@@ -112,13 +119,14 @@ public final class ClientRuntime implements AutoCloseable {
             closed::get,
             ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);
-    views = new Views(context, routes, probes, connected);
+    views = new Views(context, routes, probes, connected, cache);
     own = views.ofClient(this::close);
     provider =
         new MasterConnectionProvider(connected, own.executor(), views::atNextMaster, this::close);
     settings.takenBy(this::changed);
     observation.of(
-        new Parts(settings::config, hub, source, pools, probes, observation.calls(), closed::get));
+        new Parts(
+            settings::config, hub, source, pools, probes, observation.calls(), cache, closed::get));
   }
 
   private TopologySource opened(SourceChoice choice) {
@@ -154,6 +162,14 @@ public final class ClientRuntime implements AutoCloseable {
     }
   }
 
+  private static void warnIfUncached(FailoverConfig asked) {
+    if (asked.cacheConfig().isPresent() && !asked.readFrom().allowsReplica()) {
+      log.warn(
+          "[{}] readFrom is master, so only views with another read policy use the cache. Use masterPreferred to cache all reads",
+          asked.clientName());
+    }
+  }
+
   /** Closes what it started if a step fails. */
   public static ClientRuntime start(
       FailoverConfig config,
@@ -161,6 +177,7 @@ public final class ClientRuntime implements AutoCloseable {
       List<FailoverListener> listeners,
       FailoverMetrics metrics,
       CallObserver observer) {
+    config.cacheConfig().ifPresent(any -> ClientCache.requireCaffeine());
     AuthXManager tokens = config.clientConfig().getAuthXManager();
     ClientRuntime made = null;
     boolean started = false;
@@ -180,12 +197,17 @@ public final class ClientRuntime implements AutoCloseable {
   }
 
   private void start() {
+    long began = clock.millis() - protocol.spentMillis();
     context.writes().refuseIfImpossible();
     warnIfUnshared(config);
+    warnIfUncached(config);
     events.start(threads);
     pools.start(threads);
     source.start(hub::offer);
     new Startup(config, source, hub, threads, clock).await(protocol.spentMillis());
+    if (cache != null) {
+      cache.start(config.startTimeout().minusMillis(clock.millis() - began));
+    }
     log.info(
         "[{}] started: group {}, master {}, reads from {}",
         config.clientName(),
@@ -204,6 +226,9 @@ public final class ClientRuntime implements AutoCloseable {
       observation.calls().masterChanges(routes.master());
     }
     routes.apply(after);
+    if (cache != null) {
+      cache.follow(routes.master() == null ? null : routes.master().pool());
+    }
     events.publish(
         new FailoverEvent.TopologyChanged(config.clientName(), clock.wallNow(), before, after));
     observation.changed(before, after);
@@ -222,6 +247,11 @@ public final class ClientRuntime implements AutoCloseable {
 
   public JedisClientConfig clientConfig() {
     return protocol.commands();
+  }
+
+  /** Returns {@code null} without client-side caching. */
+  public Cache cache() {
+    return cache == null ? null : cache.forJedis();
   }
 
   public TopologyView topology() {
@@ -282,6 +312,9 @@ public final class ClientRuntime implements AutoCloseable {
       quietly(registration);
     }
     quietly(hub); // first: whoever waits for a node is refused at once
+    if (cache != null) {
+      quietly(cache);
+    }
     quietly(source);
     quietly(probes);
     quietly(pools);

@@ -14,11 +14,13 @@ public final class JedisClientFactory {
   private JedisClientFactory() {}
 
   public static RedisClient redisClient(ClientRuntime runtime) {
-    return RedisClient.builder()
-        .clientConfig(runtime.clientConfig())
-        .connectionProvider(runtime.provider())
-        .commandExecutor(runtime.own().executor())
-        .build();
+    return JedisFeatures.withCache(
+        RedisClient.builder()
+            .clientConfig(runtime.clientConfig())
+            .connectionProvider(runtime.provider())
+            .commandExecutor(runtime.own().executor())
+            .build(),
+        runtime.cache());
   }
 
   /**
@@ -27,6 +29,8 @@ public final class JedisClientFactory {
   public static <T extends UnifiedJedis> T of(Class<T> type, ClientRuntime runtime) {
     return type.getName().equals("redis.clients.jedis.RedisClient")
         ? type.cast(redisClient(runtime))
-        : JedisFeatures.overProvider(type, runtime.provider(), runtime.clientConfig());
+        : JedisFeatures.withCache(
+            JedisFeatures.overProvider(type, runtime.provider(), runtime.clientConfig()),
+            runtime.cache());
   }
 }

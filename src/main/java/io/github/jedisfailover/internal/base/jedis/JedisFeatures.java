@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import java.lang.reflect.Field;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.csc.Cache;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 
 /** Uses the features that Jedis 8 introduced, with fallbacks for earlier releases. */
@@ -69,6 +72,25 @@ public final class JedisFeatures {
       throw new IllegalArgumentException(
           type.getName() + " cannot be created from a ConnectionProvider. Use JedisPooled", e);
     }
+  }
+
+  /**
+   * Makes {@code getCache()} of one of Jedis' clients return this cache. It uses reflection,
+   * because Jedis' builder rejects a cache with RESP2, and the constructors for a provider take
+   * none.
+   */
+  public static <T extends UnifiedJedis> T withCache(T client, @Nullable Cache cache) {
+    if (cache != null) {
+      try {
+        Field field = UnifiedJedis.class.getDeclaredField("cache");
+        field.setAccessible(true);
+        field.set(client, cache);
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalStateException(
+            "This Jedis version cannot be given a cache. Use RedisFailoverClient", e);
+      }
+    }
+    return client;
   }
 
   /** Applies the configured key pre-processor, JSON mapper and search dialect to the client. */

@@ -96,6 +96,44 @@ public enum FailoverMeter implements MeterDefinition {
       "calls",
       "Calls that were eligible for a shared connection but used the pool",
       Tags.ROLE),
+  CACHE_HITS(
+      "jedis.failover.cache.hits",
+      Kind.COUNTER,
+      "reads",
+      "Reads that the client-side cache served"),
+  CACHE_MISSES(
+      "jedis.failover.cache.misses", Kind.COUNTER, "reads", "Cacheable reads that went to a node"),
+  CACHE_BARRIERS(
+      "jedis.failover.cache.barriers",
+      Kind.COUNTER,
+      "reads",
+      "Reads that waited one round trip for outstanding invalidations"),
+  CACHE_INVALIDATIONS(
+      "jedis.failover.cache.invalidations",
+      Kind.COUNTER,
+      "entries",
+      "Cache entries removed because Redis reported a change"),
+  CACHE_EVICTIONS(
+      "jedis.failover.cache.evictions",
+      Kind.COUNTER,
+      "entries",
+      "Cache entries removed to stay within the limits"),
+  CACHE_FLUSHES(
+      "jedis.failover.cache.flushes",
+      Kind.COUNTER,
+      "flushes",
+      "Times that the whole cache was emptied, for example by a failover"),
+  CACHE_SIZE("jedis.failover.cache.size", Kind.GAUGE, "entries", "Entries in the cache"),
+  CACHE_BYTES(
+      "jedis.failover.cache.memory",
+      Kind.GAUGE,
+      "bytes",
+      "Upper estimate of the heap memory that the cache uses"),
+  CACHE_TRACKING(
+      "jedis.failover.cache.connected",
+      Kind.GAUGE,
+      "",
+      "1 if the cache is connected to the master, else 0"),
   WRITE_GAP(
       "jedis.failover.write.gap",
       Kind.TIMER,

@@ -25,6 +25,7 @@ final class Draft {
 
   final FailoverConfig.Builder client;
   final LoginDraft login = new LoginDraft();
+  final CacheSettings cache = new CacheSettings();
   final List<Consumer<GenericObjectPoolConfig<Connection>>> pool = new ArrayList<>();
   final List<UnaryOperator<RetryPolicy>> retry = new ArrayList<>();
   final List<NodeAddress> sentinels = new ArrayList<>();

@@ -43,6 +43,7 @@ public final class NamedSettings {
             StoresDraft.settings(
                 "", "Key store file with this client's certificate.", d -> d.login.stores),
             PoolSettings.all(),
+            CacheSettings.all(),
             MonitorSettings.all())
         .flatMap(List::stream)
         .forEach(s -> table.put(s.name(), s));
@@ -137,7 +138,9 @@ public final class NamedSettings {
     FailoverConfig given = client.nodesFound().build(); // whether they may miss is checked later
     GenericObjectPoolConfig<Connection> pool = given.poolConfig().clone();
     draft.pool.forEach(change -> change.accept(pool));
-    return given.toBuilder()
+    return draft
+        .cache
+        .applyTo(given)
         .clientConfig(draft.login.nodes(given.clientConfig()))
         .poolConfig(pool)
         .readFrom(draft.readFrom(given.readFrom()))

@@ -36,6 +36,12 @@ record Text(String name, String value) {
     return number;
   }
 
+  /** Reads a number of bytes. As in Spring, the units KB, MB and GB are powers of 1,024. */
+  long bytes() {
+    return Parsed.bytes(value.trim())
+        .orElseThrow(() -> wrong("a size such as 65536, 512KB, 64MB or 2GB"));
+  }
+
   boolean truth() {
     return switch (value.trim().toLowerCase(Locale.ROOT)) {
       case "true" -> true;

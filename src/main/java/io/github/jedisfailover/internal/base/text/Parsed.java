@@ -22,7 +22,26 @@ public final class Parsed {
   /** A longer duration would overflow when it is converted to milliseconds. */
   private static final Duration LONGEST = Duration.ofMillis(Long.MAX_VALUE);
 
+  private static final Pattern SIZE =
+      Pattern.compile("(\\d{1,18}) *(?:([kmg])(?:i?b)?|b)?", Pattern.CASE_INSENSITIVE);
+
   private Parsed() {}
+
+  /**
+   * {@code 65536}, {@code 512KB}, {@code 64m} or {@code 2GiB}, in any case and in powers of 1,024.
+   */
+  public static OptionalLong bytes(String text) {
+    Matcher match = SIZE.matcher(text);
+    if (!match.matches()) {
+      return OptionalLong.empty();
+    }
+    String unit = match.group(2);
+    int shift = unit == null ? 0 : 10 * (1 + "kmg".indexOf(unit.toLowerCase(Locale.ROOT)));
+    long number = Long.parseLong(match.group(1));
+    return number > Long.MAX_VALUE >> shift
+        ? OptionalLong.empty()
+        : OptionalLong.of(number << shift);
+  }
 
   public static Optional<NodeAddress> address(String host, String port) {
     if (port.isEmpty()) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.adapter.SessionConnections;
 import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.internal.client.execution.call.RetryWarmUp;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
+import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
 import io.github.jedisfailover.internal.client.execution.consistency.MasterSilence;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
@@ -49,12 +51,18 @@ public final class Views {
   private final RoutedConnections connections;
   private final InfoRefusals refusals;
   private final MasterSilence master;
+  private final ClientCache cache; // null without client-side caching
   // What all others share their parts with:
   private final RoutingExecutor unguarded;
   private final BatchExecutor batches;
   private final Transactions transactions;
 
-  public Views(CallContext context, Routes routes, Probes probes, RoutedConnections connections) {
+  public Views(
+      CallContext context,
+      Routes routes,
+      Probes probes,
+      RoutedConnections connections,
+      ClientCache cache) {
     String client = context.config().clientName();
     this.refusals = new InfoRefusals(context.clock(), client);
     this.master =
@@ -62,6 +70,7 @@ public final class Views {
     this.context = context;
     this.routes = routes;
     this.probes = probes;
+    this.cache = cache;
     this.connections = connections;
     ScriptMemory scripts = new ScriptMemory(context.clock());
     this.unguarded = new RoutingExecutor(context, scripts, NOTHING);
@@ -112,7 +121,11 @@ public final class Views {
   private RoutingExecutor executor(
       CallContext own, ReadFrom policy, SessionState session, Runnable onClose) {
     ReadGuard guard = session == null ? guard(policy) : guard(policy, session);
-    return unguarded.view(own, guard, session, onClose);
+    CachedReads cached =
+        cache != null && own.terms().cached() && policy.allowsReplica()
+            ? new CachedReads(cache, own.following(), session, master, own.settings(), policy)
+            : null;
+    return unguarded.view(own, guard, session, cached, onClose);
   }
 
   /** {@code null} if its reads need none. */

@@ -42,6 +42,9 @@ final class Dump {
     if (settings.sharedConnections() != SharedConnections.OFF) {
       dump.part("Shared connections", List.of(parts.pools().sharing().toString()));
     }
+    if (parts.cache() != null) {
+      dump.part("Client-side cache", parts.cache().describe());
+    }
     dump.opinions(Opinions.of(parts.source()));
     dump.calls(parts.calls());
     dump.part("Last write pause", events.lastWait().map(Dump::wait).stream().toList());

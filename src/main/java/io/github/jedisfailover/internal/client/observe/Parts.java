@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.probe.Probes;
@@ -13,6 +14,7 @@ import java.util.function.Supplier;
  * What there is to look at.
  *
  * @param settings in force
+ * @param cache {@code null} without client-side caching
  * @param closed whether the client was closed
  */
 public record Parts(
@@ -22,4 +24,5 @@ public record Parts(
     NodePools pools,
     Probes probes,
     CallWatch calls,
+    ClientCache cache,
     BooleanSupplier closed) {}

@@ -44,6 +44,7 @@ public final class NodePool {
   private final NodeConnectionPool pool;
   private final int maxIdle;
   private final NodeDialler dialler;
+  private final NodeDialler rawDialler;
   private final LivenessCheck life;
   private final Multiplexing sharing;
   private final SharedSlot shared;
@@ -97,6 +98,7 @@ public final class NodePool {
     IdleConnectionTrimmer.closeLater(config);
     pool = new NodeConnectionPool(this, factory, config);
     dialler = new NodeDialler(this, factory, live);
+    rawDialler = new NodeDialler(this, factory, live);
     life = new LivenessCheck(dialler, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
     shared = new SharedSlot(this, factory, live, sharing, clock, false);
@@ -133,6 +135,11 @@ public final class NodePool {
   /** For a pool of other objects, each of which holds a connection. */
   public NodeDialler dialler() {
     return dialler;
+  }
+
+  /** Opens a connection that does not count as one of the pool's. It fails as {@link #borrow()}. */
+  public RawConnection dialRaw() {
+    return new RawConnection(rawDialler, live);
   }
 
   /**

@@ -187,6 +187,19 @@ public final class CommandTraits {
     /** The command may use a shared connection if it has no count argument. */
     MULTIPLEXED_WITHOUT_COUNT(Match.CONSTANT, "LPOP RPOP SPOP SRANDMEMBER ZPOPMAX ZPOPMIN"),
 
+    /**
+     * The read's reply can change without an invalidation: it depends on time or chance, on keys
+     * that are not among its arguments, or on state whose changes Redis does not report.
+     */
+    UNTRACKED_READ(
+        Match.NAME,
+        """
+        TTL PTTL HTTL HPTTL RANDOMKEY SRANDMEMBER HRANDFIELD ZRANDMEMBER VRANDMEMBER OBJECT XINFO
+        XPENDING KEYS SORT_RO EVAL_RO EVALSHA_RO FCALL_RO FT.* TS.MGET TS.MRANGE TS.MREVRANGE
+        TS.QUERY*
+        """),
+    /** The write changes keys without invalidating them. */
+    UNTRACKED_WRITE(Match.NAME, "SWAPDB"),
     /** The commands that follow depend on this connection, so no other can replay them. */
     BINDS_CONNECTION(
         Match.CONSTANT, "MULTI WATCH SELECT CLIENT SUBSCRIBE PSUBSCRIBE SSUBSCRIBE MONITOR"),
@@ -237,6 +250,14 @@ public final class CommandTraits {
   public static boolean has(CommandArguments command, Trait trait) {
     ProtocolCommand name = command.getCommand();
     return (trait.match == Match.NAME || name instanceof Command) && trait.isIn(of(name));
+  }
+
+  /** Whether a replica may run the command, and Redis reports every change of its reply. */
+  public static boolean isTrackable(ProtocolCommand command) {
+    long traits = of(command);
+    return Trait.READ_ONLY.isIn(traits)
+        && !Trait.MASTER_ONLY_READ.isIn(traits)
+        && !Trait.UNTRACKED_READ.isIn(traits);
   }
 
   /** Returns all traits of a command, so that a rule can test several with one lookup. */

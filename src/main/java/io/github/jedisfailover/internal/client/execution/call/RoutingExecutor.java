@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.client.cache.CachedReply;
+import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
@@ -35,6 +37,7 @@ public final class RoutingExecutor implements CommandExecutor {
   private final ReadGuard guard;
   private final DurabilityGuard writes;
   private final SessionState session;
+  private final CachedReads cache; // null if these reads are not cached
   private final Runnable onClose;
   private final boolean impatient; // each attempt needs more than a look-up and a call
 
@@ -50,6 +53,7 @@ public final class RoutingExecutor implements CommandExecutor {
         new CallRetry(context),
         null,
         null,
+        null,
         onClose);
   }
 
@@ -61,6 +65,7 @@ public final class RoutingExecutor implements CommandExecutor {
       CallRetry retry,
       ReadGuard guard,
       SessionState session,
+      CachedReads cache,
       Runnable onClose) {
     this.classifier = classifier;
     this.turns = turns;
@@ -70,6 +75,7 @@ public final class RoutingExecutor implements CommandExecutor {
     this.guard = guard;
     this.writes = context.writes();
     this.session = session;
+    this.cache = cache;
     this.onClose = onClose;
     this.impatient = context.isLimited() || context.failsFast();
   }
@@ -79,11 +85,16 @@ public final class RoutingExecutor implements CommandExecutor {
    *
    * @param reads {@code null} if they need no guard
    * @param writes told of each command at the master besides the client; {@code null} for nobody
+   * @param cached {@code null} if its reads bypass the cache
    */
   public RoutingExecutor view(
-      CallContext own, ReadGuard reads, SessionState writes, Runnable whenClosed) {
+      CallContext own,
+      ReadGuard reads,
+      SessionState writes,
+      CachedReads cached,
+      Runnable whenClosed) {
     return new RoutingExecutor(
-        classifier, turns, own, scripts, retry.of(own), reads, writes, whenClosed);
+        classifier, turns, own, scripts, retry.of(own), reads, writes, cached, whenClosed);
   }
 
   @Override
@@ -121,6 +132,10 @@ public final class RoutingExecutor implements CommandExecutor {
     CommandIntent intent = classifier.classify(command.getArguments());
     if (intent == CommandIntent.MASTER_ONLY && scripts.knowsReadOnly(command.getArguments())) {
       intent = CommandIntent.ANY_NODE; // a replica without the script is told its text
+    }
+    CachedReply cached = cache == null ? null : cache.read(command, intent, start);
+    if (cached != null) {
+      return cached.resultOf(command);
     }
     try {
       while (true) {

@@ -77,6 +77,25 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     return since;
   }
 
+  /** As {@link #since}. For monotonic reads, the cache also needs what a node may have returned. */
+  long sinceForCache(CommandArguments read) {
+    LastRead last = lastRead();
+    return LastWriteTimes.later(
+        since(read), last == null ? LastWriteTimes.NEVER : last.endedNanos());
+  }
+
+  /** Records a read of a reply that the master sent before this time. */
+  void readFromCache(long receivedAt) {
+    if (isMonotonic()) {
+      writeTimes.wasAtMaster(thisThread(), receivedAt);
+    }
+  }
+
+  /** Returns when this JVM last ran a write for which Redis sends no invalidations. */
+  long lastUntrackedWrite() {
+    return writeTimes.lastUntracked();
+  }
+
   @Override
   public Need need(Need bounds, CommandArguments read) {
     long since = since(read);
@@ -127,6 +146,9 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     }
     if (keys.isEmpty()) { // Any argument may be a key.
       writeTimes.changedAnything(now);
+      if (CommandTraits.has(command, Trait.UNTRACKED_WRITE)) {
+        writeTimes.changedUntracked(now);
+      }
       for (Rawable argument : command) { // Including the command's name is harmless.
         writeTimes.changed(KeyHashes.of(argument), now);
       }

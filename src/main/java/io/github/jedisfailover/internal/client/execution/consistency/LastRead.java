@@ -18,6 +18,11 @@ final class LastRead {
   private long endedNanos;
   private @Nullable Position position;
 
+  /** Returns when the last read ended, or {@link LastWriteTimes#NEVER}. */
+  long endedNanos() {
+    return endedNanos;
+  }
+
   boolean isNone() {
     return node == null;
   }

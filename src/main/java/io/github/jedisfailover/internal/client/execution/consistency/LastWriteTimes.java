@@ -24,6 +24,7 @@ public final class LastWriteTimes {
   private final AtomicLongArray threads = new AtomicLongArray(SLOTS);
   private final AtomicLong anything = new AtomicLong();
   private final AtomicLong lastMessage = new AtomicLong();
+  private final AtomicLong lastUntracked = new AtomicLong();
 
   /** Returns the later of two times. */
   static long later(long one, long other) {
@@ -53,6 +54,15 @@ public final class LastWriteTimes {
     lastMessage.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
   }
 
+  /** Records the end of a write for which Redis sends no invalidations. */
+  void changedUntracked(long nanos) {
+    lastUntracked.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
+  }
+
+  long lastUntracked() {
+    return lastUntracked.get();
+  }
+
   long lastChange(int key) {
     return keys.get(slot(key));
   }
@@ -79,6 +89,7 @@ public final class LastWriteTimes {
     }
     anything.accumulateAndGet(other.anything.get(), LastWriteTimes::later);
     lastMessage.accumulateAndGet(other.lastMessage.get(), LastWriteTimes::later);
+    lastUntracked.accumulateAndGet(other.lastUntracked.get(), LastWriteTimes::later);
   }
 
   private static void raise(AtomicLongArray all, int slot, long next) {

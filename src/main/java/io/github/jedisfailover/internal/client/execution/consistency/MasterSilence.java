@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.client.pool.socket.Backoff;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -78,10 +79,10 @@ public final class MasterSilence {
   }
 
   /** Runs a read that may keep the master from responding to any other client. */
-  <T> T whileBusy(Exchange<T> read) {
+  <T extends @Nullable Object> T whileBusy(Supplier<T> read) {
     slowReads.incrementAndGet();
     try {
-      return read.receive();
+      return read.get();
     } finally {
       slowReads.decrementAndGet();
     }

@@ -333,7 +333,8 @@ public final class ReadGuard {
       T reply;
       try {
         // While an expensive read runs at the master, its silence means nothing.
-        reply = expensive && isMaster(lane) ? master.whileBusy(exchange) : exchange.receive();
+        reply =
+            expensive && isMaster(lane) ? master.whileBusy(exchange::receive) : exchange.receive();
       } catch (JedisConnectionException e) {
         failed(lane, e, exchange.replyBefore());
         throw e;

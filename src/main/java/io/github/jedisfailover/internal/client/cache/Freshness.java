@@ -1,0 +1,36 @@
+package io.github.jedisfailover.internal.client.cache;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one read demands of an entry. All times are of the monotonic clock, in nanoseconds.
+ *
+ * @param writesUntil the entry must reflect every write that ended before this time
+ * @param maxStaleness the entry must also reflect every write that ended this long ago
+ * @param loadedSince the entry must have been read after this time
+ */
+@NullMarked
+public record Freshness(long writesUntil, long maxStaleness, long loadedSince) {
+  /** Returns the time up to which all invalidations must have arrived. */
+  long neededAt(long now) {
+    long bound = now - maxStaleness;
+    return writesUntil - bound > 0 ? writesUntil : bound;
+  }
+
+  /**
+   * Returns whether an entry may serve the read.
+   *
+   * @param reply null if it has not arrived yet
+   * @param provenAt all invalidations up to this time had been applied before the entry was found
+   */
+  boolean admits(long sentAt, @Nullable CachedReply reply, long provenAt, long now) {
+    long needed = neededAt(now);
+    return !isOutdated(sentAt, reply, now) && (provenAt - needed >= 0 || sentAt - needed >= 0);
+  }
+
+  /** Returns whether an entry is useless even if no invalidation arrives. */
+  boolean isOutdated(long sentAt, @Nullable CachedReply reply, long now) {
+    return sentAt - loadedSince < 0 || reply != null && reply.hasExpired(now);
+  }
+}

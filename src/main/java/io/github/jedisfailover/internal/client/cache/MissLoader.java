@@ -1,0 +1,79 @@
+package io.github.jedisfailover.internal.client.cache;
+
+import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.base.text.ServerError;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/** Sends the read of a miss, together with a {@code PTTL} for each key, and stores its reply. */
+@NullMarked
+final class MissLoader {
+  private static final Log log = Log.of(MissLoader.class);
+
+  private static final long NO_TTL_NANOS = Long.MAX_VALUE / 4;
+
+  private final String client;
+  private final EntryStore store;
+  private final MonotonicClock clock;
+
+  private final WarnPace warnings = new WarnPace();
+
+  MissLoader(String client, EntryStore store, MonotonicClock clock) {
+    this.client = client;
+    this.store = store;
+    this.clock = clock;
+  }
+
+  /**
+   * Redis invalidates an expired key only when it deletes it, which can be much later. The TTLs
+   * come first, because a key that expired just after the read would otherwise show none.
+   */
+  void send(TrackingSession session, Entry load) {
+    try {
+      List<CommandArguments> commands = new ArrayList<>(load.keys.size() + 1);
+      load.keys.forEach(key -> commands.add(new CommandArguments(Command.PTTL).add(key.array())));
+      commands.add(load.command.getArguments());
+      session.reads.send(commands, replies -> store.finish(load, reply(load, replies)));
+    } catch (RuntimeException | Error e) {
+      store.finish(load, null); // Later callers would otherwise wait for this entry.
+      throw e;
+    }
+  }
+
+  /** After an error, the caller repeats the read at a node, where the usual rules apply to it. */
+  private @Nullable CachedReply reply(Entry load, List<@Nullable Object> replies) {
+    if (replies.isEmpty() || hasError(replies.get(replies.size() - 1))) {
+      return null;
+    }
+    long lifetime = NO_TTL_NANOS;
+    for (Object ttl : replies.subList(0, replies.size() - 1)) {
+      if (!(ttl instanceof Long millis)) {
+        if (ttl instanceof JedisDataException e
+            && ServerError.of(e) != ServerError.BUSY
+            && warnings.due()) {
+          log.warn(
+              "[{}] Replies are not cached, because the master rejects PTTL: {}",
+              client,
+              e.getMessage());
+        }
+        return null;
+      } else if (millis >= 0) {
+        lifetime = Math.min(lifetime, TimeUnit.MILLISECONDS.toNanos(millis));
+      }
+    }
+    return new CachedReply(replies.get(replies.size() - 1), clock.nanos(), load.sentAt + lifetime);
+  }
+
+  private static boolean hasError(@Nullable Object reply) {
+    return reply instanceof JedisDataException
+        || reply instanceof List<?> parts && parts.stream().anyMatch(MissLoader::hasError);
+  }
+}

@@ -1,0 +1,109 @@
+package io.github.jedisfailover.internal.client.execution.consistency;
+
+import io.github.jedisfailover.config.CacheLimits;
+import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.client.cache.CachedReply;
+import io.github.jedisfailover.internal.client.cache.ClientCache;
+import io.github.jedisfailover.internal.client.cache.Freshness;
+import io.github.jedisfailover.internal.client.lag.Need;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.CommandTraits;
+import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.CommandObject;
+
+/**
+ * Offers the reads of one client, view or session to the cache, with the consistency that a replica
+ * would have to give them. Thread-safe.
+ */
+@NullMarked
+public final class CachedReads {
+  private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
+
+  /** {@code withinBytes} holds if a replica has had no lag at some time in the last second. */
+  private static final Duration LAG_BYTES_PERIOD = Duration.ofSeconds(1);
+
+  private static final Need UNBOUNDED = Need.within(-1, -1);
+
+  private final ClientCache cache;
+  private final CausalReads following;
+  private final @Nullable SessionState session;
+  private final MasterSilence master;
+  private final Supplier<FailoverConfig> settings;
+  private final long maxStalenessNanos;
+  private final long maxAgeNanos;
+
+  public CachedReads(
+      ClientCache cache,
+      CausalReads following,
+      @Nullable SessionState session,
+      MasterSilence master,
+      Supplier<FailoverConfig> settings,
+      ReadFrom policy) {
+    this.cache = cache;
+    this.following = following;
+    this.session = session;
+    this.master = master;
+    this.settings = settings;
+    CacheLimits limits = settings.get().cacheLimits();
+    List<Duration> bounds = new ArrayList<>(List.of(limits.maxStaleness()));
+    policy.maxLag().ifPresent(bounds::add);
+    policy.maxLagBytes().ifPresent(any -> bounds.add(LAG_BYTES_PERIOD));
+    maxStalenessNanos = Collections.min(bounds).toNanos();
+    maxAgeNanos = limits.maxAge().toNanos();
+  }
+
+  /**
+   * Returns the reply from the cache, or null if a node must run the command.
+   *
+   * @param start when the call began
+   */
+  public @Nullable CachedReply read(CommandObject<?> command, CommandIntent intent, long start) {
+    boolean isRead = intent == CommandIntent.ANY_NODE && (session == null || !session.isOpen());
+    if (!cache.accepts(command, isRead)) {
+      return null;
+    }
+    Freshness needs = freshness(command.getArguments(), start);
+    CachedReply reply = cache.hit(command.getArguments(), needs, start);
+    if (reply == null) {
+      reply = fetch(command, needs, start);
+    }
+    if (reply != null) {
+      following.readFromCache(reply.receivedAt());
+    }
+    return reply;
+  }
+
+  private Freshness freshness(CommandArguments read, long start) {
+    long since = LastWriteTimes.later(following.sinceForCache(read), start - maxStalenessNanos);
+    if (session != null) {
+      Need need = session.need(UNBOUNDED, read);
+      since = need.since() ? LastWriteTimes.later(since, need.sinceNanos()) : since;
+    }
+    long loadedSince = LastWriteTimes.later(following.lastUntrackedWrite(), start - maxAgeNanos);
+    return new Freshness(since, maxStalenessNanos, loadedSince);
+  }
+
+  /**
+   * Half of the call's time is left for a node. An expensive read may keep the master busy for
+   * long, so it is sent only after a sign of life, and then other reads do not take the master for
+   * failed.
+   */
+  private @Nullable CachedReply fetch(CommandObject<?> read, Freshness needs, long start) {
+    long halfTime = settings.get().callTimeout().toNanos() / 2;
+    long deadline = start + halfTime;
+    if (CommandTraits.has(read.getArguments(), Trait.EXPENSIVE_READ)
+        && cache.awaitMaster(PATIENCE_NANOS, deadline)) {
+      return master.whileBusy(() -> cache.fetch(read, needs, halfTime, deadline));
+    }
+    return cache.fetch(read, needs, PATIENCE_NANOS, deadline);
+  }
+}
