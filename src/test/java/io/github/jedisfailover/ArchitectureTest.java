@@ -263,6 +263,7 @@ class ArchitectureTest {
             HA + ".internal.monitor",
             HA + ".internal.monitor.embedded..",
             HA + ".internal.monitor.link..",
+            HA + ".internal.client.cache",
             HA + ".internal.client.observe",
             HA + ".internal.client.pool..",
             HA + ".internal.client.execution..",
@@ -307,6 +308,18 @@ class ArchitectureTest {
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("io.micrometer..", "org.springframework..", "io.opentelemetry..")
+        .check(OURS);
+  }
+
+  /** No other class may fail to load if Caffeine is missing. */
+  @Test
+  void onlyTheStoreOfTheCacheUsesCaffeine() {
+    noClasses()
+        .that()
+        .doNotHaveSimpleName("EntryStore")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("com.github.benmanes..")
         .check(OURS);
   }
 

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.matrix;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -25,17 +28,21 @@ class EachDoorIT {
   private static final List<String> GENUINE =
       List.of("redis.clients.jedis.RedisClient", "redis.clients.jedis.JedisPooled");
 
+  private static final String CACHED = "&cache.enabled=true";
+
   @Test
   void worksThroughASwitchAndADeath() throws Exception {
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
       List<UnifiedJedis> clients = new ArrayList<>();
       clients.add(redis.client());
+      clients.add(RedisFailoverClient.builder().uri(redis.uri() + CACHED).build());
       for (String name : GENUINE) {
         if (isThere(name)) {
           Class<? extends UnifiedJedis> type = Class.forName(name).asSubclass(UnifiedJedis.class);
           clients.add(RedisFailover.builder().uri(redis.uri()).build().as(type));
           clients.add(
               RedisFailover.builder().uri(redis.uri() + "&sharedConnections=on").build().as(type));
+          clients.add(RedisFailover.builder().uri(redis.uri() + CACHED).build().as(type));
         }
       }
       try (JedisFailoverPool pool = JedisFailoverPool.builder().uri(redis.uri()).build()) {
@@ -46,6 +53,9 @@ class EachDoorIT {
         redis.awaitMasterOtherThan(redis.killMaster());
         useAll("SIGKILL", clients, pool);
       }
+      assertThat(clients)
+          .filteredOn(client -> client.getCache() != null)
+          .hasSize(1 + clients.size() / 3);
       clients.forEach(UnifiedJedis::close);
     }
   }
@@ -74,11 +84,24 @@ class EachDoorIT {
     String key = client.getClass().getSimpleName();
     assertThat(client.set(key, after)).isEqualTo("OK");
     assertThat(client.get(key)).isEqualTo(after);
+    if (client.getCache() != null) {
+      assertCached(client, key, after);
+    }
     inPipeline(client, key);
     inTransaction(client, key);
     assertThat(client.rpush(key + ":jobs", after)).isEqualTo(1L);
     assertThat(client.blpop(2, key + ":jobs").get(1)).isEqualTo(after);
     subscribed(client, key + ":news", after);
+  }
+
+  private static void assertCached(UnifiedJedis client, String key, String value) {
+    long hits = client.getCache().getStats().getHitCount();
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .pollInterval(Duration.ofMillis(5))
+        .until(
+            () ->
+                value.equals(client.get(key)) && client.getCache().getStats().getHitCount() > hits);
   }
 
   /** Its type was another one up to Jedis 7.0, so that a direct call would not be linked there. */

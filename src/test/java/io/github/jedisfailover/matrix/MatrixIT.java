@@ -36,6 +36,7 @@ class MatrixIT {
               + "(redis.clients.jedis.RedisProtocol)",
           HA + "acceptance.durability.DurableWritesIT#withoutCopiesNothingIsConfirmed",
           HA + "acceptance.durability.DurableQueueIT",
+          HA + "acceptance.cache.CachedRepliesIT",
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
@@ -49,6 +50,10 @@ class MatrixIT {
               "acceptance.failover.FailoverIT",
               "acceptance.reads.RoutingIT",
               "acceptance.reads.FollowingReadsIT",
+              "acceptance.cache.CachedRepliesIT",
+              "acceptance.cache.CacheConsistencyIT",
+              "acceptance.cache.CacheFaultsIT",
+              "acceptance.cache.JedisCacheContractIT",
               "acceptance.durability.DurableDoorsIT",
               "acceptance.durability.DurableWritesIT",
               "acceptance.durability.DurableQueueIT",

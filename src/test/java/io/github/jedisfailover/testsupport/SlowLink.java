@@ -22,14 +22,19 @@ public final class SlowLink implements AutoCloseable {
 
   private record Chunk(long dueNanos, byte[] bytes) {}
 
-  private SlowLink(NodeAddress target, Duration delay) {
+  private SlowLink(String host, NodeAddress target, Duration delay) {
     this.target = target;
     this.delayNanos = delay.toNanos();
-    this.server = new TcpServer(target.host(), 0, this::serve);
+    this.server = new TcpServer(host, 0, this::serve);
   }
 
   public static SlowLink to(RedisNode node, Duration delay) {
-    return new SlowLink(node.address(), delay);
+    return at(node.address().host(), node, delay);
+  }
+
+  /** Listens on another loopback address than the node does. */
+  public static SlowLink at(String host, RedisNode node, Duration delay) {
+    return new SlowLink(host, node.address(), delay);
   }
 
   /** Where to connect instead of to the node. */

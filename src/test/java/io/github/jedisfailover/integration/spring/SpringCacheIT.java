@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
@@ -93,6 +94,36 @@ class SpringCacheIT {
                         template.opsForValue().get("none");
                         return redis.replicas().get(0).calls("get") > before;
                       });
+            });
+  }
+
+  @Test
+  void theClientSideCacheServesTemplatesAndBootsCacheManager() {
+    application()
+        .withPropertyValues(
+            "jedis-failover.cache.enabled=true",
+            "jedis-failover.cache.max-size=50",
+            "jedis-failover.cache.max-bytes=1MB",
+            "jedis-failover.cache.max-staleness=5s")
+        .run(
+            context -> {
+              RedisFailoverClient client = context.getBean(RedisFailoverClient.class);
+              StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
+              Cache prices = context.getBean(CacheManager.class).getCache("prices");
+              assertThat(client.dump()).contains("of 50 entries", "of 1048576 bytes", "5000 ms");
+              for (String value : List.of("1", "2")) {
+                template.opsForValue().set("k", value);
+                prices.put("pear", value);
+                await()
+                    .pollInSameThread()
+                    .untilAsserted(
+                        () -> {
+                          client.getCache().getAndResetStats();
+                          assertThat(template.opsForValue().get("k")).isEqualTo(value);
+                          assertThat(prices.get("pear", String.class)).isEqualTo(value);
+                          assertThat(client.getCache().getStats().getHitCount()).isEqualTo(2);
+                        });
+              }
             });
   }
 

@@ -30,6 +30,9 @@ final class EntryStore {
   /** One reply may use this fraction of the memory, so that it cannot displace all others. */
   private static final int LARGEST_SHARE = 8;
 
+  /** This fraction is left for the hash tables, which keep their size when entries are removed. */
+  private static final int TABLES_SHARE = 16;
+
   private final CacheCounters counters;
   private final long largestBytes;
   private final Cache<RequestKey, Entry> entries;
@@ -46,11 +49,12 @@ final class EntryStore {
   EntryStore(int maxSize, long maxBytes, CacheCounters counters) {
     this.counters = counters;
     largestBytes = Math.min(MAX_WEIGHT, maxBytes / LARGEST_SHARE);
-    long share = Math.min(MAX_WEIGHT, maxBytes / maxSize);
+    long usable = maxBytes - maxBytes / TABLES_SHARE;
+    long share = Math.min(MAX_WEIGHT, usable / maxSize);
     entries =
         Caffeine.newBuilder()
             .executor(Runnable::run)
-            .maximumWeight(share < Entry.MIN_BYTES ? maxBytes : share * maxSize)
+            .maximumWeight(share < Entry.MIN_BYTES ? usable : share * maxSize)
             .weigher((RequestKey request, Entry entry) -> (int) Math.max(share, entry.bytes))
             .evictionListener((request, entry, cause) -> evicted.add(Objects.requireNonNull(entry)))
             .build();

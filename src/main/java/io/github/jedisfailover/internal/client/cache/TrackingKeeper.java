@@ -35,6 +35,8 @@ final class TrackingKeeper implements AutoCloseable {
   private static final long ACTIVE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
   private static final int HEARTBEATS_PER_STALENESS = 3;
+
+  /** The metrics are reported and the connections are checked at least this often. */
   private static final long LONGEST_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Supplier<FailoverConfig> settings;
@@ -43,6 +45,7 @@ final class TrackingKeeper implements AutoCloseable {
   private final MonotonicClock clock;
   private final DaemonThreads threads;
   private final FailoverMetrics metrics;
+  private final long heartbeatNanos;
   private final long periodNanos;
   private final Semaphore news = new Semaphore(0);
   private final CompletableFuture<String> firstAttempt = new CompletableFuture<>();
@@ -67,7 +70,8 @@ final class TrackingKeeper implements AutoCloseable {
     this.threads = threads;
     this.metrics = metrics;
     long staleness = settings.get().cacheLimits().maxStaleness().toNanos();
-    periodNanos = Math.min(LONGEST_PERIOD_NANOS, staleness / HEARTBEATS_PER_STALENESS);
+    heartbeatNanos = staleness / HEARTBEATS_PER_STALENESS;
+    periodNanos = Math.min(LONGEST_PERIOD_NANOS, heartbeatNanos);
   }
 
   void start() {
@@ -205,7 +209,7 @@ final class TrackingKeeper implements AutoCloseable {
         trouble = open.master.address() + " did not reply within the socket timeout";
         return;
       } else if (now - usedAt < ACTIVE_NANOS && open.waitingNanos(now) < periodNanos) {
-        open.prove(now - periodNanos / 2);
+        open.prove(now - heartbeatNanos / 2);
       }
       await(periodNanos);
     }
