@@ -36,6 +36,7 @@
       <item name="Read routing and consistency" href="reading.html"/>
       <item name="Durable writes" href="durability.html"/>
       <item name="Pipelines, transactions, Pub/Sub" href="commands.html"/>
+      <item name="Client-side caching" href="caching.html"/>
       <item name="Pooling and multiplexing" href="pools.html"/>
       <item name="Testing" href="testing.html"/>
     </menu>

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.Protocol;
@@ -214,7 +215,7 @@ class CacheConsistencyIT {
   void swappedDatabasesAreReadAgain() {
     stage.master.command("SET", "k", "v");
     cache(client, () -> client.get("k"));
-    client.sendCommand(Protocol.Command.SWAPDB, "0", "1");
+    client.executeCommand(new CommandArguments(Protocol.Command.SWAPDB).add(0).add(1));
     assertThat(client.get("k")).isNull();
   }
 

@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.HostAndPortMapper;
+import redis.clients.jedis.params.SetParams;
 
 /**
  * Checks that no fault makes the cache serve an old value for longer than {@code maxStaleness}. Use
@@ -206,7 +207,7 @@ class CacheFaultsIT {
                 (thread, turn) -> {
                   String key = "k" + thread;
                   String value = turn % 3 == 0 ? null : key + ":" + turn;
-                  client.psetex("brief", 1, "b");
+                  client.set("brief", "b", SetParams.setParams().px(1));
                   if (value == null) {
                     client.del(key);
                   } else {

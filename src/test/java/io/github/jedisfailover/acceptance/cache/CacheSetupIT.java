@@ -120,7 +120,7 @@ class CacheSetupIT {
       delimiter = '|',
       textBlock =
           """
-          cache.maxSize      | 5       | cache.enabled must be set when cache.maxSize is set
+          cache.maxSize      | 5       | cache.enabled must be set
           cache.maxSize      | 0       | cache.maxSize must be 1..
           cache.maxBytes     | much    | cache.maxBytes must be a size such as
           cache.maxBytes     | 99999999999999GB | cache.maxBytes must be a size such as
@@ -145,7 +145,7 @@ class CacheSetupIT {
                 builder().cacheConfig(CacheConfig.builder().cacheClass(DefaultCache.class).build()))
         .hasMessageStartingWith("cacheConfig.cacheClass is not supported, because");
     assertThatThrownBy(() -> builder().cacheLimits(RELAXED).build())
-        .hasMessage("cacheConfig must be set when cacheLimits is set");
+        .hasMessageContaining("cacheConfig(..) called, when a limit of the cache is set");
     assertThatThrownBy(
             () ->
                 enable(JedisFailoverPool.builder())

@@ -129,7 +129,7 @@ class CachedRepliesIT {
         client.pttl("stream");
         client.srandmember("set");
         client.keys("*");
-        client.sendCommand("sample", Protocol.Command.GET, "another");
+        client.executeCommand(new CommandArguments(Protocol.Command.MGET).key("a").add("b"));
       }
       assertThat(client.getCache().getSize()).isZero();
       assertThat(log.with("is not cached although"))

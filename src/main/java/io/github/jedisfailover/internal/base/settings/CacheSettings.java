@@ -17,7 +17,6 @@ final class CacheSettings {
   private final List<UnaryOperator<CacheLimits>> limits = new ArrayList<>();
   private @Nullable Boolean enabled;
   private @Nullable Integer maxSize;
-  private String firstGiven = "";
 
   static List<Setting> all() {
     return List.of(
@@ -27,7 +26,7 @@ final class CacheSettings {
         Setting.of(
                 "cache.maxSize",
                 Integer.class,
-                (d, t) -> d.cache.given(t).maxSize = t.number(1, Integer.MAX_VALUE))
+                (d, t) -> d.cache.maxSize = t.number(1, Integer.MAX_VALUE))
             .about("Maximum number of cached replies.", "10000"),
         limit("cache.maxBytes", String.class, (l, t) -> l.withMaxBytes(t.bytes()))
             .about(
@@ -45,42 +44,31 @@ final class CacheSettings {
         type,
         (draft, text) -> {
           change.apply(CacheLimits.DEFAULT, text); // This checks the value at once.
-          draft.cache.given(text).limits.add(before -> change.apply(before, text));
+          draft.cache.limits.add(before -> change.apply(before, text));
         });
-  }
-
-  private CacheSettings given(Text text) {
-    firstGiven = firstGiven.isEmpty() ? text.name() : firstGiven;
-    return this;
   }
 
   /**
    * Applies the values on top of what the application has configured in code.
    *
-   * @throws IllegalArgumentException if the cache has settings, but is neither enabled nor disabled
+   * @throws IllegalArgumentException if the cache has limits, but is neither enabled nor disabled
    */
   FailoverConfig.Builder applyTo(FailoverConfig given) {
-    FailoverConfig.Builder result = given.toBuilder();
-    if (Boolean.FALSE.equals(enabled)) {
-      return result.withoutCache();
-    }
-    if (enabled == null && given.cacheConfig().isEmpty()) {
-      Needs.check("cache.enabled", null, firstGiven, firstGiven.isEmpty() ? null : firstGiven);
-      boolean limited = !given.cacheLimits().equals(CacheLimits.DEFAULT);
-      Needs.check("cacheConfig", null, "cacheLimits", limited ? given.cacheLimits() : null);
-      return result;
-    }
     CacheConfig before = given.cacheConfig().orElseGet(() -> CacheConfig.builder().build());
+    int size = maxSize == null ? before.getMaxSize() : maxSize;
     CacheLimits changed = given.cacheLimits();
     for (UnaryOperator<CacheLimits> change : limits) {
       changed = change.apply(changed);
     }
-    return result
-        .cacheLimits(changed)
-        .cacheConfig(
-            CacheConfig.builder()
-                .maxSize(maxSize == null ? before.getMaxSize() : maxSize)
-                .cacheable(before.getCacheable())
-                .build());
+    if (enabled == null ? given.cacheConfig().isPresent() : enabled) {
+      return given.toBuilder()
+          .cacheConfig(CacheConfig.builder().maxSize(size).cacheable(before.getCacheable()).build())
+          .cacheLimits(changed);
+    }
+    if (enabled == null && (size != before.getMaxSize() || !changed.equals(CacheLimits.DEFAULT))) {
+      throw new IllegalArgumentException(
+          "cache.enabled must be set, or cacheConfig(..) called, when a limit of the cache is set");
+    }
+    return given.toBuilder().withoutCache();
   }
 }

@@ -62,7 +62,7 @@ final class MissLoader {
           log.warn(
               "[{}] Replies are not cached, because the master rejects PTTL: {}",
               client,
-              e.getMessage());
+              String.valueOf(e.getMessage()));
         }
         return null;
       } else if (millis >= 0) {

@@ -52,15 +52,19 @@ final class PipelinedConnection implements AutoCloseable {
   private final ReentrantLock sending = new ReentrantLock();
   private final Queue<Request> unanswered = new ConcurrentLinkedQueue<>();
   private final AtomicLong unansweredBytes = new AtomicLong();
-  private volatile @Nullable Request newest;
+  private volatile @Nullable Sent newest;
   private volatile long provenAt;
   private volatile boolean closed;
 
   /**
+   * The part of a request that may be kept after its reply. Its receiver may refer to a large
+   * value.
+   *
    * @param done is completed after the receiver has run
    */
-  private record Request(
-      long sentAt, int commands, long bytes, Receiver receiver, CompletableFuture<Void> done) {}
+  private record Sent(long at, CompletableFuture<Void> done) {}
+
+  private record Request(Sent sent, int commands, long bytes, Receiver receiver) {}
 
   /** Runs on the reading thread. */
   @FunctionalInterface
@@ -106,7 +110,7 @@ final class PipelinedConnection implements AutoCloseable {
   /** Returns how long the oldest request has waited for its reply. */
   long waitingNanos(long now) {
     Request oldest = unanswered.peek();
-    return oldest == null ? 0 : now - oldest.sentAt();
+    return oldest == null ? 0 : now - oldest.sent().at();
   }
 
   /** Sends the commands. The receiver is called exactly once, also if they cannot be sent. */
@@ -123,12 +127,13 @@ final class PipelinedConnection implements AutoCloseable {
     sending.lock();
     try {
       request =
-          new Request(clock.nanos(), commands.size(), bytes, receiver, new CompletableFuture<>());
+          new Request(
+              new Sent(clock.nanos(), new CompletableFuture<>()), commands.size(), bytes, receiver);
       queued = !closed && unansweredBytes.get() + bytes <= MAX_UNANSWERED_BYTES;
       if (queued) {
         unansweredBytes.addAndGet(bytes);
         unanswered.add(request);
-        newest = request;
+        newest = request.sent();
       }
       write(queued ? commands : List.of());
     } finally {
@@ -138,7 +143,7 @@ final class PipelinedConnection implements AutoCloseable {
     if (!queued) {
       finish(request, List.of());
     }
-    return request.done();
+    return request.sent().done();
   }
 
   /** Only the last of several concurrent senders flushes, so that they share a packet. */
@@ -166,8 +171,8 @@ final class PipelinedConnection implements AutoCloseable {
    * when that request has been answered, or has failed.
    */
   CompletableFuture<Void> prove(long since) {
-    Request last = newest;
-    return last != null && last.sentAt() - since >= 0 ? last.done() : send(PING, replies -> {});
+    Sent last = newest;
+    return last != null && last.at() - since >= 0 ? last.done() : send(PING, replies -> {});
   }
 
   /**
@@ -204,7 +209,7 @@ final class PipelinedConnection implements AutoCloseable {
     if (replies.get(0) instanceof JedisDataException e && UNFIT.contains(ServerError.of(e))) {
       throw e;
     }
-    provenAt = request.sentAt();
+    provenAt = request.sent().at();
     finish(request, replies); // If this fails, the request is finished again with the others.
     unanswered.remove();
     unansweredBytes.addAndGet(-request.bytes());
@@ -212,7 +217,7 @@ final class PipelinedConnection implements AutoCloseable {
 
   private static void finish(Request request, List<@Nullable Object> replies) {
     request.receiver().receive(replies);
-    request.done().complete(null);
+    request.sent().done().complete(null);
   }
 
   private @Nullable Object reply() {
