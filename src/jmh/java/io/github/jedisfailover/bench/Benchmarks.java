@@ -2,6 +2,7 @@ package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,7 +24,7 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * in the same JVM and take turns every 200 ms: what the machine does to one it does to the others,
  * and only neighbours in time are compared. Options: {@code --forks N} (JVMs, default 3), {@code
  * --rounds N} (of six turns each, default 20), {@code --only NAME} (one of get, set, pipeline,
- * callers). Then {@link ManyCallers} runs, with its own options.
+ * callers, cache). Then {@link ManyCallers} and {@link CacheCost} run, with their own options.
  */
 public final class Benchmarks {
   private static final List<String> COMMANDS = List.of("get", "set", "pipeline");
@@ -49,15 +50,18 @@ public final class Benchmarks {
     }
   }
 
-  public static void main(String[] args) throws RunnerException, InterruptedException {
+  public static void main(String[] args) throws RunnerException, InterruptedException, IOException {
     int forks = Integer.parseInt(option(args, "--forks").orElse("3"));
     int rounds = Integer.parseInt(option(args, "--rounds").orElse("20"));
     Optional<String> only = option(args, "--only");
-    if (!only.equals(Optional.of("callers"))) {
+    if (only.filter(List.of("callers", "cache")::contains).isEmpty()) {
       new Benchmarks(forks, rounds, only.map(List::of).orElse(COMMANDS)).run();
     }
     if (only.orElse("callers").equals("callers")) {
       ManyCallers.main(args);
+    }
+    if (only.orElse("cache").equals("cache")) {
+      CacheLauncher.run(args);
     }
   }
 
