@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
@@ -52,17 +53,19 @@ class FollowingReadsIT {
   @ValueSource(booleans = {false, true})
   void readsSeeWhatTheProgramHasDoneAndWasTold(boolean behind) throws Exception {
     try (ReplicatedRedis redis = redis(behind);
-        RedisFailoverClient client = redis.clientBuilder().build();
-        RedisFailoverClient second = redis.clientBuilder().clientName("second").build();
+        RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build();
+        RedisFailoverClient second =
+            OptionalCache.apply(redis.clientBuilder()).clientName("second").build();
         RedisFailover parts = parts(redis);
         RedisClient genuine = parts.redisClient()) {
-      Door plain = new JedisDoor(client, false);
+      Door plain = PreloadingDoor.of(client);
+      Door other = PreloadingDoor.of(second);
       Map<String, Door[]> doors = new LinkedHashMap<>();
       doors.put("client", new Door[] {plain, plain});
-      doors.put("two clients", new Door[] {plain, new JedisDoor(second, false)});
-      doors.put("view", both(new JedisDoor(client.retrying(RetryPolicy.DEFAULT), false)));
+      doors.put("two clients", new Door[] {new PreloadingDoor(plain, other), other});
+      doors.put("view", both(PreloadingDoor.of(client.retrying(RetryPolicy.DEFAULT))));
       doors.put("pipelines", both(new JedisDoor(client, true)));
-      doors.put("RedisClient", both(new JedisDoor(genuine, false)));
+      doors.put("RedisClient", both(PreloadingDoor.of(genuine)));
       Map<String, Integer> wrong = new LinkedHashMap<>();
       doors.forEach(
           (name, pair) -> {
@@ -74,11 +77,14 @@ class FollowingReadsIT {
           "reads that follow, replicas behind %s: %d operations each, wrong: %s%n",
           behind, OPERATIONS, wrong);
       assertThat(wrong.values()).containsOnly(0);
+      OptionalCache.assertUsed(client.getCache());
+      OptionalCache.assertUsed(second.getCache());
+      OptionalCache.assertUsed(parts.getCache());
     }
   }
 
   private static RedisFailover parts(ReplicatedRedis redis) {
-    return RedisFailover.builder()
+    return OptionalCache.apply(RedisFailover.builder())
         .settings(Map.of("nodes", list(redis.nodes()), "monitors", list(redis.monitorAddresses())))
         .build();
   }
@@ -103,8 +109,8 @@ class FollowingReadsIT {
   /** Only the reads right after a write are the master's, and connections are kept. */
   @Test
   void readsGoBackToTheReplicasAfterAWrite() {
-    try (ReplicatedRedis redis = redis(false)) {
-      RedisFailoverClient client = redis.client();
+    try (ReplicatedRedis redis = redis(false);
+        RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build()) {
       client.set("key", "value");
       redis.awaitReplicasInSync();
       client.get("key");
@@ -133,8 +139,7 @@ class FollowingReadsIT {
     try (ReplicatedRedis redis =
             ReplicatedRedis.builder().downAfter(Duration.ofMinutes(5)).start();
         RedisFailoverClient client =
-            redis
-                .clientBuilder()
+            OptionalCache.apply(redis.clientBuilder())
                 .clientConfig(
                     DefaultJedisClientConfig.builder().socketTimeoutMillis(60_000).build())
                 .build()) {
@@ -161,8 +166,9 @@ class FollowingReadsIT {
       }
       DefaultJedisClientConfig shop =
           DefaultJedisClientConfig.builder().user("shop").password("secret").build();
-      try (RedisFailoverClient client = redis.clientBuilder().clientConfig(shop).build()) {
-        Door door = new JedisDoor(client, false);
+      try (RedisFailoverClient client =
+          OptionalCache.apply(redis.clientBuilder()).clientConfig(shop).build()) {
+        Door door = PreloadingDoor.of(client);
         assertThat(Programs.LOCK.wrong(door, door, "", OPERATIONS)).isZero();
         assertThat(Programs.QUEUE.wrong(door, door, "", OPERATIONS)).isZero();
       }
@@ -179,7 +185,8 @@ class FollowingReadsIT {
       }
       DefaultJedisClientConfig shop =
           DefaultJedisClientConfig.builder().user("shop").password("secret").build();
-      try (RedisFailoverClient client = redis.clientBuilder().clientConfig(shop).build()) {
+      try (RedisFailoverClient client =
+          OptionalCache.apply(redis.clientBuilder()).clientConfig(shop).build()) {
         RedisNode other = redis.replicas().get(1);
         long before = other.calls("get");
         for (int i = 0; i < OPERATIONS; i++) {
@@ -188,7 +195,9 @@ class FollowingReadsIT {
           redis.awaitReplicasInSync();
           assertThat(client.get("key")).isEqualTo("" + i);
         }
-        assertThat(other.calls("get") - before).isGreaterThan(OPERATIONS / 4);
+        if (!OptionalCache.ON) {
+          assertThat(other.calls("get") - before).isGreaterThan(OPERATIONS / 4);
+        }
       }
     }
   }
@@ -199,8 +208,7 @@ class FollowingReadsIT {
     try (ReplicatedRedis redis = redis(true);
         SlowLink link = SlowLink.to(redis.master(), Duration.ofMillis(150));
         RedisFailoverClient client =
-            redis
-                .clientBuilder()
+            OptionalCache.apply(redis.clientBuilder())
                 .addressMapper(a -> isAt(a, redis.master()) ? at(link.address()) : a)
                 .build()) {
       Door door = new JedisDoor(client, false);
@@ -223,8 +231,10 @@ class FollowingReadsIT {
   @ValueSource(booleans = {false, true})
   void whoHearsAMessageSeesWhatItIsAbout(boolean genuine) throws Exception {
     try (ReplicatedRedis redis = redis(true);
-        RedisFailover parts = parts(redis)) {
-      UnifiedJedis client = genuine ? parts.redisClient() : redis.client();
+        RedisFailover parts = parts(redis);
+        UnifiedJedis client =
+            genuine ? parts.redisClient() : OptionalCache.apply(redis.clientBuilder()).build()) {
+      Door door = PreloadingDoor.of(client);
       List<String> wrong = new CopyOnWriteArrayList<>();
       AtomicInteger heard = new AtomicInteger();
       JedisPubSub listener =
@@ -243,7 +253,7 @@ class FollowingReadsIT {
       subscriber.start();
       await().until(listener::isSubscribed);
       for (int i = 0; i < OPERATIONS; i++) {
-        client.set("text:" + i, "" + i);
+        door.set("text:" + i, "" + i);
         client.publish("news", "" + i);
       }
       subscriber.join(60_000);
@@ -257,11 +267,12 @@ class FollowingReadsIT {
   void withoutThatPromiseTheSameProgramsGoWrong() throws Exception {
     try (ReplicatedRedis redis = redis(true);
         RedisFailoverClient client =
-            redis.clientBuilder().consistency(Consistency.EVENTUAL).build()) {
-      Door door = new JedisDoor(client, false);
+            OptionalCache.apply(redis.clientBuilder()).consistency(Consistency.EVENTUAL).build()) {
+      Door door = PreloadingDoor.of(client);
+      Door atNodes = new JedisDoor(OptionalCache.bypass(client), false);
       await("replicas that are behind")
           .atMost(LIMIT)
-          .until(() -> Programs.LOCK.wrong(door, door, "a", OPERATIONS) > 0);
+          .until(() -> Programs.LOCK.wrong(atNodes, atNodes, "a", OPERATIONS) > 0);
       client.settings().consistency(Consistency.FOLLOWING);
       assertThat(Programs.LOCK.wrong(door, door, "b", OPERATIONS)).isZero();
     }

@@ -3,10 +3,10 @@ package io.github.jedisfailover.acceptance.reads;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.Door;
-import io.github.jedisfailover.testsupport.JedisDoor;
 import io.github.jedisfailover.testsupport.Programs;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -46,11 +46,11 @@ class FollowingReadsThroughFaultsIT {
   @EnumSource
   void noProgramGoesWrong(Fault fault) throws Exception {
     try (ReplicatedRedis redis = ReplicatedRedis.start();
-        RedisFailoverClient client = redis.clientBuilder().build()) {
+        RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build()) {
       AtomicBoolean over = new AtomicBoolean();
       Thread faults = new Thread(() -> strike(fault, redis, over));
       faults.start();
-      Door door = new JedisDoor(client, false);
+      Door door = PreloadingDoor.of(client);
       int locked = Programs.LOCK.wrong(door, door, "a", OPERATIONS);
       int queued = Programs.QUEUE_WITH_WORKERS.wrong(door, door, "b", OPERATIONS);
       int shown = Programs.OTHER_THREAD.wrong(door, door, "c", OPERATIONS);
@@ -59,6 +59,7 @@ class FollowingReadsThroughFaultsIT {
       assertThat(locked).as("sold under a lock, and still there").isZero();
       assertThat(queued).as("jobs without their data").isZero();
       assertThat(shown).as("older than what was saved").isZero();
+      OptionalCache.assertUsed(client.getCache());
     }
   }
 

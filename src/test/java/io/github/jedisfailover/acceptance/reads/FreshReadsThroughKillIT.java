@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.ReadFrom;
@@ -101,7 +102,10 @@ class FreshReadsThroughKillIT {
       System.out.println("bound " + BOUND.toMillis() + " ms through a kill: " + seen);
       assertThat(seen.beyond()).isZero();
       assertThat(seen.failed()).isZero();
-      assertThat(atReplicas).isPositive();
+      if (!OptionalCache.ON) {
+        assertThat(atReplicas).isPositive();
+      }
+      OptionalCache.assertUsed(stage.client().getCache());
     }
   }
 
@@ -144,6 +148,7 @@ class FreshReadsThroughKillIT {
           load.answered(), session, stale.sum(), lost.sum(), load.unknown());
       assertThat(stale.sum()).isZero();
       assertThat(load.failures()).isEmpty();
+      OptionalCache.assertUsed(stage.client().getCache());
     }
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testsupport.SequenceCheck;
@@ -45,10 +46,13 @@ class MaxLagIT {
         SequenceCheck writes = SequenceCheck.writing(n -> redis.set("n", "" + n))) {
       SequenceCheck.Seen bounded =
           read(writes, redis.reading(ReadFrom.REPLICA_PREFERRED.within(BOUND)));
-      SequenceCheck.Seen free = read(writes, redis.reading(ReadFrom.REPLICA));
+      SequenceCheck.Seen free = read(writes, OptionalCache.bypass(redis, ReadFrom.REPLICA));
       System.out.println("bound " + BOUND.toMillis() + " ms: " + bounded + "; without: " + free);
       assertThat(bounded.beyond()).isZero();
-      assertThat(bounded.atReplicas()).as("reads at replicas").isPositive();
+      if (!OptionalCache.ON) {
+        assertThat(bounded.atReplicas()).as("reads at replicas").isPositive();
+      }
+      OptionalCache.assertUsed(redis.getCache());
       assertThat(free.beyond()).as("the lag is there").isPositive();
     }
   }
@@ -77,7 +81,7 @@ class MaxLagIT {
       stage.one.freeze();
       stage.two.freeze();
       try {
-        UnifiedJedis strict = redis.reading(ReadFrom.REPLICA.within(BOUND));
+        UnifiedJedis strict = OptionalCache.bypass(redis, ReadFrom.REPLICA.within(BOUND));
         assertThatThrownBy(() -> strict.get("k"))
             .isInstanceOf(ReplicaUnavailableException.class)
             .hasMessageContaining("REPLICA;within=150ms")
@@ -100,12 +104,14 @@ class MaxLagIT {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("k", "v");
       stage.syncReplicas();
-      UnifiedJedis bounded = redis.reading(ReadFrom.REPLICA_PREFERRED.within(Duration.ofHours(1)));
+      ReadFrom policy = ReadFrom.REPLICA_PREFERRED.within(Duration.ofHours(1));
+      UnifiedJedis bounded = redis.reading(policy);
+      UnifiedJedis atNodes = OptionalCache.bypass(redis, policy);
       await()
           .pollInterval(EACH_READ)
           .until(
               () -> {
-                bounded.get("k");
+                atNodes.get("k");
                 return stage.two.calls("get") > 5;
               });
       stage.two.kill();
@@ -124,7 +130,7 @@ class MaxLagIT {
       writes.awaitMore(200);
       long before = stage.two.calls("get");
       long late = stage.one.calls("get");
-      UnifiedJedis bounded = redis.reading(ReadFrom.REPLICA.withinBytes(400));
+      UnifiedJedis bounded = OptionalCache.bypass(redis, ReadFrom.REPLICA.withinBytes(400));
       await()
           .pollInterval(EACH_READ)
           .until(

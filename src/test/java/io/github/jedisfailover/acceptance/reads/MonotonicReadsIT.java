@@ -5,12 +5,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.csc.CacheConfig;
 
 /**
  * Somebody else writes, so nothing but its own reads tells this thread how far it is, and one of
@@ -24,7 +27,7 @@ class MonotonicReadsIT {
     stage.close();
   }
 
-  private List<String> reads(RedisFailoverClient redis) {
+  private List<String> reads(UnifiedJedis redis) {
     stage.master.command("SET", "n", "1");
     stage.syncReplicas();
     IntStream.range(0, 10).forEach(i -> redis.get("n")); // connected to both
@@ -41,7 +44,7 @@ class MonotonicReadsIT {
   @Test
   void readsThatFollowOnlyTheProgramMayGoBackInTime() {
     try (RedisFailoverClient redis = stage.client()) {
-      assertThat(reads(redis)).containsSubsequence("2", "1");
+      assertThat(reads(OptionalCache.bypass(redis))).containsSubsequence("2", "1");
     }
   }
 
@@ -49,6 +52,24 @@ class MonotonicReadsIT {
   void readsNeverGoBackInTimeIfThatIsAskedFor() {
     try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.MONOTONIC))) {
       assertThat(reads(redis)).isSorted();
+      OptionalCache.assertUsed(redis.getCache());
+    }
+  }
+
+  /** The cache loads from the master, so it can be ahead of every replica. */
+  @Test
+  void aReadAtANodeIsNotOlderThanOneFromTheCache() {
+    try (RedisFailoverClient redis =
+        stage.client(
+            b -> b.consistency(Consistency.MONOTONIC).cacheConfig(CacheConfig.builder().build()))) {
+      stage.master.command("SET", "n", "1");
+      stage.syncReplicas();
+      stage.one.command("CLIENT", "PAUSE", "60000", "WRITE");
+      stage.two.command("CLIENT", "PAUSE", "60000", "WRITE");
+      stage.master.command("SET", "n", "2");
+      await().pollInSameThread().until(() -> redis.get("n"), "2"::equals);
+
+      assertThat(redis.uncached().get("n")).isEqualTo("2");
     }
   }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
@@ -75,7 +76,7 @@ class OrphanedReplicasIT {
       redis.set("key", "value");
       stage.syncReplicas();
       for (int i = 0; i < 4; i++) {
-        assertThat(redis.get("key")).isEqualTo("value"); // from both
+        assertThat(OptionalCache.bypass(redis).get("key")).isEqualTo("value"); // from both
       }
       stage.master.kill();
       stage.two.kill();

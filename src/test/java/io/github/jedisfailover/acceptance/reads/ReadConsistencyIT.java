@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.FailoverPipeline;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
@@ -51,7 +52,7 @@ class ReadConsistencyIT {
   private void lagAfterReads(RedisFailoverClient redis, String key) {
     stage.syncReplicas();
     for (int i = 0; i < 50; i++) {
-      redis.exists(key);
+      OptionalCache.bypass(redis).exists(key);
     }
     stage.one.command("CLIENT", "PAUSE", "60000", "WRITE");
     stage.two.command("CLIENT", "PAUSE", "60000", "WRITE");
@@ -68,6 +69,7 @@ class ReadConsistencyIT {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("cached", "old");
       lagAfterReads(redis, "cached");
+      OptionalCache.load(() -> redis.get("cached"));
 
       redis.flushDB();
 
@@ -83,9 +85,9 @@ class ReadConsistencyIT {
       redis.set("name:1", "old");
       lagAfterReads(redis, "ids");
 
-      redis.set("name:1", "new");
-
       SortingParams names = new SortingParams().get("name:*");
+      OptionalCache.load(() -> redis.sortReadonly("ids", names));
+      redis.set("name:1", "new");
       assertThat(onAnotherThread(() -> redis.sortReadonly("ids", names))).containsExactly("new");
     }
   }
@@ -101,6 +103,7 @@ class ReadConsistencyIT {
     stage.master.command("SET", "order", "open");
     try (RedisFailoverClient redis = stage.client(b -> b.consistency(consistency))) {
       lagAfterReads(redis, "order");
+      OptionalCache.load(() -> redis.get("order"));
       stage.master.command("SET", "order", "paid");
 
       assertThat(readAtMaster(redis, way)).isEqualTo("paid");
@@ -131,6 +134,7 @@ class ReadConsistencyIT {
     try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(shared))) {
       redis.set("order", "open");
       lagAfterReads(redis, "order");
+      OptionalCache.load(() -> redis.get("order"));
       redis.set("order", "paid");
 
       Future<Object> slow =
@@ -179,7 +183,7 @@ class ReadConsistencyIT {
           .containsExactly("prices:tea");
 
       assertThatThrownBy(() -> redis.get("secret")).isInstanceOf(JedisAccessControlException.class);
-      assertThatThrownBy(() -> redis.reading(ReadFrom.REPLICA).get("prices:tea"))
+      assertThatThrownBy(() -> OptionalCache.bypass(redis, ReadFrom.REPLICA).get("prices:tea"))
           .isInstanceOf(JedisAccessControlException.class);
       assertThat(log.with("NOPERM")).hasSize(1);
     }

@@ -8,6 +8,7 @@ import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.SessionToken;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testsupport.SlowLink;
 import java.time.Duration;
@@ -55,7 +56,7 @@ class ReadYourWritesIT {
       long first = System.nanoTime();
       Result with = run(redis::session);
       long took = System.nanoTime() - first;
-      Result without = run(() -> redis.reading(ReadFrom.REPLICA));
+      Result without = run(() -> OptionalCache.bypass(redis, ReadFrom.REPLICA));
       System.out.printf(
           "pairs %d in %d ms: with a session %d stale, %.1f %% of the reads at replicas;"
               + " without %d stale (%.1f %%)%n",
@@ -66,7 +67,10 @@ class ReadYourWritesIT {
           without.stale,
           100.0 * without.stale / without.pairs);
       assertThat(with.stale).isZero();
-      assertThat(with.atReplicas).as("reads at replicas").isPositive();
+      if (!OptionalCache.ON) {
+        assertThat(with.atReplicas).as("reads at replicas").isPositive();
+      }
+      OptionalCache.assertUsed(redis.getCache());
       assertThat(without.stale).as("the lag is there").isPositive();
     }
   }
@@ -99,6 +103,7 @@ class ReadYourWritesIT {
     long stale = 0;
     for (int n = 1; n <= PAIRS / THREADS; n++) {
       int slot = n % slots;
+      OptionalCache.load(() -> session.get(slot).get(prefix + slot));
       session.get(slot).set(prefix + slot, "" + n);
       written[slot] = n;
       int read = n % 2 == 0 || n <= LATER ? slot : (n - LATER) % slots;
@@ -137,7 +142,9 @@ class ReadYourWritesIT {
           .until(
               () -> {
                 assertThat(redis.session(token).get("k")).isEqualTo("v");
-                return stage.two.calls("get") + stage.one.calls("get") > before + 2;
+                return OptionalCache.ON
+                    ? redis.getCache().getStats().getHitCount() > 2
+                    : stage.two.calls("get") + stage.one.calls("get") > before + 2;
               });
     }
   }

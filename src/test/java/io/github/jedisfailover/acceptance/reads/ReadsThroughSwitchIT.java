@@ -1,12 +1,15 @@
 package io.github.jedisfailover.acceptance.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,9 +33,12 @@ class ReadsThroughSwitchIT {
   @EnumSource
   void noReaderOfReplicasIsLeftWithoutOne(Fault fault) {
     try (ReplicatedRedis redis = ReplicatedRedis.start();
-        RedisFailoverClient client = redis.clientBuilder().readFrom(ReadFrom.REPLICA).build()) {
+        RedisFailoverClient client =
+            OptionalCache.apply(redis.clientBuilder()).readFrom(ReadFrom.REPLICA).build()) {
       client.set("key", "value");
+      client.set("changing", "old");
       redis.awaitReplicasInSync();
+      OptionalCache.load(() -> client.get("changing"));
       UnifiedJedis eager = client.failingFast();
       Workload.Call read = (thread, turn) -> assertThat(eager.get("key")).isEqualTo("value");
       try (Workload reads = Workload.start("eager", 4, read)) {
@@ -41,9 +47,12 @@ class ReadsThroughSwitchIT {
         fault.strike.accept(old);
         RedisNode next = redis.awaitMasterOtherThan(old);
         client.set("key", "value"); // it has heard of the switch
+        next.command("SET", "changing", "new");
         redis.group().awaitInSync(next);
         reads.awaitMore(100);
         assertThat(reads.failures()).isEmpty();
+        await().atMost(Duration.ofSeconds(30)).until(() -> eager.get("changing"), "new"::equals);
+        OptionalCache.assertUsed(client.getCache());
       }
     }
   }
