@@ -21,6 +21,9 @@ interface Application extends AutoCloseable {
   /** Checks the data of the repaired deployment, and returns the violations of the phase. */
   List<Violation> audit(NodeAddress master);
 
+  /** Returns the hits of the client's cache so far, or 0 if it has none. */
+  long cacheHits();
+
   /** Stops the whole JVM of the application while the action runs. */
   void whilePaused(Runnable action);
 

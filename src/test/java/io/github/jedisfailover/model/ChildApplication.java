@@ -9,6 +9,7 @@ import java.util.List;
  */
 final class ChildApplication implements Application {
   private static final String VIOLATION = "#violation ";
+  private static final String HITS = "#hits ";
 
   private final ChildProcess child;
 
@@ -45,6 +46,14 @@ final class ChildApplication implements Application {
   }
 
   @Override
+  public long cacheHits() {
+    return child.request("hits").stream()
+        .filter(line -> line.startsWith(HITS))
+        .mapToLong(line -> Long.parseLong(line.substring(HITS.length())))
+        .sum();
+  }
+
+  @Override
   public void whilePaused(Runnable action) {
     child.whilePaused(action);
   }
@@ -75,6 +84,7 @@ final class ChildApplication implements Application {
               scenario.phases().get(Integer.parseInt(words[1])), NodeAddress.parse(words[2]));
       case "steps" -> application.awaitSteps(Integer.parseInt(words[1]));
       case "end" -> application.end();
+      case "hits" -> System.out.println(HITS + application.cacheHits());
       case "audit" ->
           application
               .audit(NodeAddress.parse(words[1]))

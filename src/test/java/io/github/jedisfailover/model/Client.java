@@ -3,37 +3,43 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.csc.Cache;
 
 /** The client under test, which all threads of a scenario share. */
-record Client(Supplier<Session> sessions, Supplier<String> dump, Runnable closer)
+record Client(
+    Supplier<Session> sessions, Supplier<String> dump, LongSupplier cacheHits, Runnable closer)
     implements AutoCloseable {
 
-  static Client open(Setup setup, Endpoints endpoints) {
+  static Client open(Setup setup, Endpoints endpoints, CacheProbe probe) {
     return switch (setup.client()) {
       case FAILOVER_CLIENT -> {
         RedisFailoverClient client =
-            setup.configure(RedisFailoverClient.builder(), endpoints).build();
-        yield of(client, client::dump);
+            setup.configure(RedisFailoverClient.builder(), endpoints, probe).build();
+        yield of(client, client::dump, client.getCache());
       }
       case REDIS_CLIENT -> {
-        RedisFailover failover = setup.configure(RedisFailover.builder(), endpoints).build();
-        yield of(failover.redisClient(), failover::dump);
+        RedisFailover failover = setup.configure(RedisFailover.builder(), endpoints, probe).build();
+        yield of(failover.redisClient(), failover::dump, failover.getCache());
       }
       case JEDIS_POOL -> {
-        JedisFailoverPool pool = setup.configure(JedisFailoverPool.builder(), endpoints).build();
-        yield new Client(() -> new BorrowingSession(pool::getResource), pool::dump, pool::close);
+        JedisFailoverPool pool =
+            setup.configure(JedisFailoverPool.builder(), endpoints, probe).build();
+        yield new Client(
+            () -> new BorrowingSession(pool::getResource), pool::dump, () -> 0, pool::close);
       }
     };
   }
 
   static Client of(UnifiedJedis jedis) {
-    return of(jedis, () -> "");
+    return of(jedis, () -> "", null);
   }
 
-  private static Client of(UnifiedJedis jedis, Supplier<String> dump) {
-    return new Client(() -> new UnifiedSession(jedis), dump, jedis::close);
+  private static Client of(UnifiedJedis jedis, Supplier<String> dump, Cache cache) {
+    LongSupplier hits = () -> cache == null ? 0 : cache.getStats().getHitCount();
+    return new Client(() -> new UnifiedSession(jedis), dump, hits, jedis::close);
   }
 
   Session session() {

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.model;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
+import io.github.jedisfailover.testing.Partition;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,16 +24,20 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>{@code -Dmodel.first=N -Dmodel.minutes=M} runs the seeds from N on for M minutes. It
  *       continues after failures and lists all of them at the end.
  *   <li>The seeds from 1000000 on use node election, whose leader is also closed or frozen.
+ *   <li>The seeds from 2000000 on use the client-side cache with voters, and those from 3000000 on
+ *       with node election. Their faults include partitions. A seed with a partition is skipped
+ *       without root and iptables.
  * </ul>
  */
 class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
-   * node election that is closed as the master crashes. Most of them have found a fault. Any change
-   * to the order of the draws gives them other scenarios, so check what they cover after such a
-   * change.
+   * node election that is closed as the master crashes. The last two use the cache. Most of them
+   * have found a fault. Any change to the order of the draws gives them other scenarios, so check
+   * what they cover after such a change.
    */
-  private static final String SHORT_ROUND = "12,13,32,39,40,47,136,138,451,567,1000011";
+  private static final String SHORT_ROUND =
+      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {
@@ -47,7 +53,9 @@ class ClientModelIT {
   }
 
   private static void replay(long seed) {
-    ScenarioRun run = runAndPrint(seed);
+    Scenario scenario = Scenario.draw(seed);
+    assumeTrue(canRun(scenario), Partition::missing);
+    ScenarioRun run = runAndPrint(scenario);
     assertTrue(run.passed(), run::report);
   }
 
@@ -56,7 +64,12 @@ class ClientModelIT {
     long end = System.nanoTime() + time.toNanos();
     long seed = first;
     do {
-      ScenarioRun run = runAndPrint(seed++);
+      Scenario scenario = Scenario.draw(seed++);
+      if (!canRun(scenario)) {
+        System.out.println("seed " + scenario.seed() + " skipped: " + Partition.missing());
+        continue;
+      }
+      ScenarioRun run = runAndPrint(scenario);
       if (!run.passed()) {
         failures.add(run.report());
       }
@@ -66,9 +79,13 @@ class ClientModelIT {
     assertTrue(failures.isEmpty(), () -> heading + "\n" + String.join("\n", failures));
   }
 
-  private static ScenarioRun runAndPrint(long seed) {
+  private static boolean canRun(Scenario scenario) {
+    return !scenario.hasPartitions() || Partition.missing().isEmpty();
+  }
+
+  private static ScenarioRun runAndPrint(Scenario scenario) {
     long start = System.nanoTime();
-    ScenarioRun run = ScenarioRun.of(seed);
+    ScenarioRun run = ScenarioRun.of(scenario);
     long millis = Duration.ofNanos(System.nanoTime() - start).toMillis();
     System.out.println(millis + " ms: " + (run.passed() ? run.summary() : run.report()));
     return run;

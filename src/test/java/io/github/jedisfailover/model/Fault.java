@@ -25,7 +25,15 @@ enum Fault {
   FREEZE_UNTIL_FAILOVER,
   /** The client's JVM is stopped with SIGSTOP for a while. */
   PAUSE_JVM,
-  PAUSE_JVM_DURING_SWITCHOVER;
+  PAUSE_JVM_DURING_SWITCHOVER,
+  /** All packets to the master are dropped for a while. */
+  PARTITION_MASTER,
+  /** The packets are dropped until the master has been replaced. It then is a second master. */
+  PARTITION_UNTIL_FAILOVER;
+
+  boolean isPartition() {
+    return this == PARTITION_MASTER || this == PARTITION_UNTIL_FAILOVER;
+  }
 
   /** Whether a master is demoted or replaced, which also affects idle connections. */
   boolean changesRoles() {
@@ -68,6 +76,12 @@ enum Fault {
     if (setup.childJvm()) {
       faults.addAll(Collections.nCopies(4, PAUSE_JVM));
       faults.addAll(Collections.nCopies(2, PAUSE_JVM_DURING_SWITCHOVER));
+    }
+    // Further faults would change what the seeds without a cache mean.
+    if (setup.cache().isPresent() && setup.hasFaults()) {
+      boolean failsOver = setup.conditions() == Setup.Conditions.FAILOVERS;
+      faults.addAll(
+          Collections.nCopies(3, failsOver ? PARTITION_UNTIL_FAILOVER : PARTITION_MASTER));
     }
     return faults;
   }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.model;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -67,6 +68,9 @@ final class FaultInjector {
           freeze(List.of(master), () -> deployment.awaitMasterOtherThan(master));
       case PAUSE_JVM -> application.whilePaused(this::hold);
       case PAUSE_JVM_DURING_SWITCHOVER -> application.whilePaused(this::switchover);
+      case PARTITION_MASTER -> partitionMaster(this::hold);
+      case PARTITION_UNTIL_FAILOVER ->
+          partitionMaster(() -> deployment.awaitMasterOtherThan(master));
     }
   }
 
@@ -98,6 +102,13 @@ final class FaultInjector {
     nodes.forEach(RedisNode::freeze);
     meanwhile.run();
     nodes.forEach(RedisNode::thaw);
+  }
+
+  private void partitionMaster(Runnable meanwhile) {
+    try (Partition partition = Partition.open()) {
+      partition.around(master.address());
+      meanwhile.run();
+    }
   }
 
   /** The monitors may refuse or abort a switchover under load, which is then requested again. */

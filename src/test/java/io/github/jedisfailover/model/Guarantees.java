@@ -65,6 +65,17 @@ record Guarantees(Setup setup, Phase phase) {
         || masterWasUnresponsive;
   }
 
+  /**
+   * Whether a read that the cache has served must reflect the last write of its key. Faults are no
+   * excuse, because the cache then leaves the read to a node.
+   *
+   * @param sinceWrite the least time between that write and the read
+   */
+  boolean cacheIsCurrent(Duration sinceWrite) {
+    return setup.consistency() != Consistency.EVENTUAL
+        || sinceWrite.compareTo(setup.cache().orElseThrow().maxStaleness()) > 0;
+  }
+
   boolean readsAreMonotonic() {
     return setup.consistency() == Consistency.MONOTONIC || setup.readFrom().equals(ReadFrom.MASTER);
   }
@@ -121,12 +132,15 @@ record Guarantees(Setup setup, Phase phase) {
 
   /**
    * Returns how long one call of the step may take. A subscription has no deadline. The time that a
-   * blocking command spends at a server does not count, so it has none while the master is frozen.
+   * blocking command spends at a server does not count, so it has none while the master is frozen
+   * or partitioned.
    */
   Optional<Duration> deadline(Step step) {
-    boolean freezesMaster =
-        phase.fault() == Fault.FREEZE_MASTER || phase.fault() == Fault.FREEZE_UNTIL_FAILOVER;
-    if (step.form() == Step.Form.SUBSCRIPTION || step.blocks() && freezesMaster) {
+    boolean silencesMaster =
+        phase.fault() == Fault.FREEZE_MASTER
+            || phase.fault() == Fault.FREEZE_UNTIL_FAILOVER
+            || phase.fault().isPartition();
+    if (step.form() == Step.Form.SUBSCRIPTION || step.blocks() && silencesMaster) {
       return Optional.empty();
     }
     Duration limit = setup.callTimeout().plus(DEADLINE_SLACK);

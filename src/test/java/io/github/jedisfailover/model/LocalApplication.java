@@ -14,6 +14,8 @@ final class LocalApplication implements Application {
   private final Client client;
   private final Stalls stalls;
   private final Deliveries deliveries;
+  private final CacheProbe cache = new CacheProbe();
+  private final CacheAudit cacheAudit;
   private final Violations violations = new Violations();
   private final List<Worker> workers = new CopyOnWriteArrayList<>();
   private PhaseModel model;
@@ -21,7 +23,8 @@ final class LocalApplication implements Application {
 
   LocalApplication(Scenario scenario, Endpoints endpoints) {
     this.scenario = scenario;
-    client = Client.open(scenario.setup(), endpoints);
+    client = Client.open(scenario.setup(), endpoints, cache);
+    cacheAudit = new CacheAudit(scenario.setup(), cache);
     stalls = new Stalls(endpoints.nodes());
     deliveries = new Deliveries(endpoints.nodes());
   }
@@ -34,10 +37,18 @@ final class LocalApplication implements Application {
   @Override
   public void begin(Phase phase, NodeAddress master) {
     deliveries.awaitDelivered(master);
-    model = new PhaseModel(new Guarantees(scenario.setup(), phase), violations, stalls, deliveries);
+    model =
+        new PhaseModel(
+            new Guarantees(scenario.setup(), phase),
+            violations,
+            stalls,
+            deliveries,
+            cache,
+            cacheAudit);
     workers.clear();
     for (int i = 0; i < scenario.setup().threads(); i++) {
-      workers.add(new Worker(i, client, scenario.program(phase, i), model));
+      workers.add(
+          new Worker(i, client, scenario.program(phase, i), scenario.rereads(phase, i), model));
     }
     workers.forEach(Worker::start);
     if (phase.interrupts()) {
@@ -91,10 +102,16 @@ final class LocalApplication implements Application {
     Snapshot data = Snapshot.of(master);
     workers.forEach(worker -> worker.audit(data));
     model.audit(data);
+    cacheAudit.run(client, master, violations);
     if (model.guarantees().isCalm()) {
       Reference.compare(scenario.setup(), workers, data, violations);
     }
     return violations.drain();
+  }
+
+  @Override
+  public long cacheHits() {
+    return client.cacheHits().getAsLong();
   }
 
   @Override

@@ -40,7 +40,8 @@ record Phase(
           case REPLICATION_LAG, REVERSE_REPLICATION, PROMOTE_REPLICA -> draw.between(100, 600);
           // These last less than the socket timeout, longer than it, or longer than the call
           // timeout.
-          case FREEZE_MASTER, FREEZE_REPLICAS, PAUSE_JVM -> draw.oneOf(300, 1100, 1100, 3300);
+          case FREEZE_MASTER, FREEZE_REPLICAS, PAUSE_JVM, PARTITION_MASTER ->
+              draw.oneOf(300, 1100, 1100, 3300);
           default -> 0;
         };
     return new Phase(

@@ -6,15 +6,25 @@ record PhaseModel(
     Violations violations,
     Stalls stalls,
     Deliveries deliveries,
+    CacheProbe cache,
+    CacheAudit cacheAudit,
     SharedCounter counter,
     SharedQueue queue) {
 
-  PhaseModel(Guarantees guarantees, Violations violations, Stalls stalls, Deliveries deliveries) {
+  PhaseModel(
+      Guarantees guarantees,
+      Violations violations,
+      Stalls stalls,
+      Deliveries deliveries,
+      CacheProbe cache,
+      CacheAudit cacheAudit) {
     this(
         guarantees,
         violations,
         stalls,
         deliveries,
+        cache,
+        cacheAudit,
         new SharedCounter(guarantees, violations),
         new SharedQueue(guarantees, violations));
   }

@@ -40,13 +40,13 @@ final class Reference {
     }
   }
 
-  private static Client plainClient(Setup setup, NodeAddress address) {
+  static Client plainClient(Setup setup, NodeAddress address) {
     HostAndPort server = new HostAndPort(address.host(), address.port());
     JedisClientConfig config =
         DefaultJedisClientConfig.builder().protocol(setup.protocol()).timeoutMillis(30_000).build();
     if (setup.client() == Setup.ClientType.JEDIS_POOL) {
       return new Client(
-          () -> new BorrowingSession(() -> new Jedis(server, config)), () -> "", () -> {});
+          () -> new BorrowingSession(() -> new Jedis(server, config)), () -> "", () -> 0, () -> {});
     }
     return Client.of(RedisClient.builder().hostAndPort(server).clientConfig(config).build());
   }

@@ -6,11 +6,16 @@ import java.util.stream.IntStream;
 /** Everything that a seed determines, except for the programs, which are drawn as they run. */
 record Scenario(long seed, Setup setup, List<Phase> phases) {
 
-  /** The seeds from this one on use node election, and all lower ones use voters. */
+  /** The seeds from this one on use node election, except for the first million with a cache. */
   private static final long FIRST_ELECTION_SEED = 1_000_000;
 
+  private static final long FIRST_CACHE_SEED = 2_000_000;
+
   static Scenario draw(long seed) {
-    Setup setup = Setup.draw(new Draw(seed, 0), seed >= FIRST_ELECTION_SEED);
+    boolean hasCache = seed >= FIRST_CACHE_SEED;
+    boolean nodeElection = (hasCache ? seed - FIRST_CACHE_SEED : seed) >= FIRST_ELECTION_SEED;
+    Setup plain = Setup.draw(new Draw(seed, 0), nodeElection);
+    Setup setup = hasCache ? plain.withCache(new Draw(seed, 5)) : plain;
     int count =
         switch (setup.conditions()) {
           case CALM, FAILOVERS -> 2;
@@ -27,6 +32,18 @@ record Scenario(long seed, Setup setup, List<Phase> phases) {
 
   Program program(Phase phase, int thread) {
     return new Program(new Draw(seed, 2, phase.number(), thread), phase, thread);
+  }
+
+  Rereads rereads(Phase phase, int thread) {
+    return new Rereads(new Draw(seed, 6, phase.number(), thread), phase, setup);
+  }
+
+  List<Fault> faults() {
+    return phases.stream().map(Phase::fault).toList();
+  }
+
+  boolean hasPartitions() {
+    return faults().stream().anyMatch(Fault::isPartition);
   }
 
   /** Returns the choices that the fault injector makes in a phase. */

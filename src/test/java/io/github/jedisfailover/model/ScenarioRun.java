@@ -13,13 +13,14 @@ final class ScenarioRun {
   private final Scenario scenario;
   private final List<String> findings = new ArrayList<>();
   private final Set<Violation.Kind> kinds = EnumSet.noneOf(Violation.Kind.class);
+  private long cacheHits;
 
   private ScenarioRun(Scenario scenario) {
     this.scenario = scenario;
   }
 
-  static ScenarioRun of(long seed) {
-    ScenarioRun run = new ScenarioRun(Scenario.draw(seed));
+  static ScenarioRun of(Scenario scenario) {
+    ScenarioRun run = new ScenarioRun(scenario);
     run.run();
     return run;
   }
@@ -31,6 +32,9 @@ final class ScenarioRun {
       for (Phase phase : scenario.phases()) {
         stage = phase;
         run(deployment, application, phase).forEach(violation -> add(phase, violation));
+      }
+      if (scenario.setup().cache().isPresent() && cacheHits == 0) {
+        add("all phases", new Violation(Violation.Kind.CACHE_UNUSED, "the cache had no hit"));
       }
     } catch (RuntimeException e) {
       String origin = Stream.of(e.getStackTrace()).limit(8).toList().toString();
@@ -61,6 +65,7 @@ final class ScenarioRun {
       deployment.heal();
     }
     deployment.group().nodes().forEach(node -> node.command("SCRIPT", "LOAD", Scripts.ADD));
+    long hitsBefore = application.cacheHits();
     application.begin(phase, deployment.group().master().address());
     application.awaitSteps(phase.leadSteps());
     if (!phase.whileIdle()) {
@@ -71,6 +76,7 @@ final class ScenarioRun {
     }
     application.awaitSteps(STEPS_AFTER_FAULT);
     application.end();
+    cacheHits += application.cacheHits() - hitsBefore;
     deployment.heal();
     return application.audit(deployment.group().master().address());
   }
@@ -88,11 +94,14 @@ final class ScenarioRun {
     return kinds.isEmpty();
   }
 
-  /** Returns one line with the seed, the kinds of violations and the configuration. */
+  /** Returns one line with the seed, the kinds of violations, the faults and the configuration. */
   String summary() {
     return "seed "
         + scenario.seed()
         + (passed() ? " passed" : " FAILED " + kinds)
+        + " through "
+        + scenario.faults()
+        + (scenario.setup().cache().isPresent() ? " and " + cacheHits + " cache hits" : "")
         + " with "
         + scenario.setup();
   }

@@ -12,6 +12,7 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
@@ -35,7 +36,8 @@ record Setup(
     RedisProtocol protocol,
     Discovery discovery,
     boolean childJvm,
-    int threads) {
+    int threads,
+    Optional<CacheSetup> cache) {
 
   /** The name of the client's connections in {@code CLIENT LIST}. */
   static final String CONNECTION_NAME = "model-application";
@@ -108,7 +110,29 @@ record Setup(
         protocol,
         childJvm && discovery == Discovery.EMBEDDED_VOTER ? Discovery.OBSERVER : discovery,
         childJvm,
-        threads);
+        threads,
+        Optional.empty());
+  }
+
+  /**
+   * Adds a cache. A pool refuses it and {@code ReadFrom.MASTER} bypasses it, so both are replaced.
+   */
+  Setup withCache(Draw draw) {
+    return new Setup(
+        conditions,
+        client == ClientType.JEDIS_POOL ? ClientType.REDIS_CLIENT : client,
+        durability,
+        shared,
+        consistency,
+        readFrom.equals(ReadFrom.MASTER)
+            ? draw.oneOf(ReadFrom.MASTER_PREFERRED, ReadFrom.REPLICA_PREFERRED)
+            : readFrom,
+        retriesWrites,
+        protocol,
+        discovery,
+        childJvm,
+        threads,
+        Optional.of(CacheSetup.draw(draw)));
   }
 
   private static boolean hasFaults(Conditions conditions) {
@@ -145,7 +169,7 @@ record Setup(
         .build();
   }
 
-  <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints) {
+  <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints, CacheProbe probe) {
     // A thread needs a second connection to publish while it is subscribed.
     GenericObjectPoolConfig<Object> pool = new GenericObjectPoolConfig<>();
     pool.setMaxTotal(2 * threads + 2);
@@ -167,6 +191,8 @@ record Setup(
         .sharedConnections(shared)
         .consistency(consistency)
         .readFrom(readFrom);
+    cache.ifPresent(
+        c -> builder.cacheConfig(c.config()).cacheLimits(c.limits()).observeCalls(probe));
     if (retriesWrites) {
       builder.retry(
           RetryPolicy.DEFAULT.repeating(

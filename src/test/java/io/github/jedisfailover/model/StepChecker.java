@@ -26,6 +26,7 @@ final class StepChecker {
   private final PhaseModel model;
   private final Guarantees guarantees;
   private final Map<String, KeyModel> keys = new HashMap<>();
+  private final Map<String, Long> writtenAt = new HashMap<>();
   private String previous = "nothing";
 
   StepChecker(PhaseModel model) {
@@ -42,7 +43,10 @@ final class StepChecker {
     checkDeadline(
         step, execution, Duration.ofNanos(model.stalls().jvmStalledNanos() - stalledBefore));
     execution.failures().stream().distinct().forEach(failure -> checkFailure(step, failure));
-    boolean mayBeStale = guarantees.mayReadStale(model.stalls().masterWasUnresponsiveSince(start));
+    boolean mayBeStale =
+        guarantees.mayReadStale(model.stalls().masterWasUnresponsiveSince(start))
+            && !isCurrentFromCache(step, start);
+    recordWrites(step);
     List<Observation> observations = new ArrayList<>();
     for (int i = 0; i < step.commands().size(); i++) {
       observations.add(
@@ -55,6 +59,20 @@ final class StepChecker {
     }
     previous = step.number() + " " + step.form();
     return new Result(step, observations, execution.messages(), execution.failures().isEmpty());
+  }
+
+  /** Other threads may have written a shared key at any time. */
+  private boolean isCurrentFromCache(Step step, long start) {
+    long lastWrite = writtenAt.getOrDefault(step.commands().get(0).key(), start);
+    return model.cache().hasServed(step)
+        && guarantees.cacheIsCurrent(Duration.ofNanos(start - lastWrite));
+  }
+
+  private void recordWrites(Step step) {
+    long now = System.nanoTime();
+    step.commands().stream()
+        .filter(c -> c.verb().writes() && Family.PRIVATE.contains(c.family()))
+        .forEach(c -> writtenAt.put(c.key(), now));
   }
 
   /** What one step produced. */

@@ -17,6 +17,8 @@ record Violation(Kind kind, String detail) {
     NEEDLESS_FAILURE,
     DEADLINE_MISSED,
     DIFFERS_FROM_JEDIS,
+    /** The cache had no hit during the load, so the scenario proves nothing about it. */
+    CACHE_UNUSED,
     /** The client did not recover after a fault, or a call never returned. */
     NO_PROGRESS,
     /** The scenario could not be completed, for example because the monitors did not fail over. */

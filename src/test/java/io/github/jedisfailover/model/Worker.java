@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 final class Worker {
   private final Client client;
   private final Program program;
+  private final Rereads rereads;
   private final PhaseModel model;
   private final StepChecker checker;
   private final List<StepChecker.Result> history = new ArrayList<>();
@@ -18,9 +19,10 @@ final class Worker {
   private volatile boolean stopping;
   private volatile Step current;
 
-  Worker(int number, Client client, Program program, PhaseModel model) {
+  Worker(int number, Client client, Program program, Rereads rereads, PhaseModel model) {
     this.client = client;
     this.program = program;
+    this.rereads = rereads;
     this.model = model;
     checker = new StepChecker(model);
     thread = new Thread(this::run, "model-thread-" + number);
@@ -42,11 +44,11 @@ final class Worker {
     try (Session session = client.session()) {
       while (!stopping) {
         Step step = program.next();
-        current = step;
-        StepChecker.Result result = checker.check(step, () -> Execution.run(client, session, step));
-        Thread.interrupted(); // An interrupt concerns only the step during which it arrives.
-        if (model.guarantees().isCalm()) {
-          history.add(result);
+        StepChecker.Result result = run(session, step);
+        // Rereads do not count as progress, because the cache can serve them without a master.
+        for (Step reread : rereads.after(step)) {
+          model.cacheAudit().include(reread);
+          run(session, reread);
         }
         if (result.observations().stream().anyMatch(this::mayTakeEffectLater)) {
           program.retireKeys();
@@ -59,6 +61,16 @@ final class Worker {
         }
       }
     }
+  }
+
+  private StepChecker.Result run(Session session, Step step) {
+    current = step;
+    StepChecker.Result result = checker.check(step, () -> Execution.run(client, session, step));
+    Thread.interrupted(); // An interrupt concerns only the step during which it arrives.
+    if (model.guarantees().isCalm()) {
+      history.add(result);
+    }
+    return result;
   }
 
   private boolean mayTakeEffectLater(Observation observation) {

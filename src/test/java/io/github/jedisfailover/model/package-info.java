@@ -7,7 +7,11 @@
  * data are checked against the same models. A scenario without faults is also replayed with plain
  * Jedis on a single server. {@code Guarantees} states what the manual promises in each case.
  *
- * <p>Uses public packages and the test kit only, so it also runs against earlier versions.
+ * <p>With a client-side cache, each thread also rereads the keys that it uses. A read that the
+ * cache serves is checked strictly even during faults, and {@code CacheAudit} checks what remains
+ * cached.
+ *
+ * <p>Uses public packages and the test kit only.
  *
  * <p><b>Why</b> random programs: tests of single features miss the faults that occur only where
  * features meet. A general linearizability checker was rejected because most keys here have one
