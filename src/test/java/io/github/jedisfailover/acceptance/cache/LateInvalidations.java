@@ -39,13 +39,13 @@ final class LateInvalidations implements AutoCloseable {
 
   private void serve(Socket client) throws IOException {
     try (client;
-        Socket node = server.connect(master.address())) {
+        Socket node = server.connect(master.address());
+        InputStream in = client.getInputStream()) {
       client.setTcpNoDelay(true);
       node.setTcpNoDelay(true);
       StringBuffer greeting = new StringBuffer();
       server.start(() -> passReplies(node, client, greeting));
       byte[] buffer = new byte[4096];
-      InputStream in = client.getInputStream();
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         if (greeting.length() < buffer.length) {
           greeting.append(new String(buffer, 0, n, StandardCharsets.ISO_8859_1));
@@ -59,8 +59,8 @@ final class LateInvalidations implements AutoCloseable {
       throws IOException, InterruptedException {
     ByteArrayOutputStream held = new ByteArrayOutputStream();
     byte[] buffer = new byte[4096];
-    InputStream in = node.getInputStream();
-    try (client) {
+    try (client;
+        InputStream in = node.getInputStream()) {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         held.write(buffer, 0, n);
         String text = held.toString(StandardCharsets.ISO_8859_1);
