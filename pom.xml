@@ -175,6 +175,7 @@
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
+      <version>3.2.4</version>
       <optional>true</optional>
     </dependency>
     <!-- Figures and spans. -->

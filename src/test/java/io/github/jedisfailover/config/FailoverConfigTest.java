@@ -12,6 +12,7 @@ import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.csc.CacheConfig;
 
 class FailoverConfigTest {
   private static List<Method> getters() {
@@ -45,6 +46,8 @@ class FailoverConfigTest {
             .callTimeout(Duration.ofSeconds(7))
             .startTimeout(Duration.ofSeconds(8))
             .warmConnections(5)
+            .cacheConfig(CacheConfig.builder().build())
+            .cacheLimits(CacheLimits.DEFAULT.withMaxBytes(70_000))
             .warmTimeout(Duration.ofSeconds(6))
             .build();
     FailoverConfig copy = changed.toBuilder().build();

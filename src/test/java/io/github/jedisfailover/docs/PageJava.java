@@ -58,6 +58,7 @@ record PageJava(Path classes, Map<Block, String> errors) {
               "org.springframework.session.data.redis.config.annotation.*",
               "org.springframework.test.context.*",
               "redis.clients.jedis.*",
+              "redis.clients.jedis.csc.CacheConfig",
               "redis.clients.jedis.util.*",
               "static java.time.Duration.*",
               "static org.springframework.util.StringUtils.*")

@@ -100,7 +100,7 @@ public final class ClientRuntime implements AutoCloseable {
     routes = new Routes(pools, config.readFrom());
     cache =
         config.cacheConfig().isPresent()
-            ? new ClientCache(settings::config, clock, threads, metrics)
+            ? new ClientCache(settings::config, probes, clock, threads, metrics)
             : null;
     hub = new TopologyHub(this::changed);
     source = opened(choice);

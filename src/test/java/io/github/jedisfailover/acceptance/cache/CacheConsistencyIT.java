@@ -18,7 +18,11 @@ import io.github.jedisfailover.config.ReadFrom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -260,6 +264,31 @@ class CacheConsistencyIT {
     release.run();
     cache(client, () -> client.get("k"));
     assertThat(stage.master.calls("get") - before).isOne();
+  }
+
+  /** If the read were repeated at a node, it would find the master busy and take it for failed. */
+  @Test
+  void aSlowMissIsAwaited() throws Exception {
+    Runnable release = proxy.holdMisses();
+    Future<Map<String, String>> read = stage.callers.submit(() -> client.hgetAll("hash"));
+    stage.callers.stayBlocked(read);
+    release.run();
+    assertThat(read.get()).isEmpty();
+  }
+
+  @Test
+  void aMissInAForkJoinPoolRunsNoOtherTask() throws Exception {
+    ForkJoinPool pool = new ForkJoinPool(1);
+    Runnable release = proxy.holdMisses();
+    Callable<Boolean> ranMeanwhile =
+        () -> {
+          CompletableFuture<Void> other = CompletableFuture.runAsync(() -> {}, pool);
+          client.reading(ReadFrom.REPLICA).get("k");
+          return other.isDone();
+        };
+    assertThat(pool.submit(ranMeanwhile).get()).isFalse();
+    release.run();
+    pool.shutdown();
   }
 
   @Test

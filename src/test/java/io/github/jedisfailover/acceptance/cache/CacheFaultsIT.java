@@ -6,10 +6,13 @@ import static io.github.jedisfailover.acceptance.cache.Caching.eventually;
 import static io.github.jedisfailover.acceptance.cache.Caching.isHit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.CacheLimits;
 import io.github.jedisfailover.config.ReadFrom;
@@ -127,6 +130,27 @@ class CacheFaultsIT {
         from = to;
         to = former;
       }
+    }
+  }
+
+  /** The client's topology still names the former master, which no longer gets the writes. */
+  @Test
+  void aDemotedMasterProvesNothing() {
+    try (RedisFailoverClient client =
+        stage.client(b -> enable(b).readFrom(ReadFrom.MASTER_PREFERRED))) {
+      cache(client, () -> client.get("k"));
+      stage.master.command("REPLICAOF", "127.0.0.1", "1");
+      FailoverView fresh =
+          client
+              .reading(ReadFrom.REPLICA_PREFERRED.within(Duration.ofMillis(10)))
+              .within(Duration.ofMillis(300));
+      eventually(
+          () -> {
+            catchThrowable(() -> fresh.get("k"));
+            assertThat(client.getCache().getSize()).isZero();
+          });
+      assertThat(Stage.holds(Duration.ofMillis(500), () -> !isHit(client, () -> client.get("k"))))
+          .isTrue();
     }
   }
 

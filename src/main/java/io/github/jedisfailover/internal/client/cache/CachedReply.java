@@ -12,7 +12,10 @@ import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.util.KeyValue;
 
-/** A raw reply of the master. It is immutable: each caller gets a copy of its own. */
+/**
+ * A raw reply of the master. Each caller gets a copy of its own, except that a reply which is too
+ * large for the cache belongs to the one caller that sent the read.
+ */
 @NullMarked
 public final class CachedReply {
   /**
@@ -28,6 +31,8 @@ public final class CachedReply {
   private static final int REFERENCE_BYTES = 8;
 
   private final @Nullable Object value;
+  private final long bytes;
+  private final boolean shared;
   private final long receivedAt;
   private final long expiresAt;
 
@@ -35,9 +40,12 @@ public final class CachedReply {
 
   /**
    * @param raw as Jedis' parser returns it; the caller must not use it afterwards
+   * @param maxBytes a larger reply is not shared
    */
-  CachedReply(@Nullable Object raw, long receivedAt, long expiresAt) {
-    value = split(raw);
+  CachedReply(@Nullable Object raw, long maxBytes, long receivedAt, long expiresAt) {
+    bytes = bytes(raw);
+    shared = bytes <= maxBytes;
+    value = shared ? split(raw) : raw;
     this.receivedAt = receivedAt;
     this.expiresAt = expiresAt;
   }
@@ -46,7 +54,7 @@ public final class CachedReply {
   public <T> T resultOf(CommandObject<T> command) {
     // The builder for strings is the most frequent one, and copies the bytes itself.
     boolean copies = command.getBuilder() == BuilderFactory.STRING && value instanceof byte[];
-    return Resp3PairReplies.of(command).getBuilder().build(copies ? value : copy(value));
+    return Resp3PairReplies.of(command).getBuilder().build(copies || !shared ? value : copy(value));
   }
 
   /** The master ran the read before this time. */
@@ -60,14 +68,16 @@ public final class CachedReply {
 
   /** Returns an upper estimate of the heap memory that the value uses. */
   long bytes() {
-    return bytes(value);
+    return bytes;
+  }
+
+  boolean isShared() {
+    return shared;
   }
 
   private static long bytes(@Nullable Object part) {
     if (part instanceof byte[] text) {
-      return OBJECT_BYTES + text.length;
-    } else if (part instanceof Parts large) {
-      return OBJECT_BYTES + bytes(large.parts());
+      return OBJECT_BYTES + text.length + text.length / PART_BYTES * 2L * LIST_BYTES;
     } else if (part instanceof KeyValue<?, ?> pair) {
       return OBJECT_BYTES + bytes(pair.getKey()) + bytes(pair.getValue());
     } else if (part instanceof List<?> list) {

@@ -8,13 +8,11 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import io.github.jedisfailover.internal.client.cache.CacheCounters.Count;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +23,8 @@ import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.exceptions.JedisCacheException;
 
 /**
- * The cache of one client. It never fails a read: if it cannot serve one in time, it returns null,
- * and the read goes to a node. Thread-safe.
+ * The cache of one client. If it cannot serve a read in time, it returns null, and the read goes to
+ * a node. Thread-safe.
  */
 @NullMarked
 public final class ClientCache implements AutoCloseable {
@@ -44,6 +42,7 @@ public final class ClientCache implements AutoCloseable {
   /** Starts nothing. */
   public ClientCache(
       Supplier<FailoverConfig> settings,
+      Probes probes,
       MonotonicClock clock,
       DaemonThreads threads,
       FailoverMetrics metrics) {
@@ -54,7 +53,7 @@ public final class ClientCache implements AutoCloseable {
     store = new EntryStore(wanted.getMaxSize(), limits.maxBytes(), counters);
     cacheable = new CacheableReads(config.clientName(), wanted.getCacheable());
     loader = new MissLoader(config.clientName(), store, clock);
-    keeper = new TrackingKeeper(settings, store, counters, clock, threads, metrics);
+    keeper = new TrackingKeeper(settings, probes, store, counters, clock, threads, metrics);
     forJedis = new JedisCache(store, wanted.getMaxSize(), cacheable, counters);
     metrics.gauge(FailoverMeter.CACHE_SIZE, store::size);
     metrics.gauge(FailoverMeter.CACHE_BYTES, store::bytes);
@@ -84,7 +83,8 @@ public final class ClientCache implements AutoCloseable {
    */
   public void start(Duration maxWait) {
     keeper.start();
-    String refusal = await(keeper.firstAttempt(), clock.nanos() + maxWait.toNanos());
+    String refusal =
+        keeper.firstAttempt().await(clock, Long.MAX_VALUE / 2, clock.nanos() + maxWait.toNanos());
     if (refusal != null && !refusal.isEmpty()) {
       throw new JedisCacheException(refusal);
     }
@@ -117,92 +117,21 @@ public final class ClientCache implements AutoCloseable {
     keeper.use();
     long provenAt = session.provenAt(); // First, so that the store reflects this time.
     Entry entry = store.get(new RequestKey(read));
-    if (entry == null
-        || entry.reply == null
-        || !needs.admits(entry.sentAt, entry.reply, provenAt, now)) {
+    if (entry == null || entry.reply == null || !needs.admits(entry, provenAt, now)) {
       return null;
     }
     counters.add(Count.HITS, 1);
     return entry.reply;
   }
 
-  /**
-   * Serves a read that was no hit, with the master's help. If an entry only lacks proof that it is
-   * current, a barrier brings the outstanding invalidations. Otherwise the read is sent, unless
-   * another caller has just sent it.
-   *
-   * @param patienceNanos how long any request may wait for the master, besides the round trip
-   * @param deadline when to give up in any case
-   */
-  public @Nullable CachedReply fetch(
-      CommandObject<?> read, Freshness needs, long patienceNanos, long deadline) {
-    RequestKey request = new RequestKey(read.getArguments());
-    Entry known = store.find(request);
-    long now = clock.nanos();
-    boolean useful = known != null && !needs.isOutdated(known.sentAt, known.reply, now);
-    if (known != null && useful && known.isTooLarge()) {
-      counters.add(Count.NON_CACHEABLE, 1);
-      return null;
-    }
+  /** Serves a read that was no hit with the master's help, or returns null. */
+  public @Nullable CachedReply fetch(CommandObject<?> read, Freshness needs, Patience patience) {
     TrackingSession session = keeper.session();
-    boolean ready = session != null && session.waitEnd(now, patienceNanos, deadline) - now > 0;
-    if (session != null
-        && ready
-        && known != null
-        && useful
-        && !needs.admits(known.sentAt, known.reply, session.provenAt(), now)) {
-      counters.add(Count.BARRIERS, 1);
-      ready = prove(session, needs.neededAt(now), patienceNanos, deadline);
-    }
-    if (session == null || !ready) {
+    if (session == null) {
       counters.add(Count.MISSES, 1);
       return null;
     }
-    Entry own = new Entry(request, read, clock.nanos());
-    return load(session, own, needs, session.waitEnd(own.sentAt, patienceNanos, deadline));
-  }
-
-  private @Nullable CachedReply load(
-      TrackingSession session, Entry own, Freshness needs, long until) {
-    long provenAt = session.provenAt();
-    Entry entry =
-        store.begin(
-            own, e -> !e.isTooLarge() && needs.admits(e.sentAt, e.reply, provenAt, own.sentAt));
-    if (entry == own) {
-      loader.send(session, own);
-    }
-    CachedReply reply = entry.pending == null ? entry.reply : await(entry.pending, until);
-    boolean hit =
-        entry != own && reply != null && needs.admits(entry.sentAt, reply, provenAt, clock.nanos());
-    counters.add(hit ? Count.HITS : Count.MISSES, 1);
-    return hit || entry == own ? reply : null;
-  }
-
-  /** Returns whether the master responds now. The parameters are those of {@link #fetch}. */
-  public boolean awaitMaster(long patienceNanos, long deadline) {
-    TrackingSession session = keeper.session();
-    return session != null && prove(session, clock.nanos(), patienceNanos, deadline);
-  }
-
-  private boolean prove(TrackingSession session, long since, long patienceNanos, long deadline) {
-    long now = clock.nanos();
-    long until = session.waitEnd(now, patienceNanos, deadline);
-    if (until - now > 0) {
-      await(session.prove(since), until);
-    }
-    return session.provenAt() - since >= 0;
-  }
-
-  /** Returns null if the time runs out. An interrupt is left to the read at a node. */
-  private <T extends @Nullable Object> @Nullable T await(Future<T> result, long until) {
-    try {
-      return result.get(until - clock.nanos(), TimeUnit.NANOSECONDS);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      return null;
-    } catch (TimeoutException | ExecutionException e) {
-      return null;
-    }
+    return new Fetch(session, store, counters, clock, needs, patience).run(read, loader);
   }
 
   public Cache forJedis() {

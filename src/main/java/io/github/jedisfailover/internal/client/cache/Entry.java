@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.cache;
 
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -31,24 +30,27 @@ final class Entry {
   final CommandObject<?> command;
   final List<ByteBuffer> keys;
 
-  /** The reply reflects every write that ended before this time. */
+  /** The reply reflects every write that ended before this time, when the node was the master. */
+  final long currentAt;
+
   final long sentAt;
 
   final @Nullable CachedReply reply;
   final long bytes;
 
   /** Only a loading entry has it. It is completed with null if the read fails. */
-  final @Nullable CompletableFuture<@Nullable CachedReply> pending;
+  final @Nullable Awaited<CachedReply> pending;
 
   /** Creates the entry of a read that is about to be sent. */
-  Entry(RequestKey request, CommandObject<?> command, long now) {
+  Entry(RequestKey request, CommandObject<?> command, long currentAt, long now) {
     CommandArguments arguments = command.getArguments();
     this.request = request;
     this.command = command;
     keys = List.copyOf(arguments.getKeys().stream().map(Entry::key).distinct().toList());
+    this.currentAt = currentAt;
     sentAt = now;
     reply = null;
-    pending = new CompletableFuture<>();
+    pending = new Awaited<>(now);
     bytes =
         MIN_BYTES
             + (long) KEY_BYTES * arguments.getKeys().size()
@@ -65,6 +67,7 @@ final class Entry {
     request = load.request;
     command = load.command;
     keys = load.keys;
+    currentAt = load.currentAt;
     sentAt = load.sentAt;
     pending = null;
     this.reply = reply;

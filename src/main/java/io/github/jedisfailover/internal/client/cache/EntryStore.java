@@ -60,6 +60,11 @@ final class EntryStore {
             .build();
   }
 
+  /** Returns how large the reply to this read may be. */
+  long maxReplyBytes(Entry load) {
+    return largestBytes - load.bytes;
+  }
+
   /** Returns the entry unless it is loading. */
   @Nullable Entry get(RequestKey request) {
     return entries.getIfPresent(request);
@@ -97,13 +102,13 @@ final class EntryStore {
    * @param reply null if the read has failed
    */
   void finish(Entry load, @Nullable CachedReply reply) {
-    long size = load.bytes + (reply == null ? 0 : reply.bytes());
+
     lock.lock();
     try {
       if (loading.remove(load.request, load)) {
         unindex(load);
-        if (reply != null && size <= largestBytes) {
-          put(new Entry(load, reply, size));
+        if (reply != null && reply.isShared()) {
+          put(new Entry(load, reply, load.bytes + reply.bytes()));
           counters.add(Count.LOADS, 1);
         } else if (reply != null && load.bytes <= largestBytes) {
           put(new Entry(load, null, load.bytes));

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What one read demands of an entry. All times are of the monotonic clock, in nanoseconds.
@@ -21,16 +20,15 @@ public record Freshness(long writesUntil, long maxStaleness, long loadedSince) {
   /**
    * Returns whether an entry may serve the read.
    *
-   * @param reply null if it has not arrived yet
    * @param provenAt all invalidations up to this time had been applied before the entry was found
    */
-  boolean admits(long sentAt, @Nullable CachedReply reply, long provenAt, long now) {
+  boolean admits(Entry entry, long provenAt, long now) {
     long needed = neededAt(now);
-    return !isOutdated(sentAt, reply, now) && (provenAt - needed >= 0 || sentAt - needed >= 0);
+    return !isOutdated(entry, now) && (provenAt - needed >= 0 || entry.currentAt - needed >= 0);
   }
 
   /** Returns whether an entry is useless even if no invalidation arrives. */
-  boolean isOutdated(long sentAt, @Nullable CachedReply reply, long now) {
-    return sentAt - loadedSince < 0 || reply != null && reply.hasExpired(now);
+  boolean isOutdated(Entry entry, long now) {
+    return entry.sentAt - loadedSince < 0 || entry.reply != null && entry.reply.hasExpired(now);
   }
 }

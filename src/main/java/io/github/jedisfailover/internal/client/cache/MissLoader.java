@@ -5,7 +5,10 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +22,9 @@ final class MissLoader {
   private static final Log log = Log.of(MissLoader.class);
 
   private static final long NO_TTL_NANOS = Long.MAX_VALUE / 4;
+
+  private static final Set<ServerError> TRANSIENT =
+      EnumSet.of(ServerError.BUSY, ServerError.LOADING);
 
   private final String client;
   private final EntryStore store;
@@ -41,11 +47,25 @@ final class MissLoader {
       List<CommandArguments> commands = new ArrayList<>(load.keys.size() + 1);
       load.keys.forEach(key -> commands.add(new CommandArguments(Command.PTTL).add(key.array())));
       commands.add(load.command.getArguments());
-      session.reads.send(commands, replies -> store.finish(load, reply(load, replies)));
+      session.reads.send(commands, receiverOf(load));
     } catch (RuntimeException | Error e) {
       store.finish(load, null); // Later callers would otherwise wait for this entry.
       throw e;
     }
+  }
+
+  private PipelinedConnection.Receiver receiverOf(Entry load) {
+    return new PipelinedConnection.Receiver() {
+      @Override
+      public void receive(List<@Nullable Object> replies) {
+        store.finish(load, reply(load, replies));
+      }
+
+      @Override
+      public void progress(long now) {
+        Objects.requireNonNull(load.pending).progress(now);
+      }
+    };
   }
 
   /** After an error, the caller repeats the read at a node, where the usual rules apply to it. */
@@ -57,7 +77,7 @@ final class MissLoader {
     for (Object ttl : replies.subList(0, replies.size() - 1)) {
       if (!(ttl instanceof Long millis)) {
         if (ttl instanceof JedisDataException e
-            && ServerError.of(e) != ServerError.BUSY
+            && !TRANSIENT.contains(ServerError.of(e))
             && warnings.due()) {
           log.warn(
               "[{}] Replies are not cached, because the master rejects PTTL: {}",
@@ -69,7 +89,11 @@ final class MissLoader {
         lifetime = Math.min(lifetime, TimeUnit.MILLISECONDS.toNanos(millis));
       }
     }
-    return new CachedReply(replies.get(replies.size() - 1), clock.nanos(), load.sentAt + lifetime);
+    return new CachedReply(
+        replies.get(replies.size() - 1),
+        store.maxReplyBytes(load),
+        clock.nanos(),
+        load.sentAt + lifetime);
   }
 
   private static boolean hasError(@Nullable Object reply) {

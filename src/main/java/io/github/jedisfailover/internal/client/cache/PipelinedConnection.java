@@ -2,15 +2,13 @@ package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.RawConnection;
+import java.io.FilterInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -37,12 +35,6 @@ final class PipelinedConnection implements AutoCloseable {
   private static final int ARGUMENT_FRAME_BYTES = 16;
   private static final int BUFFER_BYTES = 16 << 10;
   private static final byte PUSH = '>';
-  private static final List<CommandArguments> PING =
-      List.of(new CommandArguments(Protocol.Command.PING));
-
-  /** A server that sends one of these errors may have missed writes or lost its tracking state. */
-  private static final Set<ServerError> UNFIT =
-      EnumSet.of(ServerError.LOADING, ServerError.MASTERDOWN, ServerError.NOAUTH);
 
   private final RawConnection socket;
   private final MonotonicClock clock;
@@ -52,27 +44,22 @@ final class PipelinedConnection implements AutoCloseable {
   private final ReentrantLock sending = new ReentrantLock();
   private final Queue<Request> unanswered = new ConcurrentLinkedQueue<>();
   private final AtomicLong unansweredBytes = new AtomicLong();
-  private volatile @Nullable Sent newest;
-  private volatile long provenAt;
+  private volatile long heardAt;
   private volatile boolean closed;
 
-  /**
-   * The part of a request that may be kept after its reply. Its receiver may refer to a large
-   * value.
-   *
-   * @param done is completed after the receiver has run
-   */
-  private record Sent(long at, CompletableFuture<Void> done) {}
+  private record Request(long sentAt, int commands, long bytes, Receiver receiver) {}
 
-  private record Request(Sent sent, int commands, long bytes, Receiver receiver) {}
-
-  /** Runs on the reading thread. */
-  @FunctionalInterface
+  /** Takes the replies to one request. */
   interface Receiver {
     /**
+     * If this throws, the connection ends, and it is called again without replies.
+     *
      * @param replies with an exception for each error; empty if the request was not answered
      */
     void receive(List<@Nullable Object> replies);
+
+    /** A part of the replies has arrived. */
+    default void progress(long now) {}
   }
 
   PipelinedConnection(
@@ -81,59 +68,56 @@ final class PipelinedConnection implements AutoCloseable {
     this.socket = socket;
     this.clock = clock;
     this.onPush = onPush;
-    in = new RedisInputStream(socket.input(), BUFFER_BYTES);
+    in = new RedisInputStream(new TimedInput(socket.input()), BUFFER_BYTES);
     out = new RedisOutputStream(socket.output(), BUFFER_BYTES);
   }
 
   /**
    * Runs a command within the socket timeout. It must only be called before {@link #read}.
    *
-   * @throws JedisDataException if the server rejects the command
+   * @return the reply, or the exception for an error
    */
   @Nullable Object call(CommandArguments command) {
-    long sentAt = clock.nanos();
     Protocol.sendCommand(out, command);
     flush();
-    Object reply = reply();
-    if (reply instanceof JedisDataException error) {
-      throw error;
-    }
-    provenAt = sentAt;
-    return reply;
+    return reply();
   }
 
-  /** Returns when the last request that has been answered was sent. */
-  long provenAt() {
-    return provenAt;
+  /** Returns when the last bytes arrived. */
+  long heardAt() {
+    return heardAt;
   }
 
-  /** Returns how long the oldest request has waited for its reply. */
+  /** Returns how long the oldest request has waited for its replies. */
   long waitingNanos(long now) {
     Request oldest = unanswered.peek();
-    return oldest == null ? 0 : now - oldest.sent().at();
+    return oldest == null ? 0 : now - oldest.sentAt();
   }
 
-  /** Sends the commands. The receiver is called exactly once, also if they cannot be sent. */
-  CompletableFuture<Void> send(List<CommandArguments> commands, Receiver receiver) {
+  /** Returns how long a reply has been due without any byte arriving. */
+  long silentNanos(long now) {
+    return Math.min(waitingNanos(now), now - heardAt);
+  }
+
+  /**
+   * Sends the commands. Returns false if the connection is closed or has too many unanswered
+   * requests. The receiver is called in either case.
+   */
+  boolean send(List<CommandArguments> commands, Receiver receiver) {
     long bytes = 0;
     for (CommandArguments command : commands) {
       for (Rawable argument : command) {
         bytes += ARGUMENT_FRAME_BYTES + argument.getRaw().length;
       }
     }
-    Request request;
-    boolean queued = false;
+    boolean queued;
     boolean interrupted = InterruptFlag.putAside(); // It would close a virtual thread's socket.
     sending.lock();
     try {
-      request =
-          new Request(
-              new Sent(clock.nanos(), new CompletableFuture<>()), commands.size(), bytes, receiver);
       queued = !closed && unansweredBytes.get() + bytes <= MAX_UNANSWERED_BYTES;
       if (queued) {
+        unanswered.add(new Request(clock.nanos(), commands.size(), bytes, receiver));
         unansweredBytes.addAndGet(bytes);
-        unanswered.add(request);
-        newest = request.sent();
       }
       write(queued ? commands : List.of());
     } finally {
@@ -141,9 +125,9 @@ final class PipelinedConnection implements AutoCloseable {
       InterruptFlag.restore(interrupted);
     }
     if (!queued) {
-      finish(request, List.of());
+      receiver.receive(List.of());
     }
-    return request.sent().done();
+    return queued;
   }
 
   /** Only the last of several concurrent senders flushes, so that they share a packet. */
@@ -167,15 +151,6 @@ final class PipelinedConnection implements AutoCloseable {
   }
 
   /**
-   * Sends a {@code PING} unless a request has been sent since this time. The result is completed
-   * when that request has been answered, or has failed.
-   */
-  CompletableFuture<Void> prove(long since) {
-    Sent last = newest;
-    return last != null && last.at() - since >= 0 ? last.done() : send(PING, replies -> {});
-  }
-
-  /**
    * Reads until the connection ends.
    *
    * @throws JedisException always, with the cause
@@ -191,7 +166,7 @@ final class PipelinedConnection implements AutoCloseable {
       sending.lock(); // No request is queued after this lock has been held.
       sending.unlock();
       for (Request left = unanswered.poll(); left != null; left = unanswered.poll()) {
-        finish(left, List.of());
+        left.receiver().receive(List.of());
       }
     }
   }
@@ -206,18 +181,9 @@ final class PipelinedConnection implements AutoCloseable {
     while (replies.size() < request.commands()) {
       replies.add(reply());
     }
-    if (replies.get(0) instanceof JedisDataException e && UNFIT.contains(ServerError.of(e))) {
-      throw e;
-    }
-    provenAt = request.sent().at();
-    finish(request, replies); // If this fails, the request is finished again with the others.
+    request.receiver().receive(replies);
     unanswered.remove();
     unansweredBytes.addAndGet(-request.bytes());
-  }
-
-  private static void finish(Request request, List<@Nullable Object> replies) {
-    request.receiver().receive(replies);
-    request.sent().done().complete(null);
   }
 
   private @Nullable Object reply() {
@@ -249,5 +215,22 @@ final class PipelinedConnection implements AutoCloseable {
   public void close() {
     closed = true;
     socket.close();
+  }
+
+  private final class TimedInput extends FilterInputStream {
+    TimedInput(InputStream socket) {
+      super(socket);
+    }
+
+    @Override
+    public int read(byte[] into, int offset, int length) throws IOException {
+      int count = super.read(into, offset, length);
+      heardAt = clock.nanos();
+      Request oldest = unanswered.peek();
+      if (oldest != null) {
+        oldest.receiver().progress(heardAt);
+      }
+      return count;
+    }
   }
 }

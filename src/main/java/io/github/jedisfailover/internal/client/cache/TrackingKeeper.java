@@ -8,10 +8,10 @@ import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.socket.Backoff;
+import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -40,6 +40,7 @@ final class TrackingKeeper implements AutoCloseable {
   private static final long LONGEST_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
   private final Supplier<FailoverConfig> settings;
+  private final Probes probes;
   private final EntryStore store;
   private final CacheCounters counters;
   private final MonotonicClock clock;
@@ -48,7 +49,7 @@ final class TrackingKeeper implements AutoCloseable {
   private final long heartbeatNanos;
   private final long periodNanos;
   private final Semaphore news = new Semaphore(0);
-  private final CompletableFuture<String> firstAttempt = new CompletableFuture<>();
+  private final Awaited<String> firstAttempt;
   private final WarnPace warnings = new WarnPace();
   private volatile @Nullable NodePool master;
   private volatile @Nullable TrackingSession session;
@@ -58,13 +59,16 @@ final class TrackingKeeper implements AutoCloseable {
 
   TrackingKeeper(
       Supplier<FailoverConfig> settings,
+      Probes probes,
       EntryStore store,
       CacheCounters counters,
       MonotonicClock clock,
       DaemonThreads threads,
       FailoverMetrics metrics) {
     this.settings = settings;
+    this.probes = probes;
     this.store = store;
+    firstAttempt = new Awaited<>(clock.nanos());
     this.counters = counters;
     this.clock = clock;
     this.threads = threads;
@@ -79,7 +83,7 @@ final class TrackingKeeper implements AutoCloseable {
   }
 
   /** Is completed with the reason why the master refuses tracking, or with an empty text. */
-  CompletableFuture<String> firstAttempt() {
+  Awaited<String> firstAttempt() {
     return firstAttempt;
   }
 
@@ -161,7 +165,7 @@ final class TrackingKeeper implements AutoCloseable {
   private @Nullable TrackingSession open(NodePool target) {
     String refusal = "";
     try {
-      return new TrackingSession(target, store, counters, clock);
+      return new TrackingSession(target, probes, store, counters, clock);
     } catch (JedisException | IOException e) {
       log.debug("[{}] The cache cannot connect to {}", threads.owner(), target, e);
       boolean refused = e instanceof JedisDataException && isLasting(e);
@@ -205,17 +209,18 @@ final class TrackingKeeper implements AutoCloseable {
         used = false;
         usedAt = now;
       }
-      if (open.waitingNanos(now) > timeoutNanos()) {
+      if (open.silentNanos(now) > timeoutNanos()) {
         trouble = open.master.address() + " did not reply within the socket timeout";
         return;
       } else if (now - usedAt < ACTIVE_NANOS && open.waitingNanos(now) < periodNanos) {
-        open.prove(now - heartbeatNanos / 2);
+        open.pings.since(now - heartbeatNanos / 2);
+        open.roleChecks.since(now - heartbeatNanos / 2);
       }
       await(periodNanos);
     }
   }
 
-  /** Returns how long a request may stay unanswered. */
+  /** Returns how long the master may leave a request without any reply. */
   private long timeoutNanos() {
     FailoverConfig config = settings.get();
     int millis = config.clientConfig().getSocketTimeoutMillis();

@@ -1,33 +1,54 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.cache.CacheCounters.Count;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.RawConnection;
+import io.github.jedisfailover.internal.client.probe.Probes;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * The two connections over which one master tracks the cache's keys. If either is lost, Redis may
- * drop invalidations, so the session ends. Thread-safe.
+ * drop invalidations, so the session ends. It also ends if the node is no longer a master.
+ * Thread-safe.
  */
 @NullMarked
 final class TrackingSession implements AutoCloseable {
   private static final byte[] INVALIDATE = SafeEncoder.encode("invalidate");
+  private static final CommandArguments PING = new CommandArguments(Command.PING);
+
+  /** A server that sends one of these errors may have missed writes, or has dropped the login. */
+  private static final Set<ServerError> UNFIT =
+      EnumSet.of(ServerError.LOADING, ServerError.MASTERDOWN, ServerError.NOAUTH);
 
   final NodePool master;
   final PipelinedConnection reads;
   final PipelinedConnection invalidations;
 
-  private final long roundTripNanos;
+  /** On the connection for reads. They are {@code INFO replication} if the user may run that. */
+  final Heartbeats roleChecks;
+
+  final Heartbeats pings;
+
   private final EntryStore store;
   private final CacheCounters counters;
   private volatile boolean ended;
@@ -35,9 +56,16 @@ final class TrackingSession implements AutoCloseable {
   /**
    * Connects and enables tracking.
    *
+   * @param probes is told the master's offsets, which the reads at the master would otherwise
+   *     report
    * @throws JedisDataException if the master rejects a command
    */
-  TrackingSession(NodePool master, EntryStore store, CacheCounters counters, MonotonicClock clock)
+  TrackingSession(
+      NodePool master,
+      Probes probes,
+      EntryStore store,
+      CacheCounters counters,
+      MonotonicClock clock)
       throws IOException {
     this.master = master;
     this.store = store;
@@ -46,15 +74,45 @@ final class TrackingSession implements AutoCloseable {
     try {
       sockets.add(master.dialRaw());
       invalidations = new PipelinedConnection(sockets.get(0), clock, this::pushed);
-      invalidations.call(new CommandArguments(Command.HELLO).add(3));
-      Object id = invalidations.call(new CommandArguments(Command.CLIENT).add("ID"));
-      roundTripNanos = clock.nanos() - invalidations.provenAt();
+      require(invalidations, Command.HELLO, 3);
+      Object id = require(invalidations, Command.CLIENT, "ID");
       sockets.add(master.dialRaw());
       reads = new PipelinedConnection(sockets.get(1), clock, any -> {});
-      reads.call(new CommandArguments(Command.CLIENT).addObjects("TRACKING", "ON", "REDIRECT", id));
+      require(reads, Command.CLIENT, "TRACKING", "ON", "REDIRECT", id);
+      boolean mayAsk = ReplicationInfo.read(reads.call(ReplicationInfo.QUESTION)).isPresent();
+      Supplier<Heartbeats.Check> check = () -> check(master.address(), probes);
+      roleChecks = new Heartbeats(reads, mayAsk ? ReplicationInfo.QUESTION : PING, check, clock);
+      pings = new Heartbeats(invalidations, PING, () -> (sentAt, reply) -> checkFit(reply), clock);
       sockets.clear();
     } finally {
       sockets.forEach(RawConnection::close);
+    }
+  }
+
+  private static Object require(PipelinedConnection connection, Command name, Object... arguments) {
+    Object reply = connection.call(new CommandArguments(name).addObjects(arguments));
+    if (reply instanceof JedisDataException error) {
+      throw error;
+    }
+    return Objects.requireNonNullElse(reply, "");
+  }
+
+  private static Heartbeats.Check check(NodeAddress node, Probes probes) {
+    Proofs.Reign reign = probes.proofs().reign();
+    return (sentAt, reply) -> {
+      checkFit(reply);
+      Optional<Progress> progress = ReplicationInfo.read(reply);
+      progress.ifPresent(reported -> probes.told(reign, node, sentAt, reported));
+      if (progress.filter(reported -> reported.kind() != Progress.Kind.MASTER).isPresent()) {
+        throw new JedisConnectionException(node + " is no longer a master");
+      }
+    };
+  }
+
+  /** Any other error is in order behind the invalidations, and so is as good as a reply. */
+  private static void checkFit(@Nullable Object reply) {
+    if (reply instanceof JedisDataException error && UNFIT.contains(ServerError.of(error))) {
+      throw new JedisConnectionException(error);
     }
   }
 
@@ -80,8 +138,8 @@ final class TrackingSession implements AutoCloseable {
 
   /** Returns the time up to which every write has invalidated its entries. */
   long provenAt() {
-    long one = reads.provenAt();
-    long other = invalidations.provenAt();
+    long one = roleChecks.provenAt();
+    long other = pings.provenAt();
     return one - other < 0 ? one : other;
   }
 
@@ -90,17 +148,9 @@ final class TrackingSession implements AutoCloseable {
     return Math.max(reads.waitingNanos(now), invalidations.waitingNanos(now));
   }
 
-  /**
-   * Returns when a caller stops waiting. If the master has left a request unanswered for longer
-   * than the patience, that time has passed already, so that no further caller waits.
-   */
-  long waitEnd(long now, long patienceNanos, long deadline) {
-    return now + Math.min(deadline - now, patienceNanos + roundTripNanos - waitingNanos(now));
-  }
-
-  /** Makes {@link #provenAt} reach this time, unless a connection fails. Does not wait. */
-  CompletableFuture<Void> prove(long since) {
-    return CompletableFuture.allOf(invalidations.prove(since), reads.prove(since));
+  /** Returns how long a connection has waited for the master without receiving anything. */
+  long silentNanos(long now) {
+    return Math.max(reads.silentNanos(now), invalidations.silentNanos(now));
   }
 
   @Override

@@ -7,9 +7,9 @@
  * the other, which uses RESP3. A single connection would need RESP3 for the misses too, and Redis
  * 6.2 can put an invalidation into the middle of a reply.
  *
- * <p>A reply on each connection, to requests that were sent after time <i>t</i>, proves that all
- * writes before <i>t</i> have invalidated their entries. A {@code PING} on both therefore serves as
- * the heartbeat, and as the barrier after a write, a lock or a job.
+ * <p>A reply on each connection, to heartbeats that were sent after time <i>t</i>, proves that all
+ * writes before <i>t</i> have invalidated their entries. The same pair of requests is therefore the
+ * barrier after a write, a lock or a job. One of them also checks that the node is still a master.
  *
  * <p>An invalidation can overtake the reply that it concerns. The store therefore registers an
  * entry before its read is sent, and does not keep the reply if the entry was invalidated

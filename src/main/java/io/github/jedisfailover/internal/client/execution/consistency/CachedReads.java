@@ -6,6 +6,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.cache.CachedReply;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.cache.Freshness;
+import io.github.jedisfailover.internal.client.cache.Patience;
 import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -74,7 +75,7 @@ public final class CachedReads {
     Freshness needs = freshness(command.getArguments(), start);
     CachedReply reply = cache.hit(command.getArguments(), needs, start);
     if (reply == null) {
-      reply = fetch(command, needs, start);
+      reply = cache.fetch(command, needs, patience(command.getArguments(), start));
     }
     if (reply != null) {
       following.readFromCache(reply.receivedAt());
@@ -92,18 +93,13 @@ public final class CachedReads {
     return new Freshness(since, maxStalenessNanos, loadedSince);
   }
 
-  /**
-   * Half of the call's time is left for a node. An expensive read may keep the master busy for
-   * long, so it is sent only after a sign of life, and then other reads do not take the master for
-   * failed.
-   */
-  private @Nullable CachedReply fetch(CommandObject<?> read, Freshness needs, long start) {
-    long halfTime = settings.get().callTimeout().toNanos() / 2;
-    long deadline = start + halfTime;
-    if (CommandTraits.has(read.getArguments(), Trait.EXPENSIVE_READ)
-        && cache.awaitMaster(PATIENCE_NANOS, deadline)) {
-      return master.whileBusy(() -> cache.fetch(read, needs, halfTime, deadline));
-    }
-    return cache.fetch(read, needs, PATIENCE_NANOS, deadline);
+  /** As for any read at the master, other reads wait while an expensive one may keep it busy. */
+  private Patience patience(CommandArguments read, long start) {
+    return new Patience(
+        PATIENCE_NANOS,
+        start,
+        start + settings.get().callTimeout().toNanos(),
+        !CommandTraits.has(read, Trait.QUICK_READ),
+        CommandTraits.has(read, Trait.EXPENSIVE_READ) ? master::whileBusy : Supplier::get);
   }
 }
