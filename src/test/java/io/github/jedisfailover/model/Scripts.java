@@ -23,9 +23,14 @@ final class Scripts {
   static final String PUBLISH =
       "return redis.call('PUBLISH', '" + Deliveries.CHANNEL + "', ARGV[2])";
 
-  /** Keeps the server busy for longer than the 100 ms for which a read waits for the master. */
+  /**
+   * Keeps the server busy for longer than the 100 ms for which a read waits for the master. In
+   * Redis 8, {@code TIME} stands still during a script, and {@code os.clock} is available instead.
+   */
   private static final String SPIN =
-      "local function now() local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end "
+      "local hasClock, clock = pcall(function() return os.clock end) "
+          + "local function now() if hasClock then return clock() * 1000 end "
+          + "local t = redis.call('TIME') return t[1] * 1000 + t[2] / 1000 end "
           + "local start = now() while now() - start < 130 do end ";
 
   static final String SLOW_ADD = SPIN + ADD;

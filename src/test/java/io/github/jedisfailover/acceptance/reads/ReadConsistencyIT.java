@@ -35,7 +35,11 @@ import redis.clients.jedis.params.SortingParams;
 class ReadConsistencyIT {
   private static final String SLOW_GET =
       """
-      local function now() local t = redis.call('TIME') return t[1] * 1000000 + t[2] end
+      -- In Redis 8, TIME stands still during a script.
+      local hasClock, clock = pcall(function() return os.clock end)
+      local function now()
+        if hasClock then return clock() * 1000000 end
+        local t = redis.call('TIME') return t[1] * 1000000 + t[2] end
       local start = now()
       while now() - start < 700000 do end
       return redis.call('GET', KEYS[1])
