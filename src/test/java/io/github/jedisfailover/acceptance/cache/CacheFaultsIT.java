@@ -23,6 +23,7 @@ import io.github.jedisfailover.testsupport.SlowLink;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -151,6 +152,25 @@ class CacheFaultsIT {
           });
       assertThat(Stage.holds(Duration.ofMillis(500), () -> !isHit(client, () -> client.get("k"))))
           .isTrue();
+    }
+  }
+
+  @Test
+  void aCallWithLittleMoreTimeThanOneRoundTripDoesNotWaitForTheCache() {
+    try (SlowLink route = SlowLink.at(ROUTE_HOST, stage.master, Duration.ofMillis(200));
+        RedisFailoverClient client =
+            stage.client(
+                b -> enable(b).readFrom(ReadFrom.MASTER_PREFERRED).addressMapper(through(route)))) {
+      client.uncached().get("opens a connection");
+      eventually(
+          () ->
+              assertThat(
+                      catchThrowable(
+                          () ->
+                              client
+                                  .within(Duration.ofMillis(330))
+                                  .get(UUID.randomUUID().toString())))
+                  .isNull());
     }
   }
 

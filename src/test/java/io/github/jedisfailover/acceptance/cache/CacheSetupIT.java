@@ -205,6 +205,14 @@ class CacheSetupIT {
             }
             assertThat(registry.get("jedis.failover.cache.size").gauge().value()).isEqualTo(2);
           });
+      assertThat(
+              registry
+                  .find("db.client.operation.duration")
+                  .tag("db.operation.name", "GET")
+                  .timers())
+          .extracting(timer -> timer.getId().getTag("server.port"))
+          .contains(String.valueOf(GROUP.group().master().port()))
+          .hasSizeGreaterThan(1);
       assertThat(registry.get("jedis.failover.cache.memory").gauge().value()).isPositive();
       assertThat(registry.get("jedis.failover.cache.connected").gauge().value()).isOne();
     }

@@ -78,8 +78,10 @@ public final class JedisFeatures {
    * Makes {@code getCache()} of one of Jedis' clients return this cache. It uses reflection,
    * because Jedis' builder rejects a cache with RESP2, and the constructors for a provider take
    * none.
+   *
+   * @param <T> has no bound, or the verifier would load client types that this Jedis may lack
    */
-  public static <T extends UnifiedJedis> T withCache(T client, @Nullable Cache cache) {
+  public static <T> T withCache(T client, @Nullable Cache cache) {
     if (cache != null) {
       try {
         Field field = UnifiedJedis.class.getDeclaredField("cache");

@@ -134,6 +134,15 @@ public final class ClientCache implements AutoCloseable {
     return new Fetch(session, store, counters, clock, needs, patience).run(read, loader);
   }
 
+  /** The master that fills the cache, and how long it takes to reply. */
+  public record Source(NodePool master, long roundTripNanos) {}
+
+  /** Returns null while the cache is not connected. */
+  public @Nullable Source source() {
+    TrackingSession session = keeper.session();
+    return session == null ? null : new Source(session.master, session.roleChecks.roundTripNanos());
+  }
+
   public Cache forJedis() {
     return forJedis;
   }

@@ -118,7 +118,7 @@ final class TrackingSession implements AutoCloseable {
 
   /** A flush of the server arrives as an invalidation without keys. */
   private void pushed(List<@Nullable Object> parts) {
-    if (parts.size() != 2 || !Objects.deepEquals(parts.get(0), INVALIDATE) || ended) {
+    if (parts.size() != 2 || !Objects.deepEquals(parts.get(0), INVALIDATE)) {
       return;
     }
     if (parts.get(1) instanceof List<?> keys) {

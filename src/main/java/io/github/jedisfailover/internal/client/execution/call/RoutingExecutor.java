@@ -133,7 +133,7 @@ public final class RoutingExecutor implements CommandExecutor {
     if (intent == CommandIntent.MASTER_ONLY && scripts.knowsReadOnly(command.getArguments())) {
       intent = CommandIntent.ANY_NODE; // a replica without the script is told its text
     }
-    CachedReply cached = cache == null ? null : cache.read(command, intent, start);
+    CachedReply cached = cache == null ? null : cache.read(command, intent, start, trace);
     if (cached != null) {
       return cached.resultOf(command);
     }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.cache.CachedReply;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.cache.Freshness;
 import io.github.jedisfailover.internal.client.cache.Patience;
+import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
@@ -66,8 +67,10 @@ public final class CachedReads {
    * Returns the reply from the cache, or null if a node must run the command.
    *
    * @param start when the call began
+   * @param trace null unless the call is observed
    */
-  public @Nullable CachedReply read(CommandObject<?> command, CommandIntent intent, long start) {
+  public @Nullable CachedReply read(
+      CommandObject<?> command, CommandIntent intent, long start, @Nullable CallTrace trace) {
     boolean isRead = intent == CommandIntent.ANY_NODE && (session == null || !session.isOpen());
     if (!cache.accepts(command, isRead)) {
       return null;
@@ -75,7 +78,7 @@ public final class CachedReads {
     Freshness needs = freshness(command.getArguments(), start);
     CachedReply reply = cache.hit(command.getArguments(), needs, start);
     if (reply == null) {
-      reply = cache.fetch(command, needs, patience(command.getArguments(), start));
+      reply = fetch(command, needs, start, trace);
     }
     if (reply != null) {
       following.readFromCache(reply.receivedAt());
@@ -91,6 +94,20 @@ public final class CachedReads {
     }
     long loadedSince = LastWriteTimes.later(following.lastUntrackedWrite(), start - maxAgeNanos);
     return new Freshness(since, maxStalenessNanos, loadedSince);
+  }
+
+  /** The cache replaces the reads at the master, so it reports the round trip in their place. */
+  private @Nullable CachedReply fetch(
+      CommandObject<?> read, Freshness needs, long start, @Nullable CallTrace trace) {
+    ClientCache.Source source = cache.source();
+    CachedReply reply = cache.fetch(read, needs, patience(read.getArguments(), start));
+    if (source != null) {
+      master.measured(source.roundTripNanos());
+      if (trace != null && reply != null && reply.receivedAt() - start > 0) {
+        trace.at(source.master());
+      }
+    }
+    return reply;
   }
 
   /** As for any read at the master, other reads wait while an expensive one may keep it busy. */

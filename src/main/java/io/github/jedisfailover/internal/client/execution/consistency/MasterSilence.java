@@ -112,13 +112,18 @@ public final class MasterSilence {
    * @param nanos the round-trip time, which raises the timeout for a distant master
    */
   void answered(long nanos) {
+    measured(nanos);
+    answered();
+    logRecovery(probes.proofs().reign());
+  }
+
+  /** Records a round-trip time to the master. */
+  void measured(long nanos) {
     Proofs.Reign reign = probes.proofs().reign();
     Trip known = quickest;
     if (known == null || nanos < known.nanos() || !known.reign().equals(reign)) {
       quickest = new Trip(reign, nanos);
     }
-    answered();
-    logRecovery(reign);
   }
 
   /** Returns how long a read waits for the master, or 0 for the socket timeout. */
