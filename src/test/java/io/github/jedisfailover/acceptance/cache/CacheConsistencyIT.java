@@ -277,6 +277,12 @@ class CacheConsistencyIT {
   }
 
   @Test
+  void aSlowMissLeavesTimeForAReplica() {
+    proxy.holdMisses();
+    assertThat(client.within(Duration.ofSeconds(3)).hgetAll("hash")).isEmpty();
+  }
+
+  @Test
   void aMissInAForkJoinPoolRunsNoOtherTask() throws Exception {
     ForkJoinPool pool = new ForkJoinPool(1);
     Runnable release = proxy.holdMisses();

@@ -24,7 +24,7 @@ final class Fetch {
   private final Freshness needs;
   private final Patience patience;
   private final long quickNanos;
-  private final long quickDeadline;
+  private final long end;
 
   Fetch(
       TrackingSession session,
@@ -41,7 +41,7 @@ final class Fetch {
     this.patience = patience;
     long roundTrip = session.roleChecks.roundTripNanos();
     quickNanos = patience.silenceNanos() + roundTrip;
-    quickDeadline = patience.quickDeadline(roundTrip);
+    end = patience.end(roundTrip);
   }
 
   /** Returns null if a node must run the read. */
@@ -80,8 +80,7 @@ final class Fetch {
   }
 
   private boolean isAnswered(Heartbeats.@Nullable Beat beat) {
-    return beat != null
-        && Boolean.TRUE.equals(beat.answered.await(clock, quickNanos, quickDeadline));
+    return beat != null && Boolean.TRUE.equals(beat.answered.await(clock, quickNanos, end));
   }
 
   /** The role check that precedes the read ends the session if the node has been demoted. */
@@ -115,14 +114,12 @@ final class Fetch {
     return hit ? counted(Count.HITS, reply) : counted(Count.MISSES, null);
   }
 
-  /** A slow read waits until its reply arrives, or until the socket timeout ends the session. */
+  /** The master's silence does not end the wait for a slow read, but the socket timeout does. */
   private @Nullable CachedReply replyOf(Entry entry) {
     if (entry.pending == null) {
       return entry.reply;
     }
-    return patience.slow()
-        ? entry.pending.await(clock, Long.MAX_VALUE / 2, patience.deadline())
-        : entry.pending.await(clock, quickNanos, quickDeadline);
+    return entry.pending.await(clock, patience.slow() ? Long.MAX_VALUE / 2 : quickNanos, end);
   }
 
   private @Nullable CachedReply counted(Count count, @Nullable CachedReply reply) {

@@ -23,10 +23,10 @@ public record Patience(
     Function<Supplier<@Nullable CachedReply>, @Nullable CachedReply> whileLoading) {
 
   /**
-   * Returns when to give up on a quick request. Half of the call's time is left for a node. If the
-   * other half is tight too, the read goes to a node at once.
+   * Returns when to give up. Half of the call's time is left for a node. If the other half is tight
+   * too, the read goes to a node at once.
    */
-  long quickDeadline(long roundTripNanos) {
+  long end(long roundTripNanos) {
     long half = (deadline - start) / 2;
     return 2 * roundTripNanos > half ? start : start + half;
   }
