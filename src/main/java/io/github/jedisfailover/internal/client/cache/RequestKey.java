@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.cache;
 
-import java.nio.ByteBuffer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,13 @@ import redis.clients.jedis.args.Rawable;
 @NullMarked
 final class RequestKey implements Comparable<RequestKey> {
   private static final int LENGTH_BYTES = Integer.BYTES;
+  private static final VarHandle INTS =
+      MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
+  private static final VarHandle LONGS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+
+  /** The multiplier of Fibonacci hashing: 2^64 divided by the golden ratio. */
+  private static final long SPREAD = 0x9E3779B97F4A7C15L;
 
   /** Each argument follows its length, so that different arguments never give the same bytes. */
   private final byte[] bytes;
@@ -22,13 +31,33 @@ final class RequestKey implements Comparable<RequestKey> {
     for (Rawable argument : command) {
       size += LENGTH_BYTES + argument.getRaw().length;
     }
-    ByteBuffer joined = ByteBuffer.allocate(size);
+    bytes = new byte[size];
+    int at = 0;
     for (Rawable argument : command) {
       byte[] raw = argument.getRaw();
-      joined.putInt(raw.length).put(raw);
+      INTS.set(bytes, at, raw.length);
+      System.arraycopy(raw, 0, bytes, at + LENGTH_BYTES, raw.length);
+      at += LENGTH_BYTES + raw.length;
     }
-    bytes = joined.array();
-    hash = Arrays.hashCode(bytes);
+    hash = hash(bytes);
+  }
+
+  /** Each hit computes a hash, so this reads eight bytes at a time. */
+  private static int hash(byte[] bytes) {
+    int last = bytes.length - Long.BYTES;
+    if (last < 0) {
+      return Arrays.hashCode(bytes);
+    }
+    long hash = 0;
+    for (int at = 0; at < last; at += Long.BYTES) {
+      hash = mix(hash, (long) LONGS.get(bytes, at));
+    }
+    return (int) mix(hash, (long) LONGS.get(bytes, last)); // It may overlap the previous word.
+  }
+
+  private static long mix(long hash, long word) {
+    long product = (hash ^ word) * SPREAD;
+    return product ^ product >>> Integer.SIZE;
   }
 
   int length() {
