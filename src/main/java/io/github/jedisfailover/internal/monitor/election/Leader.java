@@ -225,7 +225,7 @@ final class Leader implements LeaderLinks.Listener {
   }
 
   private boolean workOnce() {
-    links.write(record);
+    links.write(record, committed != null && !committed.master().equals(record.master()));
     if (record != committed) {
       if (!links.isCommitted(record)) {
         return false;
@@ -294,10 +294,7 @@ final class Leader implements LeaderLinks.Listener {
       leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
     }
     links.finishJoins().forEach(this::linkUp);
-    if (before != null && !before.master().equals(record.master())) {
-      // The node writes its file while the clients replace their pools.
-      links.carrier(record.master()).ifPresent(LeaderLink::rewrite);
-    }
+
     carryOutActions();
     if (before != null && !before.group().equals(record.group())) {
       announcer.refresh(); // Health must show at once that a new replica has not caught up.

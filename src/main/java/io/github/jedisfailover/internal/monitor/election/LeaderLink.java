@@ -136,8 +136,12 @@ final class LeaderLink {
             });
   }
 
-  /** Sends the record unless the node has it. At most one write is in flight. */
-  void write(ElectionRecord record) {
+  /**
+   * Sends the record unless the node has it. At most one write is in flight.
+   *
+   * @param saves whether the node then saves its role and register, while the commit completes
+   */
+  void write(ElectionRecord record, boolean saves) {
     if (hasStored(record) || !context.isDue(writeAt)) {
       return;
     }
@@ -154,10 +158,12 @@ final class LeaderLink {
                   problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
                   writeAt = context.now + (error.isEmpty() ? 0 : RETRY_MILLIS);
                 });
+    if (saves) {
+      rewrite();
+    }
   }
 
-  /** Saves the node's role and register, once its promotion is committed. */
-  void rewrite() {
+  private void rewrite() {
     rewriteAt = Long.MAX_VALUE;
     seizure().channel.send(List.of(List.of("CONFIG", "REWRITE")), replies -> {});
   }

@@ -153,8 +153,12 @@ final class LeaderLinks implements Seizure.Owner {
     return nodes.stream().flatMap(node -> carrier(node).stream()).distinct();
   }
 
-  void write(ElectionRecord record) {
-    carriers(record.members().all()).forEach(link -> link.write(record));
+  /**
+   * @param newMaster whether the record names another master than the last committed one
+   */
+  void write(ElectionRecord record, boolean newMaster) {
+    LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;
+    carriers(record.members().all()).forEach(link -> link.write(record, link == saving));
   }
 
   boolean isCommitted(ElectionRecord record) {
