@@ -145,8 +145,16 @@ final class Announcer {
       Heartbeat heartbeat =
           new Heartbeat(committed, ++number, participants, settled ? current : null, readiness);
       own.accept(heartbeat);
-      links.publish(heartbeat);
+      // Followers that have lost the master must hear at once that their leader is alive. They need
+      // not replace their routes for a failover that usually ends before the next heartbeat.
+      boolean brief = !periodic && current != null && isLost(current);
+      links.publish(brief ? heartbeat.withoutTopology() : heartbeat);
     }
+  }
+
+  private static boolean isLost(CoreAction.PublishTopology topology) {
+    return !topology.process().held()
+        && topology.snapshot().master().filter(master -> !master.reachable()).isPresent();
   }
 
   /**

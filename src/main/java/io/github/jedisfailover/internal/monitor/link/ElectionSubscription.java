@@ -4,8 +4,10 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -20,9 +22,11 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 final class ElectionSubscription implements Runnable {
   private static final Log log = Log.of(ElectionSubscription.class);
-  private static final long RETRY_MILLIS = 100;
+  private static final long RETRY_MILLIS = Heartbeat.PERIOD_MILLIS;
+  private static final long RECENT_MILLIS = 2 * Heartbeat.PERIOD_MILLIS;
   private static final long REJECTED_MILLIS = 1_000;
 
+  private final MonotonicClock clock = MonotonicClock.SYSTEM;
   private final NodeAddress node;
   private final LinkSocket socket;
   private final LinkAccess access;
@@ -58,6 +62,7 @@ final class ElectionSubscription implements Runnable {
   /** Returns the pause before the next attempt. */
   private long listen() {
     boolean subscribed = false;
+    long heardAt = clock.millis() - RECENT_MILLIS;
     try {
       Connection connection = socket.connect();
       connection.sendCommand(
@@ -66,6 +71,7 @@ final class ElectionSubscription implements Runnable {
       while (!gate.isClosed()) {
         List<String> parts = Connections.texts(connection.getOne());
         if (parts.size() >= 3 && parts.get(0).endsWith("message")) {
+          heardAt = clock.millis();
           participant.accept(
               new ElectionInput.Message(node, parts.get(1), parts.get(parts.size() - 1)));
         } else if (parts.indexOf("psubscribe") == 0) {
@@ -83,7 +89,12 @@ final class ElectionSubscription implements Runnable {
       if (subscribed && !socket.isDropped()) {
         participant.accept(new ElectionInput.SubscriptionLost(node));
       }
-      return subscribed ? CoreInput.LinkDown.SOON_MILLIS : RETRY_MILLIS;
+      // A change of roles closes the subscriptions that carry its announcement. The master's
+      // carries
+      // nothing, and after its crash the attempts of all clients would only delay the failover.
+      return clock.millis() - heardAt < RECENT_MILLIS
+          ? CoreInput.LinkDown.SOON_MILLIS
+          : RETRY_MILLIS;
     } finally {
       socket.drop();
     }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param record the last committed record
  * @param number orders the heartbeats of one term
  * @param participants about how many participants listen
- * @param topology {@code null} until the leader has examined the nodes
+ * @param topology {@code null} if the followers keep theirs, as they do until the leader has
+ *     examined the nodes
  */
 @NullMarked
 public record Heartbeat(
@@ -33,6 +34,10 @@ public record Heartbeat(
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
+
+  public Heartbeat withoutTopology() {
+    return new Heartbeat(record, number, participants, null, readiness);
+  }
 
   public String text() {
     List<String> lines = new ArrayList<>();
