@@ -90,8 +90,7 @@ final class ElectionSubscription implements Runnable {
         participant.accept(new ElectionInput.SubscriptionLost(node));
       }
       // A change of roles closes the subscriptions that carry its announcement. The master's
-      // carries
-      // nothing, and after its crash the attempts of all clients would only delay the failover.
+      // subscription carries none, and all clients' attempts would delay its failover.
       return clock.millis() - heardAt < RECENT_MILLIS
           ? CoreInput.LinkDown.SOON_MILLIS
           : RETRY_MILLIS;
