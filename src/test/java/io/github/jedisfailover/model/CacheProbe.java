@@ -3,8 +3,8 @@ package io.github.jedisfailover.model;
 import io.github.jedisfailover.metrics.CallObserver;
 
 /**
- * Finds out which reads the cache has served, as a hit or as a miss. Such a call succeeds without
- * an attempt at a node. Thread-safe.
+ * Finds out which reads the cache has served as a hit. Such a call succeeds without naming a node.
+ * A miss counts as a read at the master. Thread-safe.
  */
 final class CacheProbe implements CallObserver {
 
