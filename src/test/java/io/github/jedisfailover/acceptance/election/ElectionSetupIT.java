@@ -11,7 +11,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
-import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
@@ -58,8 +57,18 @@ class ElectionSetupIT {
     stage.group().awaitReplicated();
     master.kill();
     RedisNode next = stage.group().awaitMasterOtherThan(master);
-    eventually().until(() -> Stage.knows(client.topology(), next));
+    // A server with two configured addresses may be known by either, so the port identifies it.
+    eventually()
+        .until(
+            () ->
+                client
+                    .topology()
+                    .current()
+                    .master()
+                    .filter(m -> m.address().port() == next.port())
+                    .isPresent());
     assertThat(client.incr("after")).isEqualTo(1);
+    assertThat(next.command("GET", "after")).isEqualTo("1");
     assertThat(client.get("before")).isEqualTo("kept");
   }
 
