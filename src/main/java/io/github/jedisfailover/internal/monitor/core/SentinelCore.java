@@ -139,6 +139,14 @@ public final class SentinelCore implements MonitorCore {
     return new SentinelCore(state, alone);
   }
 
+  /** Tells an elected monitor of a promotion that its predecessor has seen. */
+  public void learnPromotion(String master, String replicationId, String former, long offset) {
+    Group g = s.groups.get(master);
+    if (g != null) {
+      g.lineage.learn(replicationId, former, offset);
+    }
+  }
+
   private SentinelCore(CoreState state, List<NodeAddress> voters) {
     s = state;
     suspicions = new SuspicionRule(s);

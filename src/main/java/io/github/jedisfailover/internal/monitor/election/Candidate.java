@@ -194,7 +194,8 @@ final class Candidate implements Seizure.Owner {
             continues && !needsAll && previous.orElseThrow().confirmed(),
             Math.max(
                 group.get().configEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L)),
-            group.get());
+            group.get(),
+            continues ? previous.orElseThrow().promotions() : List.of());
     for (Seizure seizure : List.copyOf(seizures.values())) {
       if (!seizure.isSeized()
           || !members.get().all().contains(seizure.channel.node())

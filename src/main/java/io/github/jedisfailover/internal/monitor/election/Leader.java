@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
@@ -15,6 +16,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Promotion;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -115,6 +117,12 @@ final class Leader implements LeaderLinks.Listener {
             seeds.seeds(),
             true,
             seeds.names()));
+    inbox.add(
+        () ->
+            first
+                .promotions()
+                .forEach(
+                    p -> core.learnPromotion(name, p.replicationId(), p.former(), p.offset())));
   }
 
   long term() {
@@ -254,6 +262,10 @@ final class Leader implements LeaderLinks.Listener {
   /** Commits the last state of a step before any of its actions, also before a new topology. */
   private void step(CoreInput input) {
     ElectionRecord next = record;
+    if (input instanceof CoreInput.Detached detached) { // A second promotion may follow.
+      InfoReport.Data data = detached.info().data();
+      next = next.with(new Promotion(data.history(), data.former(), data.formerUntil()));
+    }
     awaitingCommit = core.step(input, context.now);
     for (CoreAction action : awaitingCommit) {
       if (action instanceof CoreAction.Persist persist) {

@@ -30,7 +30,7 @@ class MembershipRuleTest {
         new PersistentState.Group("g", A, 0, 0, List.of(replicas), List.of())
             .withAttached(List.of(replicas));
     return new ElectionRecord(
-        "id", 1, 1, Members.of(Set.copyOf(SEEDS)), 1, 1_000, false, true, 0, group);
+        "id", 1, 1, Members.of(Set.copyOf(SEEDS)), 1, 1_000, false, true, 0, group, List.of());
   }
 
   private static List<NodeReport> answering(NodeAddress... nodes) {

@@ -21,10 +21,14 @@ public final class ReplIdHistory {
   private final Map<String, Fork> forks = new LinkedHashMap<>();
 
   public void learn(Data data) {
-    if (data.history().isEmpty() || data.former().isEmpty()) {
+    learn(data.history(), data.former(), data.formerUntil());
+  }
+
+  public void learn(String replicationId, String former, long offset) {
+    if (replicationId.isEmpty() || former.isEmpty()) {
       return;
     }
-    forks.put(data.history(), new Fork(data.former(), data.formerUntil()));
+    forks.put(replicationId, new Fork(former, offset));
     if (forks.size() > MAX_FORKS) {
       forks.remove(forks.keySet().iterator().next());
     }

@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  *     no other node has replaced the master
  * @param currentEpoch the core's epoch
  * @param group the core's state, without settings and peers
+ * @param promotions those that were not committed since the master's replication ID was recorded
  */
 @NullMarked
 public record ElectionRecord(
@@ -33,7 +35,11 @@ public record ElectionRecord(
     boolean suspect,
     boolean confirmed,
     long currentEpoch,
-    PersistentState.Group group) {
+    PersistentState.Group group,
+    List<Promotion> promotions) {
+
+  /** More would not fit into the register of Redis 6.2. */
+  private static final int MAX_PROMOTIONS = 3;
 
   public static final Comparator<ElectionRecord> AGE =
       Comparator.comparingLong(ElectionRecord::term).thenComparingLong(ElectionRecord::sequence);
@@ -68,7 +74,8 @@ public record ElectionRecord(
         suspect,
         confirmed,
         currentEpoch,
-        group);
+        group,
+        promotions);
   }
 
   public ElectionRecord with(Members changed) {
@@ -82,7 +89,8 @@ public record ElectionRecord(
         suspect,
         confirmed,
         currentEpoch,
-        group);
+        group,
+        promotions);
   }
 
   public ElectionRecord withCopies(int changed) {
@@ -96,7 +104,8 @@ public record ElectionRecord(
         suspect,
         confirmed,
         currentEpoch,
-        group);
+        group,
+        promotions);
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
@@ -110,7 +119,33 @@ public record ElectionRecord(
         isSuspect,
         isConfirmed,
         currentEpoch,
-        group);
+        group,
+        promotions);
+  }
+
+  /** Adds the promotion if it is new and descends from the master's replication ID. */
+  public ElectionRecord with(Promotion seen) {
+    boolean descends =
+        seen.former().equals(group.nodes().levelId())
+            || promotions.stream().anyMatch(known -> known.replicationId().equals(seen.former()));
+    if (!descends
+        || seen.former().isEmpty()
+        || promotions.contains(seen)
+        || promotions.size() >= MAX_PROMOTIONS) {
+      return this;
+    }
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        members,
+        copies,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        currentEpoch,
+        group,
+        Stream.concat(promotions.stream(), Stream.of(seen)).toList());
   }
 
   public ElectionRecord with(PersistentState state) {
@@ -136,6 +171,7 @@ public record ElectionRecord(
         suspect,
         confirmed,
         state.currentEpoch(),
-        stored);
+        stored,
+        g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of());
   }
 }

@@ -60,6 +60,10 @@ final class RecordText {
     lines.add(addresses("replicas", g.replicas()));
     lines.add(addresses("attached", g.attached()));
     NodeLines.encode(g.master(), g.nodes()).forEach(line -> lines.add("node " + line));
+    record
+        .promotions()
+        .forEach(
+            p -> lines.add("promotion " + p.replicationId() + " " + p.former() + " " + p.offset()));
     byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     return Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
   }
@@ -107,7 +111,16 @@ final class RecordText {
             List.of(),
             Optional.empty(),
             NodeLines.decode(master, lines.all("node")),
-            lines.addresses("attached")));
+            lines.addresses("attached")),
+        lines.all("promotion").stream().map(RecordText::promotion).toList());
+  }
+
+  private static Promotion promotion(String line) {
+    String[] words = line.split(" ");
+    if (words.length < 3) {
+      throw new IllegalArgumentException("a promotion has too few fields");
+    }
+    return new Promotion(words[0], words[1], number(words[2]));
   }
 
   private static byte[] deflate(byte[] text) {

@@ -113,7 +113,8 @@ final class RandomRecords {
         random.nextBoolean(),
         random.nextBoolean(),
         counter(random),
-        group(nodes, counter(random), counter(random), known, some(replicas, random)));
+        group(nodes, counter(random), counter(random), known, some(replicas, random)),
+        some(List.of(new Promotion(id(random), id(random), counter(random))), random));
   }
 
   /** The record of a healthy group with {@code copies}, whose first node is the master. */
@@ -141,7 +142,8 @@ final class RandomRecords {
         false,
         true,
         17,
-        group(nodes, 17, 17, known, replicas));
+        group(nodes, 17, 17, known, replicas),
+        List.of());
   }
 
   private static PersistentState.Group group(
