@@ -16,7 +16,9 @@ import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.ReadFrom;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -268,12 +270,30 @@ class CacheConsistencyIT {
 
   /** If the read were repeated at a node, it would find the master busy and take it for failed. */
   @Test
-  void aSlowMissIsAwaited() throws Exception {
+  void aSlowMissIsAwaitedAndItsReplyIsShared() throws Exception {
+    stage.master.command("HSET", "hash", "field", "v");
+    stage.syncReplicas();
+    Callable<Map<String, String>> read = () -> client.reading(ReadFrom.REPLICA).hgetAll("hash");
+    long before = stage.master.calls("hgetall");
     Runnable release = proxy.holdMisses();
-    Future<Map<String, String>> read = stage.callers.submit(() -> client.hgetAll("hash"));
-    stage.callers.stayBlocked(read);
+    Deque<Future<Map<String, String>>> reads = new ArrayDeque<>();
+    eventually(
+        () -> {
+          // On a stalled machine, the check before the read times out and a replica serves it.
+          if (stage.master.calls("hgetall") == before && reads.stream().allMatch(Future::isDone)) {
+            reads.clear();
+            reads.add(stage.callers.submit(read));
+          }
+          assertThat(stage.master.calls("hgetall")).isGreaterThan(before);
+        });
+    reads.add(stage.callers.submit(read));
+    stage.callers.stayBlocked(reads.getFirst(), reads.getLast());
     release.run();
-    assertThat(read.get()).isEmpty();
+    for (Future<Map<String, String>> result : reads) {
+      assertThat(result.get()).isEqualTo(Map.of("field", "v"));
+    }
+    assertThat(stage.master.calls("hgetall") - before).isOne();
+    assertThat(client.getCache().getStats().getHitCount()).isOne();
   }
 
   @Test

@@ -35,7 +35,7 @@ public final class ClientCache implements AutoCloseable {
   private final EntryStore store;
   private final CacheableReads cacheable;
   private final MissLoader loader;
-  private final TrackingKeeper keeper;
+  private final TrackingLoop tracking;
   private final JedisCache forJedis;
   private final CacheLimits limits;
 
@@ -53,11 +53,11 @@ public final class ClientCache implements AutoCloseable {
     store = new EntryStore(wanted.getMaxSize(), limits.maxBytes(), counters);
     cacheable = new CacheableReads(config.clientName(), wanted.getCacheable());
     loader = new MissLoader(config.clientName(), store, clock);
-    keeper = new TrackingKeeper(settings, probes, store, counters, clock, threads, metrics);
+    tracking = new TrackingLoop(settings, probes, store, counters, clock, threads, metrics);
     forJedis = new JedisCache(store, wanted.getMaxSize(), cacheable, counters);
     metrics.gauge(FailoverMeter.CACHE_SIZE, store::size);
     metrics.gauge(FailoverMeter.CACHE_BYTES, store::bytes);
-    metrics.gauge(FailoverMeter.CACHE_TRACKING, () -> keeper.session() == null ? 0 : 1);
+    metrics.gauge(FailoverMeter.CACHE_TRACKING, () -> tracking.session() == null ? 0 : 1);
   }
 
   /**
@@ -82,9 +82,9 @@ public final class ClientCache implements AutoCloseable {
    * @throws JedisCacheException if the master refuses to track keys
    */
   public void start(Duration maxWait) {
-    keeper.start();
+    tracking.start();
     String refusal =
-        keeper.firstAttempt().await(clock, Long.MAX_VALUE / 2, clock.nanos() + maxWait.toNanos());
+        tracking.firstAttempt().await(clock, Long.MAX_VALUE / 2, clock.nanos() + maxWait.toNanos());
     if (refusal != null && !refusal.isEmpty()) {
       throw new JedisCacheException(refusal);
     }
@@ -92,7 +92,7 @@ public final class ClientCache implements AutoCloseable {
 
   /** Tells the cache the master's pool, or null if there is no master. Never blocks. */
   public void follow(@Nullable NodePool master) {
-    keeper.follow(master);
+    tracking.follow(master);
   }
 
   /**
@@ -110,11 +110,11 @@ public final class ClientCache implements AutoCloseable {
 
   /** Returns the reply if the cache can serve the read at once. Takes no lock and does no I/O. */
   public @Nullable CachedReply hit(CommandArguments read, Freshness needs, long now) {
-    TrackingSession session = keeper.session();
+    TrackingSession session = tracking.session();
     if (session == null) {
       return null;
     }
-    keeper.use();
+    tracking.use();
     long provenAt = session.provenAt(); // First, so that the store reflects this time.
     Entry entry = store.get(new RequestKey(read));
     if (entry == null || entry.reply == null || !needs.admits(entry, provenAt, now)) {
@@ -125,13 +125,14 @@ public final class ClientCache implements AutoCloseable {
   }
 
   /** Serves a read that was no hit with the master's help, or returns null. */
-  public @Nullable CachedReply fetch(CommandObject<?> read, Freshness needs, Patience patience) {
-    TrackingSession session = keeper.session();
+  public @Nullable CachedReply fetch(
+      CommandObject<?> read, Freshness needs, FetchTimeouts timeouts) {
+    TrackingSession session = tracking.session();
     if (session == null) {
       counters.add(Count.MISSES, 1);
       return null;
     }
-    return new Fetch(session, store, counters, clock, needs, patience).run(read, loader);
+    return new CacheFetch(session, store, counters, clock, needs, timeouts).run(read, loader);
   }
 
   /** The master that fills the cache, and how long it takes to reply. */
@@ -139,7 +140,7 @@ public final class ClientCache implements AutoCloseable {
 
   /** Returns null while the cache is not connected. */
   public @Nullable Source source() {
-    TrackingSession session = keeper.session();
+    TrackingSession session = tracking.session();
     return session == null ? null : new Source(session.master, session.roleChecks.roundTripNanos());
   }
 
@@ -149,10 +150,10 @@ public final class ClientCache implements AutoCloseable {
 
   /** Returns the lines for the dump, without keys or values. */
   public List<String> describe() {
-    TrackingSession session = keeper.session();
+    TrackingSession session = tracking.session();
     return List.of(
         session == null
-            ? "not in use, because " + keeper.trouble()
+            ? "not in use, because " + tracking.trouble()
             : "tracked by %s, which last replied to a request from %d ms ago"
                 .formatted(
                     session.master.address(),
@@ -170,6 +171,6 @@ public final class ClientCache implements AutoCloseable {
 
   @Override
   public void close() {
-    keeper.close();
+    tracking.close();
   }
 }

@@ -39,7 +39,7 @@ final class Entry {
   final long bytes;
 
   /** Only a loading entry has it. It is completed with null if the read fails. */
-  final @Nullable Awaited<CachedReply> pending;
+  final @Nullable PendingResult<CachedReply> pending;
 
   /** Creates the entry of a read that is about to be sent. */
   Entry(RequestKey request, CommandObject<?> command, long currentAt, long now) {
@@ -50,7 +50,7 @@ final class Entry {
     this.currentAt = currentAt;
     sentAt = now;
     reply = null;
-    pending = new Awaited<>(now);
+    pending = new PendingResult<>(now);
     bytes =
         MIN_BYTES
             + (long) KEY_BYTES * arguments.getKeys().size()

@@ -30,8 +30,11 @@ final class EntryStore {
   /** One reply may use this fraction of the memory, so that it cannot displace all others. */
   private static final int LARGEST_SHARE = 8;
 
-  /** This fraction is left for the hash tables, which keep their size when entries are removed. */
-  private static final int TABLES_SHARE = 16;
+  /**
+   * This fraction is left for the hash tables, which keep their size when entries are removed, and
+   * for the space that the garbage collector leaves between large arrays.
+   */
+  private static final int RESERVE_SHARE = 8;
 
   private final CacheCounters counters;
   private final long largestBytes;
@@ -49,7 +52,7 @@ final class EntryStore {
   EntryStore(int maxSize, long maxBytes, CacheCounters counters) {
     this.counters = counters;
     largestBytes = Math.min(MAX_WEIGHT, maxBytes / LARGEST_SHARE);
-    long usable = maxBytes - maxBytes / TABLES_SHARE;
+    long usable = maxBytes - maxBytes / RESERVE_SHARE;
     long share = Math.min(MAX_WEIGHT, usable / maxSize);
     entries =
         Caffeine.newBuilder()

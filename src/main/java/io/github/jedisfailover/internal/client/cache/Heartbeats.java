@@ -35,7 +35,7 @@ final class Heartbeats {
   /** One heartbeat that has been sent. */
   final class Beat implements PipelinedConnection.Receiver {
     final long sentAt = clock.nanos();
-    final Awaited<Boolean> answered = new Awaited<>(sentAt);
+    final PendingResult<Boolean> answered = new PendingResult<>(sentAt);
     private final Check check = checks.get();
 
     @Override

@@ -5,8 +5,8 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.client.cache.CachedReply;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
+import io.github.jedisfailover.internal.client.cache.FetchTimeouts;
 import io.github.jedisfailover.internal.client.cache.Freshness;
-import io.github.jedisfailover.internal.client.cache.Patience;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -100,7 +100,7 @@ public final class CachedReads {
   private @Nullable CachedReply fetch(
       CommandObject<?> read, Freshness needs, long start, @Nullable CallTrace trace) {
     ClientCache.Source source = cache.source();
-    CachedReply reply = cache.fetch(read, needs, patience(read.getArguments(), start));
+    CachedReply reply = cache.fetch(read, needs, timeouts(read.getArguments(), start));
     if (source != null) {
       master.measured(source.roundTripNanos());
       if (trace != null && reply != null && reply.receivedAt() - start > 0) {
@@ -111,8 +111,8 @@ public final class CachedReads {
   }
 
   /** As for any read at the master, other reads wait while an expensive one may keep it busy. */
-  private Patience patience(CommandArguments read, long start) {
-    return new Patience(
+  private FetchTimeouts timeouts(CommandArguments read, long start) {
+    return new FetchTimeouts(
         PATIENCE_NANOS,
         start,
         start + settings.get().callTimeout().toNanos(),

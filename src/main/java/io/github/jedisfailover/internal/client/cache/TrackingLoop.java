@@ -25,8 +25,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * heartbeats, replaces a session that has failed, and flushes the store in between. Thread-safe.
  */
 @NullMarked
-final class TrackingKeeper implements AutoCloseable {
-  private static final Log log = Log.of(TrackingKeeper.class);
+final class TrackingLoop implements AutoCloseable {
+  private static final Log log = Log.of(TrackingLoop.class);
 
   /** The pause between two connection attempts. It grows while sessions are short-lived. */
   private static final Backoff BACKOFF = new Backoff(50_000_000, 2_000_000_000);
@@ -49,7 +49,7 @@ final class TrackingKeeper implements AutoCloseable {
   private final long heartbeatNanos;
   private final long periodNanos;
   private final Semaphore news = new Semaphore(0);
-  private final Awaited<String> firstAttempt;
+  private final PendingResult<String> firstAttempt;
   private final WarnPace warnings = new WarnPace();
   private volatile @Nullable NodePool master;
   private volatile @Nullable TrackingSession session;
@@ -57,7 +57,7 @@ final class TrackingKeeper implements AutoCloseable {
   private volatile boolean used;
   private volatile boolean closed;
 
-  TrackingKeeper(
+  TrackingLoop(
       Supplier<FailoverConfig> settings,
       Probes probes,
       EntryStore store,
@@ -68,7 +68,7 @@ final class TrackingKeeper implements AutoCloseable {
     this.settings = settings;
     this.probes = probes;
     this.store = store;
-    firstAttempt = new Awaited<>(clock.nanos());
+    firstAttempt = new PendingResult<>(clock.nanos());
     this.counters = counters;
     this.clock = clock;
     this.threads = threads;
@@ -83,7 +83,7 @@ final class TrackingKeeper implements AutoCloseable {
   }
 
   /** Is completed with the reason why the master refuses tracking, or with an empty text. */
-  Awaited<String> firstAttempt() {
+  PendingResult<String> firstAttempt() {
     return firstAttempt;
   }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param whileLoading runs the wait for the read's own reply
  */
 @NullMarked
-public record Patience(
+public record FetchTimeouts(
     long silenceNanos,
     long start,
     long deadline,

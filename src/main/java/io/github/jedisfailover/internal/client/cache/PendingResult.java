@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
  * fork-join pool run other tasks in the middle of its read. Thread-safe.
  */
 @NullMarked
-final class Awaited<T> {
+final class PendingResult<T> {
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile @Nullable T result;
   private volatile long progressAt;
 
-  Awaited(long now) {
+  PendingResult(long now) {
     progressAt = now;
   }
 

@@ -13,7 +13,7 @@ import redis.clients.jedis.CommandObject;
  * another caller has just sent it. An instance is used once, by one thread.
  */
 @NullMarked
-final class Fetch {
+final class CacheFetch {
   /** A master that has replied within this time is not probed before a slow read. */
   private static final long RECENT_NANOS = 500_000;
 
@@ -22,26 +22,26 @@ final class Fetch {
   private final CacheCounters counters;
   private final MonotonicClock clock;
   private final Freshness needs;
-  private final Patience patience;
+  private final FetchTimeouts timeouts;
   private final long quickNanos;
   private final long end;
 
-  Fetch(
+  CacheFetch(
       TrackingSession session,
       EntryStore store,
       CacheCounters counters,
       MonotonicClock clock,
       Freshness needs,
-      Patience patience) {
+      FetchTimeouts timeouts) {
     this.session = session;
     this.store = store;
     this.counters = counters;
     this.clock = clock;
     this.needs = needs;
-    this.patience = patience;
+    this.timeouts = timeouts;
     long roundTrip = session.roleChecks.roundTripNanos();
-    quickNanos = patience.silenceNanos() + roundTrip;
-    end = patience.end(roundTrip);
+    quickNanos = timeouts.silenceNanos() + roundTrip;
+    end = timeouts.end(roundTrip);
   }
 
   /** Returns null if a node must run the read. */
@@ -69,7 +69,7 @@ final class Fetch {
     boolean heard =
         Math.min(now - session.reads.heardAt(), now - session.invalidations.heardAt())
             < RECENT_NANOS;
-    return !patience.slow() || heard || isAnswered(session.pings.since(now));
+    return !timeouts.slow() || heard || isAnswered(session.pings.since(now));
   }
 
   private boolean barrier(long now) {
@@ -86,7 +86,7 @@ final class Fetch {
   /** The role check that precedes the read ends the session if the node has been demoted. */
   private @Nullable CachedReply load(RequestKey request, CommandObject<?> read, MissLoader loader) {
     long provenAt = session.provenAt();
-    Heartbeats.Beat check = session.roleChecks.since(needs.neededAt(patience.start()));
+    Heartbeats.Beat check = session.roleChecks.since(needs.neededAt(timeouts.start()));
     if (check == null) {
       return counted(Count.MISSES, null);
     }
@@ -100,7 +100,7 @@ final class Fetch {
           loader.send(session, own);
           return replyOf(own);
         };
-    return counted(Count.MISSES, patience.whileLoading().apply(loading));
+    return counted(Count.MISSES, timeouts.whileLoading().apply(loading));
   }
 
   private @Nullable CachedReply join(Entry entry, long provenAt) {
@@ -119,7 +119,7 @@ final class Fetch {
     if (entry.pending == null) {
       return entry.reply;
     }
-    return entry.pending.await(clock, patience.slow() ? Long.MAX_VALUE / 2 : quickNanos, end);
+    return entry.pending.await(clock, timeouts.slow() ? Long.MAX_VALUE / 2 : quickNanos, end);
   }
 
   private @Nullable CachedReply counted(Count count, @Nullable CachedReply reply) {
