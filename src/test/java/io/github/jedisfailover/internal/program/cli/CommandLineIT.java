@@ -50,6 +50,7 @@ class CommandLineIT {
   }
 
   private static void looks(String sentinel, RedisNode master) {
+    Printed.awaitFineStatus(sentinel, LocalMonitors.NAME);
     Printed text = Printed.byJar(Map.of(), "status", "-s", sentinel).ends(Exit.FINE);
     assertThat(text.out())
         .startsWith("mymaster: master " + master + ", epoch 0, 3 of 3 monitors see it up")

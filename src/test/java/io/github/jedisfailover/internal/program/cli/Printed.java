@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.program.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -13,6 +15,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,5 +83,15 @@ public record Printed(int status, String out, String err) {
   public Printed ends(int expected) {
     assertThat(status).as("%s", this).isEqualTo(expected);
     return this;
+  }
+
+  /**
+   * Waits until {@code status} has no finding. A monitor that has just started learns only from its
+   * peers' next replies that they can vote.
+   */
+  public static void awaitFineStatus(String monitor, String group) {
+    await()
+        .atMost(Duration.ofSeconds(30))
+        .untilAsserted(() -> here("status", "-s", monitor, "-m", group).ends(Exit.FINE));
   }
 }

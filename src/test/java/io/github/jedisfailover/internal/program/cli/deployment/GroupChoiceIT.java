@@ -26,6 +26,7 @@ class GroupChoiceIT {
   private RedisGroup watch(String name) {
     RedisGroup group = servers.group(1);
     monitors.watch(name, group).awaitVotes().awaitAgreement(name, group, group.master());
+    Printed.awaitFineStatus(monitor, name);
     return group;
   }
 
