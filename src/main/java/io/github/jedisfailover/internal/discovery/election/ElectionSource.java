@@ -119,7 +119,9 @@ public final class ElectionSource implements SwitchoverSource {
 
   @Override
   public void hint(NodeAddress node) {
-    runtime.feed(new ElectionInput.Hint(node));
+    if (status.leads()) { // A follower runs no core that could use it.
+      runtime.feed(new ElectionInput.Hint(node));
+    }
   }
 
   @Override

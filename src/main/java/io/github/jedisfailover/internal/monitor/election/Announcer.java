@@ -148,6 +148,7 @@ final class Announcer {
       // Followers that have lost the master must hear at once that their leader is alive. They need
       // not replace their routes for a failover that usually ends before the next heartbeat.
       boolean brief = !periodic && current != null && isLost(current);
+      sentAt = brief ? context.now : sentAt;
       links.publish(brief ? heartbeat.withoutTopology() : heartbeat);
     }
   }

@@ -308,7 +308,7 @@ final class Leader implements LeaderLinks.Listener {
     links.finishJoins().forEach(this::linkUp);
 
     carryOutActions();
-    if (before != null && !before.group().equals(record.group())) {
+    if (before != null && !record.suspect() && !before.group().equals(record.group())) {
       announcer.refresh(); // Health must show at once that a new replica has not caught up.
     }
   }

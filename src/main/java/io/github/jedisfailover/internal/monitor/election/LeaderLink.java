@@ -75,19 +75,23 @@ final class LeaderLink {
     return stored >= record.sequence();
   }
 
-  /** Reconnects at once if the connection worked, so that the core detects a crash quickly. */
+  /**
+   * The core detects a crash by a closed connection and two refused ones. The first attempts follow
+   * each other closely until it has that evidence, and later ones would only delay the failover.
+   */
   void lost(ElectionInput.LinkLost loss) {
     failures = isJoined() ? 0 : failures + 1;
-    boolean soon = failures < CoreInput.LinkDown.SOON;
-    long pause = loss.sign() == CoreInput.LinkDown.Sign.NONE ? CHECK_MILLIS : RETRY_MILLIS;
-    connectAt =
-        failures == 0
-            ? context.now
-            : soon ? connectAt + CoreInput.LinkDown.SOON_MILLIS : context.now + pause;
+    boolean refused = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
+    if (failures >= CoreInput.LinkDown.SOON || refused && refuses) {
+      connectAt =
+          context.now + (loss.sign() == CoreInput.LinkDown.Sign.NONE ? CHECK_MILLIS : RETRY_MILLIS);
+    } else if (failures > 0 && !refused) {
+      connectAt += CoreInput.LinkDown.SOON_MILLIS;
+    }
     seizure = null;
     state = State.SEIZING;
     problem = loss.reason();
-    refuses = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
+    refuses = refused;
     subscribers = List.of();
     stored = -1;
     written = "";

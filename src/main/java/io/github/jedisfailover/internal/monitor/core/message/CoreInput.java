@@ -75,7 +75,7 @@ public sealed interface CoreInput {
 
   /**
    * The connection broke or could not be made; the driver keeps trying until told to close. Its
-   * first attempts come {@link #SOON_MILLIS} apart.
+   * first attempts come at most {@link #SOON_MILLIS} apart.
    *
    * @param reason for people
    */
