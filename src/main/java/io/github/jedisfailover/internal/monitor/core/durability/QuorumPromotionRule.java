@@ -177,11 +177,14 @@ public final class QuorumPromotionRule {
    */
   private void reinstateMaster(Group g, Set<String> caughtUp, String replicationId) {
     WatchedNode m = g.master();
+    // A group's first master is not listed as caught up. A current record proves that no other
+    // master has followed it.
+    boolean proven = caughtUp.contains(m.runId()) || s.storedIsCurrent;
     boolean intact =
         m.isDetached()
             && m.link.up()
             && m.isKnownProcess()
-            && caughtUp.contains(m.runId())
+            && proven
             && m.info().data().history().equals(replicationId);
     boolean due =
         s.now - Math.max(g.failover().phaseSince(), m.progress().commandedAt())

@@ -93,6 +93,23 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
+  void aFirstMasterThatAnUncommittedSwitchoverHasDemotedIsPromotedAgain() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient first = s.startLeader();
+          s.once("StepDown", any -> s.stop(first));
+          s.switchOver(first, s.node(1));
+          s.await("the old master has stepped down", () -> !s.node(0).isMaster());
+          first.crash(true);
+          s.restart(s.node(2), ""); // The replicas no longer prove that they have all writes.
+          s.startLeader();
+          assertThat(s.world.master()).isSameAs(s.node(0));
+        });
+  }
+
+  @Test
   void theFirstElectionNeedsTheMasterEvenIfItIsNotConfigured() {
     Scene.play(
         4,
