@@ -28,6 +28,11 @@ public final class Witnesses {
 
   /** Its answer to the order to copy nobody. */
   public static CoreInput.Detached detached(NodeAddress node, String runId, Data data) {
+    return detached(node, runId, data, 100);
+  }
+
+  public static CoreInput.Detached detached(
+      NodeAddress node, String runId, Data data, int priority) {
     InfoReport info =
         new InfoReport(
             runId,
@@ -37,7 +42,7 @@ public final class Witnesses {
             false,
             false,
             1,
-            100,
+            priority,
             data.offset(),
             true,
             false,

@@ -49,6 +49,16 @@ class QuorumPromotionRuleTest {
     assertThat(promoted()).containsExactly(REPLICA_2);
   }
 
+  @ParameterizedTest(name = "priority {0} and offset {1}")
+  @CsvSource({"0, 500, false", "10, 500, true", "200, 500, false", "0, 501, true"})
+  void thePriorityBreaksATieAndZeroIsTheWorst(int priority, long offset, boolean wins) {
+    Data data = new Data("one", 7, false, offset, "", 0, Startup.UNKNOWN);
+    s.give(Witnesses.detached(REPLICA_2, process(REPLICA_2), data, priority));
+    s.run(100);
+
+    assertThat(promoted()).containsExactly(wins ? REPLICA_2 : REPLICA_1);
+  }
+
   /** It may have lost what the process before it has confirmed. */
   @Test
   void anotherProcessAtTheAddressOfAWitnessIsNone() {
