@@ -237,6 +237,30 @@ class ElectionSetupIT {
   }
 
   @Test
+  void aRegisterThatLeavesRedis6NoRoomForAFailoverIsReported() {
+    try (RedisServers servers = RedisServers.carried()) {
+      RedisGroup group = servers.group(2);
+      try (RedisFailoverClient client =
+          RedisFailoverClient.builder()
+              .nodes(group.addresses())
+              .election(ElectionMode.NODES)
+              .build()) {
+        eventually().until(() -> client.health().reasons().isEmpty());
+        RedisNode node = group.master();
+        String words = "x".repeat(Register.MAX_LENGTH_BEFORE_7 - setting(node).length() - 100);
+
+        node.command("CONFIG", "SET", Register.SETTING, words);
+
+        eventually()
+            .untilAsserted(
+                () ->
+                    assertThat(client.health().reasons())
+                        .anyMatch(reason -> reason.contains("close to the length")));
+      }
+    }
+  }
+
+  @Test
   void aRegisterThatRedis6CannotStoreIsNotWritten() {
     try (RedisServers servers = RedisServers.carried()) {
       RedisGroup group = servers.group(2);

@@ -15,6 +15,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -215,6 +216,25 @@ class NodeElectionIT {
     target.command("CONFIG", "REWRITE");
     try (RedisFailoverClient client = stage.client()) {
       stage.awaitHealthy(client);
+      client.switchover(target.address());
+    }
+    assertThat(target.configuration()).doesNotContain("replicaof");
+  }
+
+  @Test
+  void aSwitchoverToAReplicaThatIsNoMemberIsSavedToo() {
+    RedisNode target = stage.servers().start();
+    target.replicaOf(master);
+    eventually().until(() -> target.isInSyncWith(master.address()));
+    target.command("CONFIG", "REWRITE");
+    try (RedisFailoverClient client = stage.client()) {
+      eventually()
+          .until(
+              () ->
+                  client.topology().current().replicas().stream()
+                          .filter(NodeView::fitForReads)
+                          .count()
+                      == 3);
       client.switchover(target.address());
     }
     assertThat(target.configuration()).doesNotContain("replicaof");

@@ -23,6 +23,9 @@ final class LeaderLink {
   /** The commit of a promotion must not wait for the node's disk. This applies if none follows. */
   private static final long REWRITE_DELAY_MILLIS = 50;
 
+  /** By how many characters a register can grow during a failover, with its stored promotions. */
+  private static final int FAILOVER_GROWTH = 150;
+
   /** A seized node joins after the next commit, which proves that no later leader exists. */
   enum State {
     SEIZING,
@@ -69,6 +72,11 @@ final class LeaderLink {
 
   Seizure seizure() {
     return Objects.requireNonNull(seizure);
+  }
+
+  /** Whether the node might reject the records of a failover because of their length. */
+  boolean isNearlyFull() {
+    return isJoined() && written.length() + FAILOVER_GROWTH > seizure().report().maxLength();
   }
 
   boolean hasStored(ElectionRecord record) {
@@ -163,6 +171,13 @@ final class LeaderLink {
                   writeAt = context.now + (error.isEmpty() ? 0 : RETRY_MILLIS);
                 });
     if (saves) {
+      rewrite();
+    }
+  }
+
+  /** Saves the role of a promoted node that stores no register, unless that has been done. */
+  void savePromotion() {
+    if (rewriteAt != Long.MAX_VALUE) {
       rewrite();
     }
   }

@@ -27,6 +27,8 @@ final class LeaderLinks implements Seizure.Owner {
   private static final long UNRESPONSIVE_MILLIS = 3_000;
 
   private static final int MAX_OUTSTANDING = 4;
+  private static final String REPAIR =
+      "Start or repair these nodes. If they reject the leader's password, restart the client that leads with the current one";
 
   /** Receives what happens to the connections. */
   interface Listener {
@@ -158,7 +160,11 @@ final class LeaderLinks implements Seizure.Owner {
    */
   void write(ElectionRecord record, boolean newMaster) {
     LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;
-    carriers(record.members().all()).forEach(link -> link.write(record, link == saving));
+    List<LeaderLink> members = carriers(record.members().all()).toList();
+    members.forEach(link -> link.write(record, link == saving));
+    if (saving != null && !members.contains(saving)) {
+      saving.savePromotion();
+    }
   }
 
   boolean isCommitted(ElectionRecord record) {
@@ -212,7 +218,7 @@ final class LeaderLinks implements Seizure.Owner {
     return links.values().stream().anyMatch(link -> link.isJoined() && !link.problem.isEmpty());
   }
 
-  /** Adds a remark if members take no part in commits. */
+  /** Adds a remark if members take no part in commits, or may reject those of a failover. */
   Readiness withAbsentMembers(Readiness core, ElectionRecord record) {
     List<NodeReport> able = new ArrayList<>(responsive());
     List<String> absent = new ArrayList<>();
@@ -229,11 +235,14 @@ final class LeaderLinks implements Seizure.Owner {
     String missing = absent.isEmpty() ? "" : " (" + String.join(", ", absent) + ")";
     if (!record.members().hasMajority(able)) {
       obstacles.add(
-          "If the master fails now, it is not replaced, because the other nodes are no majority for node election%s. Run at least three nodes"
-              .formatted(missing));
+          "If the master fails now, it is not replaced, because the other nodes are no majority for node election%s. %s"
+              .formatted(missing, absent.isEmpty() ? "Run at least three nodes" : REPAIR));
     } else if (!absent.isEmpty()) {
+      limits.add("Not all nodes take part in node election%s. %s".formatted(missing, REPAIR));
+    }
+    if (carriers(record.members().all()).anyMatch(LeaderLink::isNearlyFull)) {
       limits.add(
-          "Not all nodes take part in node election%s. Start or repair them".formatted(missing));
+          "A failover may not succeed, because the election state is close to the length that this version of Redis can store. Upgrade to Redis 7 or later, or use fewer replicas");
     }
     return new Readiness(obstacles, limits, List.of());
   }

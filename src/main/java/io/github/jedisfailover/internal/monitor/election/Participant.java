@@ -266,6 +266,15 @@ public final class Participant {
     orderAttempts = 0;
   }
 
+  /**
+   * The record's {@code copies}, or -1 until a replica is first known to have caught up. A new
+   * epoch of the same master checks the replicas again, which is no reason to interrupt writes.
+   */
+  private int appliedCopies(ElectionRecord known) {
+    boolean unproven = known.copies() > 0 && known.group().nodes().level().isEmpty();
+    return unproven && status.copies() != known.copies() ? -1 : known.copies();
+  }
+
   private void report() {
     boolean managed = follower.managers.arePresent(context.now);
     ElectionRecord known = follower.known();
@@ -297,9 +306,7 @@ public final class Participant {
                     ? ""
                     : " (term " + known.term() + ", nodes " + known.members().all() + ")"),
             readiness,
-            known == null || known.copies() > 0 && known.group().nodes().level().isEmpty()
-                ? -1
-                : known.copies(),
+            known == null ? -1 : appliedCopies(known),
             managed,
             follower.managers.senders(context.now),
             refusal);

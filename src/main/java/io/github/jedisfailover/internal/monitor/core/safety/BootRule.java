@@ -101,8 +101,9 @@ public final class BootRule {
     if (named.isEmpty() && aside) {
       return new Decision(
           null,
-          "no node says role master or names one: monitors have set them aside and were stopped"
-              + " before they had decided. jedis-failover settle shows what each node holds",
+          "no node is a master or names one, because the nodes wait for a role (REPLICAOF 127.0.0.1 1)."
+              + " In a new group, run REPLICAOF NO ONE on one node. Otherwise choose the master with"
+              + " jedis-failover settle, which shows what each node holds",
           true);
     }
     return most(

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -106,6 +107,29 @@ class ElectionRulesSimulationTest {
           s.restart(s.node(2), ""); // The replicas no longer prove that they have all writes.
           s.startLeader();
           assertThat(s.world.master()).isSameAs(s.node(0));
+        });
+  }
+
+  @Test
+  void replicatedWritesContinueWhileANewEpochOfTheSameMasterChecksItsReplicas() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient first = s.startLeader();
+          SimClient writer = s.startClient();
+          s.awaitHealth();
+          s.once("MakeMaster", any -> s.stop(first));
+          s.switchOver(first, s.node(1));
+          s.await("the target is promoted", () -> s.node(1).isMaster());
+          first.crash(true);
+          s.await(
+              "the next leader has checked the replicas",
+              () -> {
+                assertThat(writer.status.copies()).isEqualTo(1);
+                PersistentState.Group group = s.world.records.committed.group();
+                return group.configEpoch() > 0 && !group.nodes().level().isEmpty();
+              });
         });
   }
 
