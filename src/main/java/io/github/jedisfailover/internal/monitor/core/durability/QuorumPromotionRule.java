@@ -177,9 +177,10 @@ public final class QuorumPromotionRule {
    */
   private void reinstateMaster(Group g, Set<String> caughtUp, String replicationId) {
     WatchedNode m = g.master();
-    // A group's first master is not listed as caught up. A current record proves that no other
-    // master has followed it.
-    boolean proven = caughtUp.contains(m.runId()) || s.storedIsCurrent;
+    // A group's first master is not listed as caught up. A current record proves that its process
+    // has not restarted, and that no other master has followed it.
+    boolean proven =
+        caughtUp.contains(m.runId()) || s.storedIsCurrent && g.record().accepts(m.runId());
     boolean intact =
         m.isDetached()
             && m.link.up()

@@ -111,6 +111,23 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
+  void aMasterThatRestartsDetachedFromItsSnapshotIsNotPromotedAgain() {
+    Scene.play(
+        5,
+        1,
+        s -> {
+          s.startLeader().crash(true);
+          s.startLeader();
+          s.stop(s.node(4)); // It may be the only replica with an acknowledged write.
+          s.restart(s.node(0), "");
+          for (int i = 0; i < 100; i++) {
+            s.clock.run(20);
+            assertThat(s.node(0).isMaster()).isFalse();
+          }
+        });
+  }
+
+  @Test
   void replicatedWritesContinueWhileANewEpochOfTheSameMasterChecksItsReplicas() {
     Scene.play(
         3,
