@@ -127,15 +127,22 @@ public final class SentinelCore implements MonitorCore {
    * A monitor that the nodes have elected, and that therefore decides alone.
    *
    * @param current whether a majority of the nodes has proven that {@code stored} is the last state
+   * @param usedWithoutLeader the run ID of a master that clients used before the first election, or
+   *     empty
    * @param seed for everything random
    */
   public static SentinelCore elected(
-      PersistentState stored, boolean current, Departures departures, long seed) {
+      PersistentState stored,
+      boolean current,
+      String usedWithoutLeader,
+      Departures departures,
+      long seed) {
     List<NodeAddress> alone = List.of(CoreAction.Detach.NOBODY); // It has no address.
     CoreState state =
         new CoreState(stored.myId(), alone.get(0), alone, stored, true, departures, seed);
     state.elected = true;
     state.storedIsCurrent = current;
+    state.usedWithoutLeader = usedWithoutLeader;
     return new SentinelCore(state, alone);
   }
 

@@ -41,6 +41,9 @@ final class Context {
   /** The highest term for which this participant has resigned. Its next one exceeds that. */
   long outbidBy;
 
+  /** The run ID of a master that the client used before the first election; else empty. */
+  String usedWithoutLeader = "";
+
   private long lastLink;
 
   Context(MasterSettings settings, Departures departures, LongSupplier random) {

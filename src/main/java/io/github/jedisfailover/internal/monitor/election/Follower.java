@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -43,6 +44,7 @@ final class Follower {
   private CoreAction.PublishTopology published;
   private boolean surveyNeeded;
   private long surveyedAt;
+  private long processSince;
   private long heardAt = Context.NEVER;
   private long surveyAt = Context.NEVER;
 
@@ -229,6 +231,16 @@ final class Follower {
     next.or(() -> master.isEmpty() ? topology.byRoles(managed) : Optional.empty())
         .filter(any -> admitted)
         .ifPresent(this::publish);
+    if (known == null && !managed) {
+      noteUseWithoutLeader();
+    }
+  }
+
+  /** Voters wait as long for a missing node before they accept a master. */
+  private void noteUseWithoutLeader() {
+    if (context.now - processSince >= MasterTable.MEMBER_WAIT_MILLIS) {
+      context.usedWithoutLeader = published.process().runIds().stream().findFirst().orElse("");
+    }
   }
 
   /** The client orders snapshots by their version, which therefore never decreases here. */
@@ -248,6 +260,7 @@ final class Follower {
             : new TopologySnapshot(
                 new TopologySnapshot.Version(epoch, before.version().sequence() + 1),
                 next.snapshot().nodes());
+    processSince = next.process().equals(published.process()) ? processSince : context.now;
     published =
         new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
     lease.follow(snapshot.master().map(NodeView::address).orElse(null), next.process());

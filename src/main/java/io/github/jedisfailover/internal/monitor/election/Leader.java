@@ -107,7 +107,11 @@ final class Leader implements LeaderLinks.Listener {
         new PersistentState(first.groupId(), first.currentEpoch(), List.of(first.group()));
     core =
         SentinelCore.elected(
-            state, first.confirmed(), context.departures, context.random.getAsLong());
+            state,
+            first.confirmed(),
+            context.usedWithoutLeader,
+            context.departures,
+            context.random.getAsLong());
     CoreInput.Seeds seeds = context.nodes.seeds();
     feedHosts();
     feed(

@@ -105,6 +105,9 @@ public final class MasterRule {
       if (g.record().runId().isEmpty() && wasElected(g)) {
         return MasterTable.Decision.of(MasterTable.Row.RESTARTED);
       }
+      if (g.record().runId().isEmpty() && wasUsedWithoutLeader(g)) {
+        return MasterTable.Decision.of(MasterTable.Row.IN_USE);
+      }
     }
     return table(g).decide();
   }
@@ -119,6 +122,16 @@ public final class MasterRule {
     boolean plausible = g.countsCopies() ? !m.info().replicas().isEmpty() : promoted;
     boolean leads = m.isMaster() && !m.data().loading();
     return leads && g.configEpoch() > 0 && (plausible || SettleEpochs.is(g.configEpoch()));
+  }
+
+  /**
+   * Clients of node election use the only master while a missing node prevents the first election.
+   * That node may return with a newer snapshot, and promoting it would discard their writes. A
+   * blank master is still replaced, because the node may have the only copy of all earlier data.
+   */
+  private boolean wasUsedWithoutLeader(Group g) {
+    ReplicationStatus m = g.master().status(g.record());
+    return m.info().runId().equals(s.usedWithoutLeader) && m.isMaster() && !m.isBlank();
   }
 
   /** The table for the current state of the group. */

@@ -63,6 +63,9 @@ public final class CoreState {
   /** Whether the stored master is known to be the latest one, so that it needs no confirmation. */
   public boolean storedIsCurrent;
 
+  /** The master's run ID if clients used that process before the first election; else empty. */
+  public String usedWithoutLeader = "";
+
   /** See {@code CoreInput.AwaitOperator}. */
   public boolean awaitsOperator;
 
