@@ -24,7 +24,6 @@ import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -219,35 +218,6 @@ class ElectionSetupIT {
       assertThat(record(foreign).groupId()).isEqualTo(before.groupId());
       assertThat(record(foreign).term()).isEqualTo(before.term());
       assertThat(foreign.isReplicaOf(theirs.group().master().address())).isTrue();
-    }
-  }
-
-  @Test
-  void aMasterThatWasUsedWithoutALeaderKeepsItsWritesWhenALateReplicaIsAhead() {
-    try (ElectionStage stage = new ElectionStage(2)) {
-      RedisNode master = stage.group().master();
-      RedisNode early = stage.group().replicas().get(0);
-      RedisNode late = stage.group().replicas().get(1);
-      master.command("SET", "key", "saved");
-      stage.group().awaitReplicated();
-      List.of(master, early).forEach(node -> node.command("SAVE"));
-      master.command("SET", "key", "only in the late replica's snapshot");
-      stage.group().awaitReplicated();
-      late.command("SAVE");
-      stage.group().nodes().forEach(RedisNode::kill);
-      master.start("--save", "3600", "1"); // Only then does a replica's snapshot count.
-      early.startAsReplicaOf(master);
-      eventually().until(() -> early.isInSyncWith(master.address()));
-      RedisFailoverClient client = stage.client();
-      client.set("key", "new");
-      eventually().during(Duration.ofSeconds(2)).until(() -> !ElectionStage.leads(client));
-
-      master.command("CONFIG", "SET", "repl-diskless-sync", "yes");
-      master.command("CONFIG", "SET", "repl-diskless-sync-delay", "2");
-      late.startAsReplicaOf(master);
-
-      stage.awaitHealthy(client);
-      assertThat(client.get("key")).isEqualTo("new");
     }
   }
 

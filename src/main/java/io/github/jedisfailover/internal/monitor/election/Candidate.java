@@ -159,13 +159,15 @@ final class Candidate implements Seizure.Owner {
     }
     if (previous.isEmpty()
         && forcedMaster().isEmpty()
-        && !addresses(registers.own()).contains(group.get().master())) {
-      // Participants with different lists may share only the master.
+        && !addresses(registers.where(node -> node.info().master()))
+            .contains(group.get().master())) {
+      // Participants with different lists may share only the master. If it waits for a role after a
+      // restart, it has lost its register and no longer lists the replicas that have one.
       failure =
           "the first election needs the master "
               + group.get().master()
               + lastLoss
-              + ". Start it, or "
+              + ". Start it as a master, or "
               + Readiness.SETTLE;
       return;
     }

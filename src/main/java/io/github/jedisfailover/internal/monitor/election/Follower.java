@@ -44,7 +44,8 @@ final class Follower {
   private CoreAction.PublishTopology published;
   private boolean surveyNeeded;
   private long surveyedAt;
-  private long processSince;
+  private String undisputed = "";
+  private long undisputedSince;
   private long heardAt = Context.NEVER;
   private long surveyAt = Context.NEVER;
 
@@ -232,15 +233,18 @@ final class Follower {
         .filter(any -> admitted)
         .ifPresent(this::publish);
     if (known == null && !managed) {
-      noteUseWithoutLeader();
+      noteUseWithoutLeader(
+          topology.undisputedMaster().filter(published.process().runIds()::contains).orElse(""));
     }
   }
 
   /** Voters wait as long for a missing node before they accept a master. */
-  private void noteUseWithoutLeader() {
-    if (context.now - processSince >= MasterTable.MEMBER_WAIT_MILLIS) {
-      context.usedWithoutLeader = published.process().runIds().stream().findFirst().orElse("");
+  private void noteUseWithoutLeader(String runId) {
+    if (!undisputed.isEmpty() && context.now - undisputedSince >= MasterTable.MEMBER_WAIT_MILLIS) {
+      context.usedWithoutLeader = undisputed;
     }
+    undisputedSince = runId.equals(undisputed) ? undisputedSince : context.now;
+    undisputed = runId;
   }
 
   /** The client orders snapshots by their version, which therefore never decreases here. */
@@ -260,7 +264,7 @@ final class Follower {
             : new TopologySnapshot(
                 new TopologySnapshot.Version(epoch, before.version().sequence() + 1),
                 next.snapshot().nodes());
-    processSince = next.process().equals(published.process()) ? processSince : context.now;
+
     published =
         new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
     lease.follow(snapshot.master().map(NodeView::address).orElse(null), next.process());

@@ -81,9 +81,37 @@ final class SurveyTopology {
             .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA);
   }
 
-  /** A promoted node without replicas may be left over from a failover that was not committed. */
-  private static boolean isOrphan(NodeReport node) {
-    return !node.info().data().former().isEmpty() && node.info().replicas().isEmpty();
+  /**
+   * A master without replicas may be left over from a failover that was not committed, or may have
+   * been replaced by a node that does not answer.
+   */
+  private boolean isOrphan(NodeReport node) {
+    boolean promoted = !node.info().data().former().isEmpty();
+    return node.info().replicas().isEmpty()
+        && (promoted || !registers.where(other -> namesAnother(other, node)).isEmpty());
+  }
+
+  private boolean namesAnother(NodeReport replica, NodeReport master) {
+    NodeAddress named = replica.info().masterAddress();
+    return named != null
+        && !named.equals(CoreAction.Detach.NOBODY)
+        && !context.asConfigured(named).equals(master.address());
+  }
+
+  /**
+   * The run ID of a master that has loaded its data. Empty if a node with another replication ID
+   * answers, because that node may have newer data.
+   */
+  Optional<String> undisputedMaster() {
+    return masters()
+        .filter(master -> !master.info().data().loading())
+        .filter(
+            master ->
+                registers
+                    .where(node -> !node.info().data().sameHistory(master.info().data()))
+                    .isEmpty())
+        .map(NodeReport::runId)
+        .findAny();
   }
 
   private Stream<NodeReport> masters() {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -160,6 +162,25 @@ class ElectionRulesSimulationTest {
           s.await("the client stands", () -> !client.talksWith(s.node(0), s.clock.now));
           s.clock.run(2_500);
           assertThat(s.world.records.committed).isNull();
+        });
+  }
+
+  @Test
+  void aListThatSharesOnlyTheRestartedMasterFoundsNoSecondGroup() {
+    Scene.play(
+        5,
+        1,
+        s -> {
+          List<NodeAddress> nodes = s.world.addresses();
+          SimClient first = s.world.addClient(nodes.subList(0, 3), false);
+          s.awaitHealth();
+          first.crash(true);
+          s.restart(s.node(0), "");
+          SimClient second =
+              s.world.addClient(List.of(nodes.get(0), nodes.get(3), nodes.get(4)), false);
+          s.clock.run(3_000);
+          assertThat(second.status.leads()).isFalse();
+          s.startClient();
         });
   }
 
