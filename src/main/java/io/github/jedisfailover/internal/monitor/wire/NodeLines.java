@@ -34,6 +34,7 @@ public final class NodeLines {
   private String runId = "";
   private String replicationId = "";
   private String caughtUpId = "";
+  private int copies = 1;
   private boolean durable = true;
 
   private NodeLines() {}
@@ -54,6 +55,9 @@ public final class NodeLines {
             });
     new TreeSet<>(nodes.level()).forEach(process -> addIfSet(lines, "level", process));
     addIfSet(lines, "level-id", nodes.levelId());
+    if (nodes.levelCopies() > 1) {
+      lines.add("level-copies " + nodes.levelCopies());
+    }
     new TreeMap<>(nodes.names())
         .forEach((name, address) -> lines.add("seed " + hostAndPort(name) + " " + address.host()));
     new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + hostAndPort(a) + " -"));
@@ -85,7 +89,7 @@ public final class NodeLines {
     GroupRecord record =
         new GroupRecord(read.runId, read.replicationId, read.durable, read.members);
     return new PersistentState.Nodes(
-        record, read.caughtUp, read.caughtUpId, read.names, read.former);
+        record, read.caughtUp, read.caughtUpId, read.copies, read.names, read.former);
   }
 
   private void readValue(String key, String value) {
@@ -95,6 +99,7 @@ public final class NodeLines {
       case "stale" -> stale.add(value);
       case "level" -> caughtUp.add(value);
       case "level-id" -> caughtUpId = value;
+      case "level-copies" -> copies = value.matches("\\d{1,9}") ? Integer.parseInt(value) : copies;
       default -> {
         // A later version wrote it.
       }

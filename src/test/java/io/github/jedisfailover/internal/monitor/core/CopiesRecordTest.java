@@ -60,7 +60,7 @@ class CopiesRecordTest {
     assertThat(group.nodes().level()).containsOnly(runId(REPLICA_1, 0), runId(REPLICA_2, 0));
     assertThat(group.nodes().levelId()).isEqualTo(ID);
 
-    Nodes nodes = stored ? group.nodes() : new Nodes(RECORD, Set.of(), "", Map.of(), Set.of());
+    Nodes nodes = stored ? group.nodes() : new Nodes(RECORD, Set.of(), "", 1, Map.of(), Set.of());
     g =
         new TestGroup(
             COPIES, g.stored().withGroups(List.of(group.with(nodes))), true, Departures.ALL);

@@ -33,6 +33,7 @@ public class NodeLinesTest {
                   new Member("e", Role.RESTARTED, false))),
           Set.of("m", "r"),
           "level-id",
+          2,
           Map.of(new NodeAddress("redis-0", 7000), MASTER),
           Set.of(new NodeAddress("10.0.0.9", 7000)));
 
@@ -70,6 +71,7 @@ public class NodeLinesTest {
         "replica  7000 x",
         "seed name -1 10.0.0.9",
         "stale unknown",
+        "level-copies many",
         "later value",
         "later h 7000 x"
       })

@@ -72,6 +72,19 @@ public final class CaughtUpRule {
         && r.info().data().offset() >= m.offset();
   }
 
+  /**
+   * Counts the replicas that have all writes up to this position of the master, and that the next
+   * leader will query because a majority has stored them.
+   */
+  static long countCovering(Group g, Data position) {
+    SyncReplicaSet a = g.attachments();
+    return g.replicas.values().stream()
+        .filter(r -> a.agreed.contains(r.address()) && !a.leaving.contains(r.address()))
+        .filter(r -> a.caughtUp.contains(r.runId()) && r.follows(g.master().address()))
+        .filter(r -> !r.info().syncing() && r.info().data().covers(position))
+        .count();
+  }
+
   /** Called after a promotion. The nodes that have as much as the new master count as caught up. */
   public static void promoted(Group g) {
     FailoverAttempt failover = g.failover();

@@ -35,7 +35,7 @@ public final class DurabilityReadiness {
     if (g.master().sDown()) {
       boolean overdue =
           g.term().isObjectivelyDown() && s.now - g.term().oDownSince() >= Times.JUDGEMENT;
-      if (waits && missing.size() >= copies) {
+      if (waits && missing.size() >= g.provenCopies()) {
         obstacles.add(
             "%sacknowledged writes may exist only on %s. To keep these writes, start the missing nodes, or else %s"
                 .formatted(Readiness.CLIENTS_WAIT, missing, Readiness.SETTLE));
@@ -62,7 +62,7 @@ public final class DurabilityReadiness {
           "Replicated writes block, because only %d of the %d replicas that must acknowledge them replicate from %s. Start a replica"
               .formatted(linked, copies, g.master().address()));
     }
-    if (missing.size() >= copies) {
+    if (missing.size() >= g.provenCopies()) {
       (waits ? obstacles : limits)
           .add(
               "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, %s"

@@ -140,7 +140,7 @@ public final class QuorumPromotionRule {
     Optional<WatchedNode> best = best(g, proven, replicationId);
     List<WatchedNode> covered = coveredBy(g, best, proven, replicationId);
     long responding = covered.stream().filter(r -> attached.contains(r.address())).count();
-    int needed = attached.size() - g.settings.copies() + 1;
+    int needed = attached.size() - g.provenCopies() + 1;
     if (proven.isEmpty()
         || responding < needed
         || replicationId.isEmpty() && !shareReplicationId(g, proven)) {

@@ -56,24 +56,9 @@ public final class SyncReplicaRemovalRule {
     if (a.positionAtRemoval == null) {
       a.positionAtRemoval = g.master().info().data();
     }
-    long covering = g.replicas.values().stream().filter(r -> coversLeavingReplicas(g, r)).count();
-    if (covering >= g.settings.copies()) {
+    if (CaughtUpRule.countCovering(g, a.positionAtRemoval) >= g.settings.copies()) {
       remove(g, a);
     }
-  }
-
-  /**
-   * Whether this replica has all writes of the leaving ones, and the next leader will query it
-   * because a majority has stored it.
-   */
-  private static boolean coversLeavingReplicas(Group g, WatchedNode r) {
-    SyncReplicaSet a = g.attachments();
-    return a.agreed.contains(r.address())
-        && !a.leaving.contains(r.address())
-        && a.caughtUp.contains(r.runId())
-        && r.follows(g.master().address())
-        && !r.info().syncing()
-        && r.info().data().covers(a.positionAtRemoval);
   }
 
   private void remove(Group g, SyncReplicaSet a) {

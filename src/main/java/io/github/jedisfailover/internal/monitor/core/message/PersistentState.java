@@ -95,6 +95,7 @@ public record PersistentState(
    *
    * @param level with {@code copies}, the run ids of the processes that have caught up
    * @param levelId the replication ID that they have caught up with; empty if it is not known
+   * @param levelCopies how many replicas have each acknowledged write, which is at least 1
    * @param names the address that each host name among the seeds resolved to last
    * @param former watched addresses that have left the seeds
    */
@@ -102,12 +103,15 @@ public record PersistentState(
       GroupRecord record,
       Set<String> level,
       String levelId,
+      int levelCopies,
       Map<NodeAddress, NodeAddress> names,
       Set<NodeAddress> former) {
-    public static final Nodes NONE = new Nodes(GroupRecord.NONE, Set.of(), "", Map.of(), Set.of());
+    public static final Nodes NONE =
+        new Nodes(GroupRecord.NONE, Set.of(), "", 1, Map.of(), Set.of());
 
     public Nodes {
       level = Set.copyOf(level);
+      levelCopies = Math.max(1, levelCopies);
       names = Map.copyOf(names);
       former = Set.copyOf(former);
     }

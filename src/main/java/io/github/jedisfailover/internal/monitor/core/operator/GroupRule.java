@@ -88,6 +88,9 @@ public final class GroupRule {
           g.attachments().caughtUp.addAll(known.nodes().level());
           g.attachments().replicationId = known.nodes().levelId();
           g.attachments().nodes.addAll(known.attached());
+          if (!known.attached().isEmpty() || !known.nodes().level().isEmpty()) {
+            g.attachments().fewestCopies = known.nodes().levelCopies();
+          }
           if (s.discovers) {
             known.peers().forEach(p -> peers.remember(g, p.id(), p.address()));
           }

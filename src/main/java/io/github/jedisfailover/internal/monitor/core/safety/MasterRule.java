@@ -128,6 +128,7 @@ public final class MasterRule {
    * Clients of node election use the only master while a missing node prevents the first election.
    * That node may return with a newer snapshot, and promoting it would discard their writes. A
    * blank master is still replaced, because the node may have the only copy of all earlier data.
+   * With an append-only file, a master is blank only until its first write.
    */
   private boolean wasUsedWithoutLeader(Group g) {
     ReplicationStatus m = g.master().status(g.record());

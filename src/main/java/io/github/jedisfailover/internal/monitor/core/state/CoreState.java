@@ -335,7 +335,12 @@ public final class CoreState {
   private static PersistentState.Nodes nodes(Group g) {
     SyncReplicaSet a = g.attachments();
     return new PersistentState.Nodes(
-        g.record(), a.caughtUp, a.replicationId, g.seeds.lastResolved(), g.seeds.former());
+        g.record(),
+        a.caughtUp,
+        a.replicationId,
+        g.provenCopies(),
+        g.seeds.lastResolved(),
+        g.seeds.former());
   }
 
   private static List<PersistentState.KnownPeer> knownPeers(Group g) {

@@ -176,6 +176,11 @@ public final class Group {
     return others <= opinions.size() / 2;
   }
 
+  /** How many replicas have each acknowledged write. It lags behind a raised {@code copies}. */
+  public int provenCopies() {
+    return Math.min(settings.copies(), attachments().fewestCopies);
+  }
+
   /** Of the present master. */
   public SyncReplicaSet attachments() {
     if (attachments.epoch != configEpoch) {

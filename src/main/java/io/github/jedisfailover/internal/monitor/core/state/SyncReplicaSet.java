@@ -54,6 +54,15 @@ public final class SyncReplicaSet {
   /** Replicas that no longer count, even if other monitors still count them. */
   public final Set<NodeAddress> removed = new TreeSet<>();
 
+  /** How many replicas have the writes from before this monitor's start, at least. */
+  public int fewestCopies = Integer.MAX_VALUE;
+
+  /** Since when the monitors agree on more than {@link #fewestCopies}. */
+  public long raisedAt = NEVER;
+
+  /** The master's position when the clients used the raised value; {@code null} until then. */
+  public InfoReport.@Nullable Data positionAtRaise;
+
   SyncReplicaSet(long epoch) {
     this.epoch = epoch;
   }
@@ -68,6 +77,7 @@ public final class SyncReplicaSet {
     next.positionAtRemoval = positionAtRemoval;
     next.removed.addAll(removed);
     next.nodes.addAll(nodes);
+    next.fewestCopies = fewestCopies;
     return next;
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.watch;
 
 import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
+import io.github.jedisfailover.internal.monitor.core.durability.RaisedCopiesRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaRemovalRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
@@ -135,6 +136,7 @@ public final class InfoRule {
     masters.read(g, n);
     levels.read(g);
     removals.read(g);
+    RaisedCopiesRule.read(s, g);
     if (n == g.master()) {
       attaching.read(g);
       g.replicas.values().stream().filter(r -> isAwaitedNow(g, r)).forEach(s::askInfo);

@@ -99,6 +99,7 @@ final class RandomRecords {
             new GroupRecord(optionalId.get(), optionalId.get(), random.nextBoolean(), processes),
             Set.copyOf(some(List.of(id(random), id(random)), random)),
             optionalId.get(),
+            1 + random.nextInt(3),
             names,
             Set.copyOf(some(replicas, random)));
     return new ElectionRecord(
@@ -130,6 +131,7 @@ final class RandomRecords {
             new GroupRecord(id(random), replicationId, true, processes),
             processes.values().stream().map(GroupRecord.Member::runId).collect(Collectors.toSet()),
             replicationId,
+            2,
             names,
             Set.of());
     return new ElectionRecord(

@@ -1,0 +1,41 @@
+package io.github.jedisfailover.internal.monitor.core.durability;
+
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides when a failover may rely on a raised {@code copies}, with which it waits for fewer
+ * replicas. Earlier writes have fewer acknowledgements, so they must first reach that many
+ * replicas.
+ */
+@NullMarked
+public final class RaisedCopiesRule {
+  /** The clients get this time to learn the new value. Until then they use the previous one. */
+  private static final long CLIENTS_MILLIS = 10_000;
+
+  private RaisedCopiesRule() {}
+
+  /** Called after an INFO reply of any node. */
+  public static void read(CoreState s, Group g) {
+    int copies = g.settings.copies();
+    if (g.provenCopies() == copies || s.tilt || !g.isMasterInUse()) {
+      return;
+    }
+    SyncReplicaSet a = g.attachments();
+    InfoReport.Data position = a.positionAtRaise;
+    if (a.raisedAt == Times.NEVER || !SyncReplicaJoinRule.obstacle(g).isEmpty()) {
+      a.raisedAt = s.now;
+      a.positionAtRaise = null;
+    } else if (position == null) {
+      boolean afterClients = g.master().infoAt() - a.raisedAt >= CLIENTS_MILLIS;
+      a.positionAtRaise = afterClients ? g.master().info().data() : null;
+    } else if (CaughtUpRule.countCovering(g, position) >= copies) {
+      a.fewestCopies = copies;
+      s.persist();
+    }
+  }
+}
