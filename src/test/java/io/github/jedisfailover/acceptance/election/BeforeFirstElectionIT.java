@@ -68,6 +68,15 @@ class BeforeFirstElectionIT {
         .hasMessageContaining("no master found");
   }
 
+  @Test
+  void theErrorForARestartedMasterWarnsAgainstPromotingIt() {
+    master.kill();
+    master.start(DETACHED);
+
+    assertThatThrownBy(() -> stage.builder().startTimeout(Duration.ofSeconds(8)).build().close())
+        .hasMessageContainingAll("can overwrite newer data", "settle");
+  }
+
   private void restartMasterWithOlderSnapshotThan(RedisNode ahead) {
     master.command("SET", KEY, "older");
     stage.group().awaitReplicated();

@@ -97,7 +97,8 @@ public final class ElectionSource implements SwitchoverSource {
       return lease.managersPromise();
     } else if (now.copies() < copies) {
       return new WritePromise(
-          copies, "no leader has applied 'copies' and checked the replicas yet");
+          copies,
+          "no leader has applied 'copies' and checked the replicas yet, which needs a running master with that many replicas");
     }
     return now.copies() == 0 ? WritePromise.NONE : new WritePromise(now.copies(), "");
   }

@@ -167,7 +167,7 @@ final class Candidate implements Seizure.Owner {
           "the first election needs the master "
               + group.get().master()
               + lastLoss
-              + ". Start it as a master, or "
+              + ". If it has restarted, promoting it can overwrite newer data on its replicas. Compare the nodes and "
               + Readiness.SETTLE;
       return;
     }
@@ -190,7 +190,7 @@ final class Candidate implements Seizure.Owner {
             term,
             0,
             members.get(),
-            Math.max(context.settings.copies(), previous.map(ElectionRecord::copies).orElse(0)),
+            previous.map(p -> copies(p, registers)).orElse(context.settings.copies()),
             context.settings.downAfterMillis(),
             previous.filter(ElectionRecord::suspect).isPresent(),
             continues && !needsAll && previous.orElseThrow().confirmed(),
@@ -214,6 +214,23 @@ final class Candidate implements Seizure.Owner {
             error -> stored(seizure, error));
       }
     }
+  }
+
+  /**
+   * Only a running master can prove that its replicas have caught up, so a failed one is replaced
+   * under the recorded value. If the record may be outdated, clients may have relied on more
+   * copies.
+   */
+  private int copies(ElectionRecord previous, Registers registers) {
+    int wanted = Math.max(context.settings.copies(), previous.copies());
+    boolean mayBeOutdated = needsAll || !previous.confirmed() || mandate.lastHello() != null;
+    boolean masterRuns =
+        !registers
+            .where(n -> n.info().master() && n.runId().equals(previous.masterRunId()))
+            .isEmpty();
+    return mayBeOutdated || masterRuns && previous.permitsCopies(wanted)
+        ? wanted
+        : previous.copies();
   }
 
   private boolean carriesMember(Seizure seizure, Members members) {

@@ -29,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -404,14 +405,16 @@ final class Leader implements LeaderLinks.Listener {
             record.members().current(),
             membership.target(record, responsive, context.seeds(), links::hasExited, context.now));
     int copies =
-        links
-            .subscribers(record.members())
-            .mapToInt(ElectionChannels::highestCopies)
-            .reduce(context.settings.copies(), Math::max);
+        IntStream.concat(
+                IntStream.of(context.settings.copies()),
+                links.subscribers(record.members()).flatMapToInt(ElectionChannels::wantedCopies))
+            .filter(record::permitsCopies)
+            .reduce(0, Math::max);
     copiesWantedAt = copies >= record.copies() ? context.now : copiesWantedAt;
     if (target.isChanging() && target.hasMajority(responsive)) {
       record = record.with(target).next();
-    } else if (copies > record.copies() || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
+    } else if (copies > record.copies() && isMasterHealthy()
+        || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
       record = record.withCopies(copies).next();
     } else if (membership.shouldForgetReplicas(record, context.seeds(), context.now)
         && isMasterHealthy()) {

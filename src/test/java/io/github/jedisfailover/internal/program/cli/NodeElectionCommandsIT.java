@@ -95,6 +95,18 @@ class NodeElectionCommandsIT {
   }
 
   @Test
+  void copiedElectionStateDoesNotDirectACommandToTheOriginalGroup() {
+    stage.awaitHealthy(stage.client(ORDERS));
+    RedisNode copy = stage.servers().group(2).master();
+    copy.command("CONFIG", "SET", Register.SETTING, ElectionStage.setting(master));
+
+    for (String command : List.of("switchover", "settle --force --save-to " + saved + " " + copy)) {
+      assertThat(run(copy, command).ends(Exit.USAGE).err()).contains("was copied");
+    }
+    assertThat(group.masters()).containsExactly(master);
+  }
+
+  @Test
   void aMasterIsForcedWithoutAMajority() {
     RedisFailoverClient client = stage.client(ORDERS);
     stage.awaitHealthy(client);

@@ -54,12 +54,9 @@ public final class ElectionChannels {
     return count(reply, 1);
   }
 
-  /** The highest {@code copies} of the clients in a reply to {@link #COUNT_SUBSCRIBERS}. */
-  public static int highestCopies(Object reply) {
-    return IntStream.rangeClosed(1, MAX_COPIES)
-        .filter(i -> count(reply, i + 1) > 0)
-        .max()
-        .orElse(0);
+  /** The values of {@code copies} among the clients in a reply to {@link #COUNT_SUBSCRIBERS}. */
+  public static IntStream wantedCopies(Object reply) {
+    return IntStream.rangeClosed(1, MAX_COPIES).filter(i -> count(reply, i + 1) > 0);
   }
 
   private static long count(Object reply, int channel) {

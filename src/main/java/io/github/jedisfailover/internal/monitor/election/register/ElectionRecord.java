@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -51,6 +52,23 @@ public record ElectionRecord(
   /** The run ID of the accepted master process; empty if it is not known yet. */
   public String masterRunId() {
     return group.nodes().record().runId();
+  }
+
+  /** All nodes that the record names. */
+  public Set<NodeAddress> nodes() {
+    Set<NodeAddress> nodes = members.all();
+    nodes.add(master());
+    nodes.addAll(group.replicas());
+    nodes.addAll(group.attached());
+    nodes.addAll(group.nodes().record().members().keySet());
+    return nodes;
+  }
+
+  /**
+   * A client that asks for more copies than there are replicas must not block the other clients.
+   */
+  public boolean permitsCopies(int wanted) {
+    return wanted <= copies || wanted < nodes().size();
   }
 
   public long leaseMillis() {

@@ -25,6 +25,9 @@ public final class Registers {
   private final @Nullable ElectionRecord known;
   private final List<NodeReport> reports;
 
+  /** The record of another group, if the seeds have only a copy of that group's state. */
+  private final Optional<ElectionRecord> copiedFrom;
+
   /**
    * @param name the group's name
    * @param seeds the configured nodes
@@ -39,6 +42,8 @@ public final class Registers {
     this.reports = List.copyOf(reports);
     this.groupId = chooseGroup(seeds, known);
     this.known = known != null && known.groupId().equals(groupId) ? known : null;
+    copiedFrom =
+        this.known == null ? CopiedState.origin(this.reports, seeds, groupId) : Optional.empty();
   }
 
   /**
@@ -84,6 +89,11 @@ public final class Registers {
   }
 
   public String whyForeign(NodeReport node) {
+    if (copiedFrom.isPresent() && recordOf(node).isPresent()) {
+      return "its election state belongs to the group on "
+          + copiedFrom.get().members().all()
+          + ", from which a configuration file was copied or reused";
+    }
     return whyForeign(node, name, groupId);
   }
 

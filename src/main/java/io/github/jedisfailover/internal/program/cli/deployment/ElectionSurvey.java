@@ -92,17 +92,8 @@ final class ElectionSurvey {
   /** The nodes that the record names; none if it does not apply. */
   List<NodeAddress> nodes() {
     return isInUse() && !isManaged()
-        ? record.map(ElectionSurvey::nodes).orElse(List.of())
+        ? record.map(ElectionRecord::nodes).map(List::copyOf).orElse(List.of())
         : List.of();
-  }
-
-  private static List<NodeAddress> nodes(ElectionRecord stored) {
-    Set<NodeAddress> nodes = stored.members().all();
-    nodes.add(stored.master());
-    nodes.addAll(stored.group().replicas());
-    nodes.addAll(stored.group().attached());
-    nodes.addAll(stored.group().nodes().record().members().keySet());
-    return List.copyOf(nodes);
   }
 
   /**
@@ -157,7 +148,7 @@ final class ElectionSurvey {
         stored.group().configEpoch(),
         stored.term(),
         List.copyOf(stored.members().all()),
-        nodes(stored),
+        List.copyOf(stored.nodes()),
         stored.group().nodes().level(),
         stored.copies(),
         stored.downAfterMillis());
