@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Copies the state into the read model behind the served commands. */
 final class ViewMaker {
@@ -73,9 +74,11 @@ final class ViewMaker {
   private static SyncReplicaReport copies(Group g) {
     SyncReplicaSet a = g.attachments();
     int copies = g.settings.copies();
+    // A monitor that does not know of an earlier, lower value would rely on too few of these.
+    Set<String> caughtUp = g.provenCopies() < copies ? Set.of() : a.caughtUp;
     return copies == 0
         ? SyncReplicaReport.NONE
-        : new SyncReplicaReport(copies, a.epoch, a.replicationId, a.nodes, a.caughtUp);
+        : new SyncReplicaReport(copies, a.epoch, a.replicationId, a.nodes, caughtUp);
   }
 
   private CoreView.Replica replica(Group g, WatchedNode r) {

@@ -73,6 +73,28 @@ class RaisedCopiesTest {
     assertThat(promotedIfOnlyTheSecondReplicaSurvives()).isEmpty();
   }
 
+  @Test
+  void aMonitorWithoutStateLearnsTheOldValueFromAnother() {
+    startWith(2);
+    peerCopies = 1;
+    run(500);
+    peerCopies = 2;
+    assertThat(promotedIfOnlyTheSecondReplicaSurvives()).isEmpty();
+  }
+
+  @Test
+  void otherMonitorsLearnOfCaughtUpReplicasOnlyOnceTheNewValueApplies() {
+    startWith(1);
+    startWith(2);
+    assertThat(reportedAsCaughtUp()).isEmpty();
+    run(MINUTE);
+    assertThat(reportedAsCaughtUp()).hasSize(2);
+  }
+
+  private Set<String> reportedAsCaughtUp() {
+    return group.script.core.view(group.script.now).master(GROUP).orElseThrow().copies().caughtUp();
+  }
+
   private void startWith(int copies) {
     peerCopies = copies;
     group =

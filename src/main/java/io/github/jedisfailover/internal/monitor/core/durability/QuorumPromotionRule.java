@@ -82,6 +82,7 @@ public final class QuorumPromotionRule {
     }
     o.copies = in.news();
     o.copiesToldAt = s.now;
+    RaisedCopiesRule.reported(s, g, in.news().copies());
     boolean same = in.news().copies() > 0 && in.news().epoch() == g.configEpoch();
     if (same && g.attachments().nodes.addAll(notRemoved(g, in.news().attached()))) {
       s.persist();

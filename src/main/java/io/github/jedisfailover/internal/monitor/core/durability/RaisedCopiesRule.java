@@ -19,6 +19,15 @@ public final class RaisedCopiesRule {
 
   private RaisedCopiesRule() {}
 
+  /** Called with the {@code copies} of another monitor, whose clients may have used that value. */
+  static void reported(CoreState s, Group g, int copies) {
+    if (copies > 0 && copies < g.provenCopies()) {
+      g.attachments().fewestCopies = copies;
+      g.attachments().raisedAt = Times.NEVER;
+      s.persist();
+    }
+  }
+
   /** Called after an INFO reply of any node. */
   public static void read(CoreState s, Group g) {
     int copies = g.settings.copies();

@@ -54,7 +54,7 @@ public final class SyncReplicaSet {
   /** Replicas that no longer count, even if other monitors still count them. */
   public final Set<NodeAddress> removed = new TreeSet<>();
 
-  /** How many replicas have the writes from before this monitor's start, at least. */
+  /** How many replicas have the writes that were acknowledged under an earlier {@code copies}. */
   public int fewestCopies = Integer.MAX_VALUE;
 
   /** Since when the monitors agree on more than {@link #fewestCopies}. */
