@@ -66,6 +66,14 @@ class ChangedCopiesIT {
   }
 
   @Test
+  void aFirstClientWithTooManyCopiesDoesNotBlockLaterClients() {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      stage.client(Map.of(COPIES, 3));
+      assertThat(stage.client(Map.of(COPIES, 1)).durable().set(KEY, VALUE)).isEqualTo("OK");
+    }
+  }
+
+  @Test
   void aValueAboveTheNumberOfReplicasAffectsOnlyItsOwnClient() {
     try (ElectionStage stage = new ElectionStage(2)) {
       RedisFailoverClient client = stage.client(Map.of(COPIES, 1));
@@ -76,8 +84,14 @@ class ChangedCopiesIT {
             .hasMessageContaining("that many replicas");
         assertThat(client.durable().set(KEY, VALUE)).isEqualTo("OK");
 
+        assertThat(excessive.health().reasons()).anyMatch(r -> r.contains("lower 'copies'"));
+
+        long term = record(stage.group().master()).term();
         client.close();
-        stage.awaitHealthy(excessive);
+        eventually()
+            .until(
+                () ->
+                    ElectionStage.leads(excessive) && record(stage.group().master()).term() > term);
         assertThat(record(stage.group().master()).copies()).isEqualTo(1);
       }
     }

@@ -55,12 +55,24 @@ class CopiedConfigurationIT {
   }
 
   @Test
-  void aFormerMemberDoesNotLeadTheClientsOfItsNewGroupToTheOldOne() {
+  void anotherGroupIsRefusedAlsoIfAllOriginalNodesHaveRestarted() {
+    String state = setting(original);
+    stage.group().nodes().forEach(node -> store(node.restart(), state));
+    others.nodes().forEach(node -> store(node, state));
+
+    assertThatThrownBy(() -> clientOfOthers().close()).hasMessageContaining("was copied");
+  }
+
+  @ParameterizedTest(name = "restarted: {0}")
+  @ValueSource(booleans = {false, true})
+  void aFormerMemberDoesNotLeadTheClientsOfItsNewGroupToTheOldOne(boolean restarted) {
     RedisNode reused = stage.group().replicas().get(0);
     String state = setting(reused);
-    reused.kill();
-    reused.startAsReplicaOf(others.master());
-    store(reused, state);
+    if (restarted) {
+      store(reused.restart(), state);
+    }
+    reused.replicaOf(others.master());
+    ElectionStage.eventually().until(() -> reused.isInSyncWith(others.master().address()));
 
     assertThatThrownBy(
             () ->

@@ -18,6 +18,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -28,6 +29,8 @@ import redis.clients.jedis.JedisClientConfig;
 @NullMarked
 public final class ElectionSource implements SwitchoverSource {
   private static final int FEWEST_NODES = 3;
+  private static final String NOT_APPLIED =
+      "no leader has applied 'copies' and checked the replicas yet, which needs a running master with that many replicas";
 
   private final String masterName;
   private final int copies;
@@ -96,9 +99,7 @@ public final class ElectionSource implements SwitchoverSource {
     if (now.managed()) {
       return lease.managersPromise();
     } else if (now.copies() < copies) {
-      return new WritePromise(
-          copies,
-          "no leader has applied 'copies' and checked the replicas yet, which needs a running master with that many replicas");
+      return new WritePromise(copies, NOT_APPLIED);
     }
     return now.copies() == 0 ? WritePromise.NONE : new WritePromise(now.copies(), "");
   }
@@ -138,8 +139,14 @@ public final class ElectionSource implements SwitchoverSource {
   @Override
   public Opinions opinions() {
     ElectionAction.Status now = status;
-    Opinions.Outlook outlook =
-        new Opinions.Outlook(now.readiness().obstacles(), now.readiness().limits());
+    List<String> limits = new ArrayList<>(now.readiness().limits());
+    if (!now.managed() && copies > 0 && now.copies() < copies) {
+      limits.add(
+          "Replicated writes block, because "
+              + NOT_APPLIED
+              + ". If this persists, add replicas or lower 'copies'");
+    }
+    Opinions.Outlook outlook = new Opinions.Outlook(now.readiness().obstacles(), limits);
     return new Opinions(now.summary(), 0, List.of(), List.of(), outlook, List.of(), true);
   }
 

@@ -190,7 +190,7 @@ final class Candidate implements Seizure.Owner {
             term,
             0,
             members.get(),
-            previous.map(p -> copies(p, registers)).orElse(context.settings.copies()),
+            previous.map(p -> copies(p, registers)).orElse(possibleCopies()),
             context.settings.downAfterMillis(),
             previous.filter(ElectionRecord::suspect).isPresent(),
             continues && !needsAll && previous.orElseThrow().confirmed(),
@@ -222,15 +222,20 @@ final class Candidate implements Seizure.Owner {
    * copies.
    */
   private int copies(ElectionRecord previous, Registers registers) {
-    int wanted = Math.max(context.settings.copies(), previous.copies());
+    int wanted = Math.max(possibleCopies(), previous.copies());
     boolean mayBeOutdated = needsAll || !previous.confirmed() || mandate.lastHello() != null;
     boolean masterRuns =
         !registers
             .where(n -> n.info().master() && n.runId().equals(previous.masterRunId()))
             .isEmpty();
-    return mayBeOutdated || masterRuns && previous.permitsCopies(wanted)
+    return mayBeOutdated || masterRuns && previous.permitsCopies(context.settings.copies())
         ? wanted
         : previous.copies();
+  }
+
+  private int possibleCopies() {
+    int replicas = Math.max(context.seeds().size(), seizures.size()) - 1;
+    return Math.min(context.settings.copies(), replicas);
   }
 
   private boolean carriesMember(Seizure seizure, Members members) {

@@ -107,6 +107,19 @@ class NodeElectionCommandsIT {
   }
 
   @Test
+  void aRestartedMemberThatIsGivenByItsHostNameIsNoCopy() {
+    stage.client(ORDERS).close();
+    String state = ElectionStage.setting(first);
+    first.kill();
+    first.start("--replicaof", "127.0.0.1", "1").command("CONFIG", "SET", Register.SETTING, state);
+
+    Printed status =
+        Printed.here(
+            "status", "--json", "--timeout", "10s", "--nodes", "localhost:" + first.port());
+    assertThat(register(election(status), master)).isEqualTo("valid");
+  }
+
+  @Test
   void aMasterIsForcedWithoutAMajority() {
     RedisFailoverClient client = stage.client(ORDERS);
     stage.awaitHealthy(client);

@@ -13,45 +13,66 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class CopiedState {
-  private CopiedState() {}
+  private final List<NodeReport> reports;
+  private final List<NodeReport> configured;
 
-  /**
-   * Returns the group's record if the seeds have its state only from their files, and most of those
-   * that answer do not belong to the group as it runs on other nodes.
-   */
-  static Optional<ElectionRecord> origin(
-      List<NodeReport> reports, Collection<NodeAddress> seeds, String groupId) {
-    List<NodeReport> holders = reports.stream().filter(node -> holds(node, groupId)).toList();
-    List<NodeReport> running = holders.stream().filter(NodeReport::isValid).toList();
-    if (holders.stream().noneMatch(node -> seeds.contains(node.address()))
-        || running.stream().anyMatch(node -> seeds.contains(node.address()))) {
-      return Optional.empty();
+  /** The nodes that have a record of the group, valid or not. */
+  private final List<NodeReport> holders;
+
+  CopiedState(List<NodeReport> reports, Collection<NodeAddress> seeds, List<NodeReport> holders) {
+    this.reports = reports;
+    this.holders = holders;
+    configured = reports.stream().filter(node -> seeds.contains(node.address())).toList();
+  }
+
+  /** Returns the group's record if a configured node has led the reader to another group. */
+  Optional<ElectionRecord> origin() {
+    List<NodeReport> elsewhere = holders.stream().filter(n -> !isAmong(n, configured)).toList();
+    if (elsewhere.size() == holders.size()) {
+      return Optional.empty(); // Only replication can have led to these nodes.
     }
-    List<NodeReport> configured =
-        reports.stream().filter(node -> seeds.contains(node.address())).toList();
-    return running.stream()
+    return elsewhere.stream()
         .flatMap(node -> Stream.ofNullable(node.register().record()))
         .max(ElectionRecord.AGE)
-        .filter(
-            record ->
-                2 * configured.stream().filter(node -> belongs(node, record, running)).count()
-                    < configured.size());
+        .filter(record -> runsOn(elsewhere, record) && areMostSeedsOutside(record));
   }
 
-  private static boolean holds(NodeReport node, String groupId) {
-    ElectionRecord record = node.register().record();
-    return record != null && record.groupId().equals(groupId);
+  /** A single restarted node may have been left behind when the group moved. */
+  private static boolean runsOn(List<NodeReport> nodes, ElectionRecord record) {
+    return nodes.stream().anyMatch(NodeReport::isValid) || record.members().hasMajority(nodes);
   }
 
-  private static boolean belongs(NodeReport node, ElectionRecord record, List<NodeReport> running) {
-    return record.nodes().contains(node.address())
-        || running.stream().anyMatch(member -> replicatesWith(node, member));
+  /** Beside a current member, unknown nodes are new ones unless they have a master of their own. */
+  private boolean areMostSeedsOutside(ElectionRecord record) {
+    List<NodeReport> valid = holders.stream().filter(NodeReport::isValid).toList();
+    List<NodeReport> group =
+        reports.stream()
+            .filter(n -> record.nodes().contains(n.address()) || isAmong(n, valid))
+            .toList();
+    List<NodeReport> outside =
+        configured.stream()
+            .filter(n -> !isAmong(n, group) && !record.master().equals(n.info().masterAddress()))
+            .filter(n -> group.stream().noneMatch(member -> replicatesFrom(n, member)))
+            .toList();
+    return 2 * outside.size() > configured.size()
+        && (configured.stream().noneMatch(node -> isAmong(node, valid))
+            || outside.stream().anyMatch(CopiedState::isLinked));
+  }
+
+  /** Compares processes, because a server can have several addresses. */
+  private static boolean isAmong(NodeReport node, List<NodeReport> nodes) {
+    return nodes.stream().anyMatch(other -> other.runId().equals(node.runId()));
   }
 
   /** A replication ID counts only on a working link, because a copied snapshot contains it too. */
-  private static boolean replicatesWith(NodeReport node, NodeReport member) {
-    return !node.info().master()
-        && (member.address().equals(node.info().masterAddress())
-            || node.info().linkUp() && node.info().data().sameHistory(member.info().data()));
+  private static boolean replicatesFrom(NodeReport node, NodeReport member) {
+    return member.address().equals(node.info().masterAddress())
+        || isLinked(node)
+            && member.info().master()
+            && node.info().data().sameHistory(member.info().data());
+  }
+
+  private static boolean isLinked(NodeReport node) {
+    return !node.info().master() && node.info().linkUp();
   }
 }

@@ -43,7 +43,13 @@ public final class Registers {
     this.groupId = chooseGroup(seeds, known);
     this.known = known != null && known.groupId().equals(groupId) ? known : null;
     copiedFrom =
-        this.known == null ? CopiedState.origin(this.reports, seeds, groupId) : Optional.empty();
+        this.known == null
+            ? new CopiedState(
+                    this.reports,
+                    seeds,
+                    reports.stream().filter(n -> recordOf(n).isPresent()).toList())
+                .origin()
+            : Optional.empty();
   }
 
   /**
@@ -92,7 +98,7 @@ public final class Registers {
     if (copiedFrom.isPresent() && recordOf(node).isPresent()) {
       return "its election state belongs to the group on "
           + copiedFrom.get().members().all()
-          + ", from which a configuration file was copied or reused";
+          + ", which does not contain most of the given nodes. Perhaps a redis.conf was copied, or a node was reused or has a new address";
     }
     return whyForeign(node, name, groupId);
   }
