@@ -145,6 +145,7 @@ final class Follower {
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
   void surveyIn(long millis) {
     surveyAt = Math.min(surveyAt, context.now + millis + spread());
+    context.isDue(surveyAt); // The current step may not check the time again.
   }
 
   /** An operator's command needs a survey although a leader is at work. */

@@ -34,4 +34,23 @@ class CrashFailoverWorkTest {
           s.node(0).start(0);
         });
   }
+
+  @Test
+  void aFollowerThatStillSawTheExitingLeaderChecksAgainSoon() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient leader = s.startLeader();
+          s.startClient();
+          s.awaitHealth();
+          s.stop(leader); // The connections of a killed JVM stay open while its memory is released.
+          s.node(0).crash(true);
+          s.clock.run(30);
+          leader.crash(true);
+          s.clock.run(200);
+          assertThat(s.term()).isEqualTo(2);
+          s.await("the master is replaced", () -> s.world.master() != s.node(0));
+          s.node(0).start(0);
+        });
+  }
 }
