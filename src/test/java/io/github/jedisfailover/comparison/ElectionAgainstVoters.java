@@ -3,6 +3,7 @@ package io.github.jedisfailover.comparison;
 import io.github.jedisfailover.comparison.Fleet.Outage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.RedisServers;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
  *   <li>{@code --parts master,leader,threads,idle}. The part {@code leader} kills the leader's JVM,
  *       or a voter's, together with the master, and needs at least three JVMs.
  *   <li>{@code --jvms 1,3,20}, and {@code --kills 5} for each number of JVMs and each mode
+ *   <li>{@code --age 0}: the seconds that every JVM has run before a kill. A JVM that replaces a
+ *       killed one needs about five to start and to warm up its monitor.
  *   <li>{@code --clients 300} whose commands are counted for {@code --seconds 30}, after they have
  *       been idle for {@code --settle 2} seconds. Until 90 s after its last call, a client's pool
  *       also sends {@code PING} on its idle connection, in every mode.
@@ -37,6 +40,7 @@ public final class ElectionAgainstVoters {
   public static void main(String[] args) throws InterruptedException {
     List<String> parts = List.of(option(args, "--parts", String.join(",", PARTS)).split(","));
     int kills = Integer.parseInt(option(args, "--kills", "5"));
+    Duration age = Duration.ofSeconds(Integer.parseInt(option(args, "--age", "0")));
     int clients = Integer.parseInt(option(args, "--clients", "300"));
     int seconds = Integer.parseInt(option(args, "--seconds", "30"));
     int settle = Integer.parseInt(option(args, "--settle", "2"));
@@ -57,7 +61,7 @@ public final class ElectionAgainstVoters {
             "Milliseconds from SIGKILL to the first write, over " + kills + " kills");
         System.out.printf(ROW, "killed", "JVMs", "election", "first JVM", "last JVM");
         for (int size : sizes) {
-          compareOutages(servers, size, parts, kills);
+          compareOutages(servers, size, parts, kills, age);
         }
       }
       if (parts.contains("threads")) {
@@ -74,27 +78,30 @@ public final class ElectionAgainstVoters {
     return index < 0 || index + 1 == args.length ? defaultValue : args[index + 1];
   }
 
-  private static void compareOutages(RedisServers servers, int size, List<String> parts, int kills)
+  private static void compareOutages(
+      RedisServers servers, int size, List<String> parts, int kills, Duration age)
       throws InterruptedException {
     try (Fleet nodes = new Fleet(servers, ElectionMode.NODES, size);
         Fleet voters = new Fleet(servers, ElectionMode.VOTERS, size)) {
       if (parts.contains("master")) {
-        killInTurns(nodes, voters, size, false, kills);
+        killInTurns(nodes, voters, size, false, kills, age);
       }
       if (parts.contains("leader") && size >= 3) {
-        killInTurns(nodes, voters, size, true, kills);
+        killInTurns(nodes, voters, size, true, kills, age);
       }
     }
   }
 
   private static void killInTurns(
-      Fleet nodes, Fleet voters, int size, boolean withLeader, int kills)
+      Fleet nodes, Fleet voters, int size, boolean withLeader, int kills, Duration age)
       throws InterruptedException {
     Map<Fleet, List<Outage>> outages = Map.of(nodes, new ArrayList<>(), voters, new ArrayList<>());
     List<Fleet> order = new ArrayList<>(List.of(nodes, voters));
     for (int kill = 0; kill < kills; kill++) {
       order.forEach(Fleet::repair);
       order.forEach(Fleet::awaitHealthy);
+      nodes.awaitAge(age);
+      voters.awaitAge(age);
       for (Fleet fleet : order) {
         outages.get(fleet).add(fleet.killMaster(withLeader));
       }

@@ -46,6 +46,7 @@ final class Fleet implements AutoCloseable {
   private final Map<Integer, ServingJvm> jvms = new TreeMap<>();
   private final int size;
   private int killedVoters;
+  private long lastStartNanos;
 
   /** The milliseconds from SIGKILL until the first and the last JVM has written to a new master. */
   record Outage(long first, long last) {}
@@ -91,6 +92,7 @@ final class Fleet implements AutoCloseable {
       settings.add("listen=" + voters.get(index));
       settings.add("stateDirectory=" + directory.resolve("state"));
     }
+    lastStartNanos = System.nanoTime();
     Path log = directory.resolve("log");
     return new ServingJvm(
         ServingJvm.java(NO_LOG), MeasuredApplication.class, settings, log, System.out::println);
@@ -105,6 +107,11 @@ final class Fleet implements AutoCloseable {
     for (ServingJvm jvm : jvms.values()) {
       Await.until("healthy clients", PATIENCE, () -> isHealthyOrPause(jvm), group::describe);
     }
+  }
+
+  /** Waits until every JVM has run for this long. */
+  void awaitAge(Duration age) throws InterruptedException {
+    TimeUnit.NANOSECONDS.sleep(lastStartNanos + age.toNanos() - System.nanoTime());
   }
 
   private static boolean isHealthyOrPause(ServingJvm jvm) {
