@@ -77,6 +77,37 @@ class BeforeFirstElectionIT {
         .hasMessageContainingAll("can overwrite newer data", "settle");
   }
 
+  @Test
+  void aClientWhoseNodesHaveAllRestartedFindsTheUnlistedMember() {
+    try (RedisFailoverClient first = stage.client()) {
+      stage.awaitHealthy(first);
+      first.set(KEY, "saved");
+    }
+    String group = ElectionStage.record(late).groupId();
+    stage.group().awaitReplicated();
+    late.freeze();
+    master.command("SAVE");
+    List<RedisNode> listed = List.of(master, replicas.get(0), replicas.get(1));
+    listed.forEach(RedisNode::kill);
+    replicas.subList(0, 2).forEach(replica -> replica.startAsReplicaOf(master));
+    master.start();
+
+    String[] nodes = listed.stream().map(n -> n.address().toString()).toArray(String[]::new);
+    try (RedisFailoverClient client =
+        stage.builder().nodes(nodes).startTimeout(Duration.ZERO).build()) {
+      eventually()
+          .until(
+              () ->
+                  ElectionStage.leads(client)
+                      || client.health().reasons().toString().contains("has just started"));
+      late.thaw();
+
+      assertThat(client.get(KEY)).isEqualTo("saved");
+      eventually()
+          .untilAsserted(() -> assertThat(ElectionStage.record(master).groupId()).isEqualTo(group));
+    }
+  }
+
   private void restartMasterWithOlderSnapshotThan(RedisNode ahead) {
     master.command("SET", KEY, "older");
     stage.group().awaitReplicated();

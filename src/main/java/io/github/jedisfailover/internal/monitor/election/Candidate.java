@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
-import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -157,19 +156,13 @@ final class Candidate implements Seizure.Owner {
       failure = failure.isEmpty() ? "too few nodes could be taken over" + lastLoss : failure;
       return;
     }
-    if (previous.isEmpty()
-        && forcedMaster().isEmpty()
-        && !addresses(registers.where(node -> node.info().master()))
-            .contains(group.get().master())) {
-      // Participants with different lists may share only the master. If it waits for a role after a
-      // restart, it has lost its register and no longer lists the replicas that have one.
-      failure =
-          "the first election needs the master "
-              + group.get().master()
-              + lastLoss
-              + ". If it has restarted, promoting it can overwrite newer data on its replicas. Compare the nodes and "
-              + Readiness.SETTLE;
-      return;
+    if (previous.isEmpty() && forcedMaster().isEmpty()) {
+      String objection =
+          FoundingRule.objection(mandate.surveyed(), registers, group.get().master());
+      if (!objection.isEmpty()) {
+        failure = objection + lastLoss;
+        return;
+      }
     }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
     boolean omits =
@@ -222,17 +215,16 @@ final class Candidate implements Seizure.Owner {
    * copies.
    */
   private int copies(ElectionRecord previous, Registers registers) {
-    int wanted = Math.max(possibleCopies(), previous.copies());
     boolean mayBeOutdated = needsAll || !previous.confirmed() || mandate.lastHello() != null;
     boolean masterRuns =
         !registers
             .where(n -> n.info().master() && n.runId().equals(previous.masterRunId()))
             .isEmpty();
-    return mayBeOutdated || masterRuns && previous.permitsCopies(context.settings.copies())
-        ? wanted
-        : previous.copies();
+    int raised = masterRuns ? previous.copiesFor(context.settings.copies()) : 0;
+    return Math.max(previous.copies(), mayBeOutdated ? possibleCopies() : raised);
   }
 
+  /** The highest value that clients with these settings can have relied on. */
   private int possibleCopies() {
     int replicas = Math.max(context.seeds().size(), seizures.size()) - 1;
     return Math.min(context.settings.copies(), replicas);

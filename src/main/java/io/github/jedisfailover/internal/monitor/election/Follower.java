@@ -44,6 +44,7 @@ final class Follower {
   private CoreAction.PublishTopology published;
   private boolean surveyNeeded;
   private long surveyedAt;
+  private int surveyedCopies;
   private String undisputed = "";
   private long undisputedSince;
   private long heardAt = Context.NEVER;
@@ -65,6 +66,14 @@ final class Follower {
   /** The last committed record that this participant has seen. */
   @Nullable ElectionRecord known() {
     return known;
+  }
+
+  /**
+   * The highest {@code copies} on any node since the last known commit. A client that reaches only
+   * the master sees no commit, but must not continue with fewer copies than a failover relies on.
+   */
+  int surveyedCopies() {
+    return surveyedCopies;
   }
 
   /** The last heartbeat, unless the leader has been silent for long. */
@@ -120,6 +129,7 @@ final class Follower {
       lease.pollSoon();
     }
     known = heartbeat.record();
+    surveyedCopies = 0;
     last = heartbeat;
     heardAt = context.now;
     if (managers.arePresent(context.now)) {
@@ -183,6 +193,9 @@ final class Follower {
     }
     survey = null;
     subscriptions.addProblems(running.problems);
+    surveyedCopies =
+        Math.max(
+            surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
     // A committed record counts even if it is older, which shows that all registers were lost.
     running
         .registers()
@@ -200,6 +213,7 @@ final class Follower {
                       ? last
                       : null;
               known = record;
+              surveyedCopies = 0;
               subscriptions.replaceSilent(record);
             });
     if (running.showsManagerOn(members())) {

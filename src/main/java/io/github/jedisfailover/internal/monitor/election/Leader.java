@@ -408,7 +408,7 @@ final class Leader implements LeaderLinks.Listener {
         IntStream.concat(
                 IntStream.of(context.settings.copies()),
                 links.subscribers(record.members()).flatMapToInt(ElectionChannels::wantedCopies))
-            .filter(record::permitsCopies)
+            .map(record::copiesFor)
             .reduce(0, Math::max);
     copiesWantedAt = copies >= record.copies() ? context.now : copiesWantedAt;
     if (target.isChanging() && target.hasMajority(responsive)) {

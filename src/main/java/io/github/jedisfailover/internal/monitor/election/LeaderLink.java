@@ -40,6 +40,9 @@ final class LeaderLink {
   /** Why the node takes no part in commits; empty if it does, or has not been tried yet. */
   String problem = "";
 
+  /** Why the register that was read last must be left alone; empty if it is this group's. */
+  String foreign = "";
+
   /** Whether the last attempt to connect was refused. */
   boolean refuses;
 

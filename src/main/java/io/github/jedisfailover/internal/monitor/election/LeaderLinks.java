@@ -82,6 +82,7 @@ final class LeaderLinks implements Seizure.Owner {
   @Override
   public String objection(NodeReport node) {
     String foreign = Registers.whyForeign(node, first.group().name(), first.groupId());
+    Objects.requireNonNull(links.get(node.address())).foreign = foreign;
     if (foreign.isEmpty() && node.register().promised() > first.term()) {
       context.outbidBy = node.register().promised();
       listener.resign(node.address() + " knows a later term");
@@ -239,6 +240,13 @@ final class LeaderLinks implements Seizure.Owner {
               .formatted(missing, absent.isEmpty() ? "Run at least three nodes" : REPAIR));
     } else if (!absent.isEmpty()) {
       limits.add("Not all nodes take part in node election%s. %s".formatted(missing, REPAIR));
+    }
+    for (LeaderLink link : links.values()) {
+      if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {
+        limits.add(
+            "Node %s is not managed, because %s. Check that all clients list the same 'nodes' and use the same master"
+                .formatted(link.address, link.foreign));
+      }
     }
     if (carriers(record.members().all()).anyMatch(LeaderLink::isNearlyFull)) {
       limits.add(

@@ -29,6 +29,7 @@ public final class Participant {
 
   private static final long FIRST_RETRY_MILLIS = 20;
   private static final long RETRY_MILLIS = 1_000;
+  private static final long FOUNDING_POLL_MILLIS = 100;
 
   /** How long a leader that cannot reach the master leaves the election to the others. */
   private static final long YIELD_MILLIS = 3_000;
@@ -229,6 +230,15 @@ public final class Participant {
     Order order = orders.isEmpty() ? null : orders.getFirst().order();
     boolean able =
         rejection.isEmpty() && !managed && (shortage.isEmpty() || order instanceof Order.Settle);
+    String delay =
+        able && !(order instanceof Order.Settle) ? FoundingRule.delay(survey.registers()) : "";
+    if (!delay.isEmpty()) {
+      refusal = "";
+      obstacle = delay;
+      orderAt = context.now + FOUNDING_POLL_MILLIS;
+      follower.surveyIn(FOUNDING_POLL_MILLIS);
+      return; // The client waits too, because the other members may know another master.
+    }
     boolean interferes =
         order instanceof Order.Switchover
             && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
@@ -271,8 +281,9 @@ public final class Participant {
    * epoch of the same master checks the replicas again, which is no reason to interrupt writes.
    */
   private int appliedCopies(ElectionRecord known) {
-    boolean unproven = known.copies() > 0 && known.group().nodes().level().isEmpty();
-    return unproven && status.copies() != known.copies() ? -1 : known.copies();
+    int copies = known.copies() == 0 ? 0 : Math.max(known.copies(), follower.surveyedCopies());
+    boolean unproven = copies > 0 && known.group().nodes().level().isEmpty();
+    return unproven && status.copies() != copies ? -1 : copies;
   }
 
   private void report() {

@@ -115,6 +115,10 @@ public record PersistentState(
       names = Map.copyOf(names);
       former = Set.copyOf(former);
     }
+
+    public Nodes withAtMostCopies(int copies) {
+      return new Nodes(record, level, levelId, Math.min(levelCopies, copies), names, former);
+    }
   }
 
   /** A voter and the id it last used. */

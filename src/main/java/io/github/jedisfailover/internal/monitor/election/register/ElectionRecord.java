@@ -65,10 +65,11 @@ public record ElectionRecord(
   }
 
   /**
-   * A client that asks for more copies than there are replicas must not block the other clients.
+   * The value that a client's setting stands for. More copies than there are replicas would block
+   * the other clients, so such a setting only preserves the current value.
    */
-  public boolean permitsCopies(int wanted) {
-    return wanted <= copies || wanted < nodes().size();
+  public int copiesFor(int wanted) {
+    return wanted < nodes().size() ? wanted : Math.min(wanted, copies);
   }
 
   public long leaseMillis() {
@@ -111,6 +112,7 @@ public record ElectionRecord(
         promotions);
   }
 
+  /** Clients use a lower value at once, so the same commit lowers what a failover relies on. */
   public ElectionRecord withCopies(int changed) {
     return new ElectionRecord(
         groupId,
@@ -122,7 +124,7 @@ public record ElectionRecord(
         suspect,
         confirmed,
         currentEpoch,
-        group,
+        group.with(group.nodes().withAtMostCopies(changed)),
         promotions);
   }
 

@@ -25,6 +25,9 @@ final class ElectionWorld {
   /** Whether single messages are delayed for long, and replicas lag. */
   boolean rough;
 
+  /** The {@code copies} of the clients that start from now on. */
+  int copies;
+
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
 
@@ -49,6 +52,7 @@ final class ElectionWorld {
     this.clock = clock;
     this.setup = setup;
     this.story = story;
+    copies = setup.copies();
     log("%s", setup);
     NodeData first = new NodeData(setup.diskKind(), setup.sinceSeven(), clock.newId());
     nodes.add(new SimNode(this, address(0), first, null));

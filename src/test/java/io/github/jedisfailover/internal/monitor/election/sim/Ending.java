@@ -157,7 +157,7 @@ final class Ending {
         return client + " cannot write to the master";
       } else if (client.usesLease && client.leaseUntil <= world.clock.now) {
         return client + " has no lease";
-      } else if (client.status.copies() != world.setup.copies()) {
+      } else if (client.status.copies() != world.copies) {
         return client + " rejects replicated writes";
       }
     }

@@ -19,18 +19,21 @@ final class Scene {
 
   private final StringBuilder story = new StringBuilder();
 
-  private Scene(int nodes, int copies) {
-    world =
-        new ElectionWorld(clock, new Setup(nodes, copies, DOWN_AFTER, 1, 1, true, true, ""), story);
+  private Scene(Setup setup) {
+    world = new ElectionWorld(clock, setup, story);
   }
 
   static void play(int nodes, Consumer<Scene> script) {
     play(nodes, 0, script);
   }
 
-  /** Plays the script, and then ends all pauses and partitions and awaits a healthy group. */
   static void play(int nodes, int copies, Consumer<Scene> script) {
-    Scene scene = new Scene(nodes, copies);
+    play(new Setup(nodes, copies, DOWN_AFTER, 1, 1, true, true, ""), script);
+  }
+
+  /** Plays the script, and then ends all pauses and partitions and awaits a healthy group. */
+  static void play(Setup setup, Consumer<Scene> script) {
+    Scene scene = new Scene(setup);
     try {
       script.accept(scene);
       scene.world.trap = (connection, command) -> {};

@@ -26,6 +26,7 @@ final class SimClient extends Host {
 
   final List<SimConnection> connections = new ArrayList<>();
   final boolean usesLease;
+  final int copies;
   ElectionAction.Status status = ElectionAction.Status.STARTING;
 
   /** The master of the last topology; {@code null} without one. */
@@ -62,9 +63,11 @@ final class SimClient extends Host {
     this.name = name;
     this.usesLease = usesLease;
     clock = world.clock;
+    copies = world.copies;
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
-        new Participant(world.setup.settings(), Departures.ALL, clock.random.split()::nextLong);
+        new Participant(
+            world.setup.settings(copies), Departures.ALL, clock.random.split()::nextLong);
   }
 
   void configure(List<NodeAddress> seeds) {

@@ -34,7 +34,7 @@ final class SimSubscription {
     next.open(
         () ->
             next.ask(
-                () -> next.channels = ElectionChannels.of(world.setup.copies()),
+                () -> next.channels = ElectionChannels.of(client.copies),
                 any -> {
                   subscribed = true;
                   client.feed(new ElectionInput.Subscribed(node.address, ""));

@@ -18,7 +18,8 @@ final class WriteCheck {
   /** The last acknowledged write. Each one is checked to include its predecessor. */
   private NodeData.Write acknowledged;
 
-  private record Waiting(SimNode master, String runId, NodeData.Write write, long until) {}
+  private record Waiting(
+      SimNode master, String runId, NodeData.Write write, int copies, long until) {}
 
   WriteCheck(ElectionWorld world) {
     this.world = world;
@@ -46,8 +47,9 @@ final class WriteCheck {
       checkHasAcknowledged(master);
     }
     NodeData.Write write = master.data.write();
-    if (world.setup.copies() > 0 && client.status.copies() >= world.setup.copies()) {
-      waiting.add(new Waiting(master, master.runId, write, now + WAIT_MILLIS));
+    if (client.copies > 0 && client.status.copies() >= client.copies) {
+      waiting.add(
+          new Waiting(master, master.runId, write, client.status.copies(), now + WAIT_MILLIS));
     }
   }
 
@@ -63,7 +65,7 @@ final class WriteCheck {
       copies +=
           linked && replica.reachesAt(master) <= now && replica.data.has(wait.write()) ? 1 : 0;
     }
-    if (!master.isRunning() || copies < world.setup.copies()) {
+    if (!master.isRunning() || copies < wait.copies()) {
       return false;
     }
     checkHasAcknowledged(master);

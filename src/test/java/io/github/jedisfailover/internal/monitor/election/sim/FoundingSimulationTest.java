@@ -1,0 +1,141 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A new client finds no election state on the nodes in its list. */
+class FoundingSimulationTest {
+  private static final int NO_PERSISTENCE = 0;
+
+  static Stream<Setup> installations() {
+    return IntStream.range(0, 2 * NodeData.DISK_KINDS)
+        .mapToObj(i -> new Setup(5, 0, Scene.DOWN_AFTER, 1, i / 2, i % 2 == 0, false, ""));
+  }
+
+  @ParameterizedTest
+  @MethodSource("installations")
+  void aClientFindsTheMembersThatReconnectToARestartedMaster(Setup setup) {
+    Scene.play(
+        setup,
+        s -> {
+          String group = restartListedNodes(s);
+          SimClient client = startWithShortList(s);
+          s.clock.run(300);
+          assertThat(client.hasWritableMaster()).isFalse();
+          s.awaitHealth();
+          assertThat(s.world.records.committed.groupId()).isEqualTo(group);
+        });
+  }
+
+  @Test
+  void aCandidateThatLosesTheNodesWithElectionStateFoundsNoGroup() {
+    Scene.play(
+        5,
+        s -> {
+          String group = restartListedNodes(s);
+          s.clock.run(5_000);
+          SimClient client = startWithShortList(s);
+          s.once("CLIENT LIST TYPE", any -> s.cut(client, s.node(3), s.node(4)));
+          s.clock.run(2_000); // The attempt times out.
+          Stream.of(client, s.node(3), s.node(4)).forEach(Host::mend);
+          s.awaitHealth();
+          assertThat(s.world.records.committed.groupId()).isEqualTo(group);
+        });
+  }
+
+  @Test
+  void replicasAreProtectedFromAnEmptyMasterWithoutDelay() {
+    Scene.play(
+        3,
+        s -> {
+          NodeData.Write write = s.node(0).data.write();
+          s.clock.run(100);
+          s.node(0).crash(true);
+          s.node(0).data.loseDisk();
+          s.clock.run(100);
+          s.node(0).start(0);
+          s.startLeader();
+          assertThat(s.world.master().data.has(write)).isTrue();
+        });
+  }
+
+  @Test
+  void aNewGroupWithConnectedReplicasIsFoundedWithoutDelay() {
+    Scene.play(
+        3,
+        s -> {
+          startEmpty(s);
+          s.clock.run(100);
+          SimClient client = s.startClient();
+          s.clock.run(200);
+          assertThat(client.hasWritableMaster()).isTrue();
+        });
+  }
+
+  @Test
+  void aReplicaThatNeverConnectsDelaysTheFirstElectionOnlyBriefly() {
+    Scene.play(
+        3,
+        s -> {
+          s.cut(s.node(2), s.node(0));
+          startEmpty(s);
+          SimClient client = s.startClient();
+          s.clock.run(3_300);
+          assertThat(client.hasWritableMaster()).isTrue();
+        });
+  }
+
+  /** This is a documented limit, because the listed nodes cannot be told from a new group. */
+  @Test
+  void aSecondGroupReportsTheMembersThatWereUnreachable() {
+    Scene.play(
+        5,
+        s -> {
+          String group = restartListedNodes(s);
+          s.world.guaranteed = false;
+          Stream.of(s.node(3), s.node(4)).forEach(node -> node.isolate(s.clock.now + 5_000));
+          SimClient client = startWithShortList(s);
+          s.clock.run(30_000);
+          assertThat(Register.parse(s.node(0).setting).record().groupId()).isNotEqualTo(group);
+          assertThat(client.status.readiness().limits())
+              .anyMatch(text -> text.contains("10.0.0.3") && text.contains("another group"));
+        });
+  }
+
+  private static void startEmpty(Scene s) {
+    for (SimNode node : s.world.nodes) {
+      node.crash(true);
+      node.data.loseDisk();
+      node.start(0);
+    }
+  }
+
+  /** Returns the group's ID. The master starts last, so no replica has connected to it yet. */
+  private static String restartListedNodes(Scene s) {
+    s.startLeader().crash(true);
+    s.clock.run(100);
+    List<SimNode> listed = s.world.nodes.subList(0, 3);
+    listed.forEach(node -> node.data.save());
+    if (s.world.setup.diskKind() == NO_PERSISTENCE) {
+      // A snapshot that a full resynchronization has left would be protected without delay.
+      listed.forEach(node -> node.data.loseDisk());
+    }
+    s.node(0).crash(true);
+    listed.subList(1, 3).forEach(node -> s.restart(node, ""));
+    s.clock.run(100);
+    s.restart(s.node(0), "");
+    return s.world.records.committed.groupId();
+  }
+
+  private static SimClient startWithShortList(Scene s) {
+    return s.world.addClient(s.world.addresses().subList(0, 3), false);
+  }
+}
