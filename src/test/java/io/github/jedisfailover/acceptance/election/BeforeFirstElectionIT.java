@@ -9,6 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.RedisNode;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -82,25 +83,20 @@ class BeforeFirstElectionIT {
     try (RedisFailoverClient first = stage.client()) {
       stage.awaitHealthy(first);
       first.set(KEY, "saved");
+      IntStream.range(0, 100).forEach(i -> first.set(KEY + i, "x".repeat(2_000)));
     }
     String group = ElectionStage.record(late).groupId();
     stage.group().awaitReplicated();
-    late.freeze();
+    master.command("CONFIG", "SET", "rdbcompression", "no");
     master.command("SAVE");
     List<RedisNode> listed = List.of(master, replicas.get(0), replicas.get(1));
     listed.forEach(RedisNode::kill);
     replicas.subList(0, 2).forEach(replica -> replica.startAsReplicaOf(master));
-    master.start();
 
     String[] nodes = listed.stream().map(n -> n.address().toString()).toArray(String[]::new);
     try (RedisFailoverClient client =
         stage.builder().nodes(nodes).startTimeout(Duration.ZERO).build()) {
-      eventually()
-          .until(
-              () ->
-                  ElectionStage.leads(client)
-                      || client.health().reasons().toString().contains("has just started"));
-      late.thaw();
+      master.start("--key-load-delay", "50000", "--loading-process-events-interval-bytes", "1024");
 
       assertThat(client.get(KEY)).isEqualTo("saved");
       eventually()

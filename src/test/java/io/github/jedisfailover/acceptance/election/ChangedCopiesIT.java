@@ -69,7 +69,10 @@ class ChangedCopiesIT {
   void aFirstClientWithTooManyCopiesDoesNotBlockLaterClients() {
     try (ElectionStage stage = new ElectionStage(2)) {
       stage.client(Map.of(COPIES, 3));
-      assertThat(stage.client(Map.of(COPIES, 1)).durable().set(KEY, VALUE)).isEqualTo("OK");
+      RedisFailoverClient client = stage.client(Map.of(COPIES, 1));
+      client.durable().set(KEY, "new");
+      stage.group().replicas().get(0).kill();
+      assertThat(client.durable().set(KEY, VALUE)).isEqualTo("OK");
     }
   }
 

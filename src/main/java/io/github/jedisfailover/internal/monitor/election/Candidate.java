@@ -224,10 +224,10 @@ final class Candidate implements Seizure.Owner {
     return Math.max(previous.copies(), mayBeOutdated ? possibleCopies() : raised);
   }
 
-  /** The highest value that clients with these settings can have relied on. */
+  /** For an impossible setting, one copy protects earlier writes and blocks no other client. */
   private int possibleCopies() {
     int replicas = Math.max(context.seeds().size(), seizures.size()) - 1;
-    return Math.min(context.settings.copies(), replicas);
+    return context.settings.copies() <= replicas ? context.settings.copies() : 1;
   }
 
   private boolean carriesMember(Seizure seizure, Members members) {

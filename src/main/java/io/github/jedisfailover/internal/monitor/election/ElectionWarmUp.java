@@ -128,7 +128,7 @@ public final class ElectionWarmUp {
     List<String> lines =
         new ArrayList<>(List.of("run_id:" + String.valueOf(NODES.indexOf(node)).repeat(40)));
     if (upstream == null) {
-      lines.add("role:master");
+      lines.addAll(List.of("role:master", "uptime_in_seconds:10"));
       for (int i = 0; i < NODES.size(); i++) {
         if (node.equals(upstreams.get(NODES.get(i)))) {
           lines.add(

@@ -8,7 +8,9 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -18,33 +20,40 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class FoundingRule {
-  /** A replica retries every second, and Redis can overstate its uptime by almost a second. */
-  private static final long RECONNECT_SECONDS = 3;
+  /** A replica retries every second. */
+  private static final long RECONNECT_MILLIS = 2_000;
 
-  private FoundingRule() {}
+  /** Redis can overstate its uptime by almost a second. */
+  private static final long STARTED_SECONDS = RECONNECT_MILLIS / 1_000 + 1;
+
+  /** By the run ID of a master, the time at which its replicas should have connected. */
+  private final Map<String, Long> completeAt = new HashMap<>();
 
   /** Why the participant must survey the nodes again shortly; empty if it need not. */
-  static String delay(Registers surveyed) {
-    if (surveyed.newest().isPresent()) {
-      return "";
+  String delay(Registers surveyed, long now) {
+    List<NodeReport> masters =
+        surveyed.newest().isPresent() ? List.of() : surveyed.where(node -> node.info().master());
+    completeAt.keySet().retainAll(masters.stream().map(NodeReport::runId).toList());
+    for (NodeReport master : masters) {
+      if (master.info().data().loading()) {
+        completeAt.put(master.runId(), now + RECONNECT_MILLIS);
+      } else if (endangers(master, surveyed)) {
+        return "";
+      } else if (mayExpectReplicas(master, surveyed)) {
+        completeAt.putIfAbsent(master.runId(), now + RECONNECT_MILLIS);
+      }
     }
-    return surveyed.where(node -> node.info().master() && hasJustStarted(node.info())).stream()
-        .filter(master -> mayExpectReplicas(master, surveyed) && !endangers(master, surveyed))
+    return masters.stream()
+        .filter(master -> now < completeAt.getOrDefault(master.runId(), now))
         .map(
             master ->
-                "The first election waits up to %d s for replicas to connect, because the master %s has just started"
-                    .formatted(RECONNECT_SECONDS, master.address()))
+                "The first election waits until the master %s has loaded its data and its replicas have had %d ms to connect"
+                    .formatted(master.address(), RECONNECT_MILLIS))
         .findFirst()
         .orElse("");
   }
 
-  /** A server may hide its uptime, and reports a negative one after its clock was set back. */
-  private static boolean hasJustStarted(InfoReport info) {
-    long uptime = info.data().startup().uptimeSeconds();
-    return info.raw().contains("uptime_in_seconds:") && uptime >= 0 && uptime < RECONNECT_SECONDS;
-  }
-
-  /** An empty master whose known replicas have connected is the usual state of a new group. */
+  /** A master that has just finished loading shows that only by its missing replicas. */
   private static boolean mayExpectReplicas(NodeReport master, Registers surveyed) {
     long replicas =
         surveyed.own().stream()
@@ -54,14 +63,14 @@ final class FoundingRule {
             .map(InfoReport::runId)
             .distinct()
             .count();
-    InfoReport.Data data = master.info().data();
-    return master.info().replicas().size() < replicas || data.some() && data.startup().loaded() > 0;
+    return master.info().data().startup().uptimeSeconds() < STARTED_SECONDS
+        || master.info().replicas().size() < replicas;
   }
 
   /** Only a leader can keep a replica with newer data from copying the master. */
   private static boolean endangers(NodeReport master, Registers surveyed) {
     return surveyed.where(node -> !node.info().master()).stream()
-        .anyMatch(node -> node.info().data().loading() || status(node).isAheadOf(status(master)));
+        .anyMatch(node -> status(node).isAheadOf(status(master)));
   }
 
   private static ReplicationStatus status(NodeReport node) {
@@ -79,7 +88,7 @@ final class FoundingRule {
       // restart, it has lost its register and no longer lists the replicas that have one.
       return "the first election needs the master "
           + master
-          + ". If it has restarted, promoting it can overwrite newer data on its replicas. Compare the nodes and "
+          + ". If it has restarted, promoting it can overwrite newer data on its replicas. Compare all nodes of the group, also those that this client does not list, and "
           + Readiness.SETTLE;
     }
     return surveyed.where(node -> node.runId().equals(running.get(0).runId())).isEmpty()

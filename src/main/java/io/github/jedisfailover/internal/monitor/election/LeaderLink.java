@@ -40,7 +40,7 @@ final class LeaderLink {
   /** Why the node takes no part in commits; empty if it does, or has not been tried yet. */
   String problem = "";
 
-  /** Why the register that was read last must be left alone; empty if it is this group's. */
+  /** Why the last connection had to leave the node's register alone; otherwise empty. */
   String foreign = "";
 
   /** Whether the last attempt to connect was refused. */
@@ -102,6 +102,7 @@ final class LeaderLink {
     seizure = null;
     state = State.SEIZING;
     problem = loss.reason();
+    foreign = problem.equals(foreign) ? foreign : "";
     refuses = refused;
     subscribers = List.of();
     stored = -1;

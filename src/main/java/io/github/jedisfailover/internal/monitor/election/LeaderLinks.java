@@ -244,7 +244,7 @@ final class LeaderLinks implements Seizure.Owner {
     for (LeaderLink link : links.values()) {
       if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {
         limits.add(
-            "Node %s is not managed, because %s. Check that all clients list the same 'nodes' and use the same master"
+            "Node %s is not managed, because %s. Other clients may use another master. Run jedis-failover doctor with all nodes"
                 .formatted(link.address, link.foreign));
       }
     }

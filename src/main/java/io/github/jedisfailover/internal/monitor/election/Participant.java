@@ -38,6 +38,7 @@ public final class Participant {
 
   private final Context context;
   private final Follower follower;
+  private final FoundingRule founding = new FoundingRule();
   private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
   private @Nullable Candidate candidate;
   private @Nullable Leader leader;
@@ -231,7 +232,9 @@ public final class Participant {
     boolean able =
         rejection.isEmpty() && !managed && (shortage.isEmpty() || order instanceof Order.Settle);
     String delay =
-        able && !(order instanceof Order.Settle) ? FoundingRule.delay(survey.registers()) : "";
+        able && !(order instanceof Order.Settle)
+            ? founding.delay(survey.registers(), context.now)
+            : "";
     if (!delay.isEmpty()) {
       refusal = "";
       obstacle = delay;

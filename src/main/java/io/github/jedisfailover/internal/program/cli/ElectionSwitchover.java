@@ -69,7 +69,7 @@ final class ElectionSwitchover {
     if (election.stored().isEmpty() || !election.missing().isEmpty()) {
       throw new ExitException(
           Exit.REFUSED,
-          "Too few nodes answer and have the election state. Run status, and use settle if they will not return.");
+          "Too few nodes answer and have the election state. In a new group, start a client first. Otherwise run status, and use settle if the missing nodes will not return.");
     }
     return facts
         .master()

@@ -82,7 +82,7 @@ class ChangedCopiesSimulationTest {
       }
       writes += world.count(Tally.ACKNOWLEDGED_WRITES);
     }
-    assertThat(writes).isGreaterThanOrEqualTo(SEEDS);
+    assertThat(writes).isGreaterThanOrEqualTo((SEEDS - 1) * 100);
   }
 
   private static void deployUnderFaults(ElectionWorld world) {

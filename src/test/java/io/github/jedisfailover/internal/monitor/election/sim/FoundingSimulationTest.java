@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new client finds no election state on the nodes in its list. */
 class FoundingSimulationTest {
@@ -51,6 +52,50 @@ class FoundingSimulationTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 5_020})
+  void aClientWaitsForTheReplicasOfAMasterThatLoadsSlowly(int startMillis) {
+    Scene.play(
+        5,
+        s -> {
+          String group = restartListedNodes(s);
+          s.node(0).loadingUntil = s.clock.now + 5_000;
+          s.node(1).loadingUntil = s.clock.now + 5_500;
+          s.clock.run(startMillis);
+          startWithShortList(s);
+          s.awaitHealth();
+          assertThat(s.world.records.committed.groupId()).isEqualTo(group);
+        });
+  }
+
+  @Test
+  void aClientWaitsAlthoughTheListedReplicasHaveConnectedToAnEmptyMaster() {
+    Scene.play(
+        5,
+        s -> {
+          String group = restartListedNodes(s);
+          startEmpty(s.world.nodes.subList(0, 3));
+          s.clock.run(100);
+          startWithShortList(s);
+          s.awaitHealth();
+          assertThat(s.world.records.committed.groupId()).isEqualTo(group);
+        });
+  }
+
+  @Test
+  void aCandidateFoundsNoGroupOnAMasterThatItHasNotSurveyed() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient client = s.startClient();
+          s.once("PUBLISH", connection -> connection.requests.heldUntil = s.clock.now + 300);
+          s.clock.run(100);
+          s.restart(s.node(0), "");
+          s.clock.run(1_000);
+          assertThat(client.status.leads()).isFalse();
+        });
+  }
+
   @Test
   void replicasAreProtectedFromAnEmptyMasterWithoutDelay() {
     Scene.play(
@@ -68,12 +113,10 @@ class FoundingSimulationTest {
   }
 
   @Test
-  void aNewGroupWithConnectedReplicasIsFoundedWithoutDelay() {
+  void aRunningGroupIsFoundedWithoutDelay() {
     Scene.play(
         3,
         s -> {
-          startEmpty(s);
-          s.clock.run(100);
           SimClient client = s.startClient();
           s.clock.run(200);
           assertThat(client.hasWritableMaster()).isTrue();
@@ -86,9 +129,9 @@ class FoundingSimulationTest {
         3,
         s -> {
           s.cut(s.node(2), s.node(0));
-          startEmpty(s);
+          startEmpty(s.world.nodes);
           SimClient client = s.startClient();
-          s.clock.run(3_300);
+          s.clock.run(2_300);
           assertThat(client.hasWritableMaster()).isTrue();
         });
   }
@@ -107,11 +150,17 @@ class FoundingSimulationTest {
           assertThat(Register.parse(s.node(0).setting).record().groupId()).isNotEqualTo(group);
           assertThat(client.status.readiness().limits())
               .anyMatch(text -> text.contains("10.0.0.3") && text.contains("another group"));
+
+          s.node(3).crash(true);
+          s.clock.run(3_000);
+          assertThat(client.status.readiness().limits())
+              .noneMatch(text -> text.contains("10.0.0.3") && text.contains("another group"));
+          s.restart(s.node(3), "");
         });
   }
 
-  private static void startEmpty(Scene s) {
-    for (SimNode node : s.world.nodes) {
+  private static void startEmpty(List<SimNode> nodes) {
+    for (SimNode node : nodes) {
       node.crash(true);
       node.data.loseDisk();
       node.start(0);
