@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;

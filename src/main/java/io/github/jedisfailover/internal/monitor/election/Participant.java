@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.ArrayDeque;

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.monitor.core.safety;
 
+import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
@@ -52,6 +54,16 @@ public final class BootRule {
         .findFirst()
         .map(master -> new Decision(master, "the other voters name it", false))
         .orElse(ofSeeds);
+  }
+
+  /** Whether a monitor without a record would find that a node has writes that another lacks. */
+  public static boolean isAhead(
+      NodeAddress node, InfoReport info, NodeAddress other, InfoReport otherInfo) {
+    return status(node, info).isAheadOf(status(other, otherInfo));
+  }
+
+  private static ReplicationStatus status(NodeAddress node, InfoReport info) {
+    return new ReplicationStatus(node, info, info.masterAddress(), true, true, GroupRecord.NONE);
   }
 
   /** Each of them once, though two seeds may lead to one. */

@@ -1,12 +1,9 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
-import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
-import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -19,7 +16,7 @@ import org.jspecify.annotations.NullMarked;
  * master's list of replicas leads to those members.
  */
 @NullMarked
-final class FoundingRule {
+public final class FoundingRule {
   /** A replica retries every second. */
   private static final long RECONNECT_MILLIS = 2_000;
 
@@ -30,7 +27,7 @@ final class FoundingRule {
   private final Map<String, Long> completeAt = new HashMap<>();
 
   /** Why the participant must survey the nodes again shortly; empty if it need not. */
-  String delay(Registers surveyed, long now) {
+  public String delay(Registers surveyed, long now) {
     List<NodeReport> masters =
         surveyed.newest().isPresent() ? List.of() : surveyed.where(node -> node.info().master());
     completeAt.keySet().retainAll(masters.stream().map(NodeReport::runId).toList());
@@ -70,16 +67,12 @@ final class FoundingRule {
   /** Only a leader can keep a replica with newer data from copying the master. */
   private static boolean endangers(NodeReport master, Registers surveyed) {
     return surveyed.where(node -> !node.info().master()).stream()
-        .anyMatch(node -> status(node).isAheadOf(status(master)));
-  }
-
-  private static ReplicationStatus status(NodeReport node) {
-    return new ReplicationStatus(
-        node.address(), node.info(), node.info().masterAddress(), true, true, GroupRecord.NONE);
+        .anyMatch(
+            node -> BootRule.isAhead(node.address(), node.info(), master.address(), master.info()));
   }
 
   /** Why a candidate that has seized no election state must not found a group; empty if it may. */
-  static String objection(Registers surveyed, Registers seized, NodeAddress master) {
+  public static String objection(Registers surveyed, Registers seized, NodeAddress master) {
     List<NodeReport> running = seized.where(n -> n.info().master() && n.address().equals(master));
     if (surveyed.newest().isPresent()) {
       return "no node with election state could be taken over";
