@@ -101,6 +101,8 @@ final class ChaosStage implements AutoCloseable {
     assertThat(group.nodes())
         .filteredOn(node -> node != master)
         .allMatch(n -> n.isInSyncWith(master.address()) && offset(n) >= offset, "is in sync");
+    // Health is also UP before a restarted node is attached, so it must be read after the nodes.
+    assertThat(jvms).allMatch(jvm -> jvm.status().health() == HealthStatus.UP, "is still UP");
   }
 
   private static long offset(RedisNode node) {

@@ -109,10 +109,15 @@ final class Announcer {
   }
 
   /**
+   * @param committing whether the core is ahead of that record. A successor may not learn its
+   *     state, so the group is not yet reported as healthy
    * @param coreReadiness is evaluated only for the periodic heartbeats, which no client waits for
    */
   void announceIfDue(
-      ElectionRecord committed, LeaderLinks links, Supplier<Readiness> coreReadiness) {
+      ElectionRecord committed,
+      boolean committing,
+      LeaderLinks links,
+      Supplier<Readiness> coreReadiness) {
     CoreAction.PublishTopology current = topology;
     if (!settled && current != null) {
       boolean examined =
@@ -135,10 +140,10 @@ final class Announcer {
               .subscribers(committed.members())
               .mapToLong(ElectionChannels::participants)
               .reduce(1, Math::max);
-      readiness =
-          settled || links.hasRejection()
-              ? links.withAbsentMembers(coreReadiness.get(), committed)
-              : readiness;
+      if (settled || links.hasRejection()) {
+        Readiness next = links.withAbsentMembers(coreReadiness.get(), committed);
+        readiness = committing && next.equals(Readiness.FULL) ? readiness : next;
+      }
     }
     if (periodic || settled && changed) {
       changed = false;

@@ -369,6 +369,7 @@ final class Leader implements LeaderLinks.Listener {
     if (stored != null) {
       announcer.announceIfDue(
           stored,
+          record != stored,
           links,
           () ->
               core.view(context.now)
