@@ -83,7 +83,8 @@ class BeforeFirstElectionIT {
     try (RedisFailoverClient first = stage.client()) {
       stage.awaitHealthy(first);
       first.set(KEY, "saved");
-      IntStream.range(0, 100).forEach(i -> first.set(KEY + i, "x".repeat(2_000)));
+      // A loading server answers after every 2 MB, which is not configurable in Redis 6.2.
+      IntStream.range(0, 100).forEach(i -> first.set(KEY + i, "x".repeat(200_000)));
     }
     String group = ElectionStage.record(late).groupId();
     stage.group().awaitReplicated();
@@ -96,7 +97,7 @@ class BeforeFirstElectionIT {
     String[] nodes = listed.stream().map(n -> n.address().toString()).toArray(String[]::new);
     try (RedisFailoverClient client =
         stage.builder().nodes(nodes).startTimeout(Duration.ZERO).build()) {
-      master.start("--key-load-delay", "50000", "--loading-process-events-interval-bytes", "1024");
+      master.start("--key-load-delay", "50000");
 
       assertThat(client.get(KEY)).isEqualTo("saved");
       eventually()
