@@ -110,7 +110,7 @@ final class Announcer {
 
   /**
    * @param committing whether the core is ahead of that record. A successor may not learn its
-   *     state, so the group is not yet reported as healthy
+   *     state, so health does not improve yet
    * @param coreReadiness is evaluated only for the periodic heartbeats, which no client waits for
    */
   void announceIfDue(
@@ -142,7 +142,7 @@ final class Announcer {
               .reduce(1, Math::max);
       if (settled || links.hasRejection()) {
         Readiness next = links.withAbsentMembers(coreReadiness.get(), committed);
-        readiness = committing && next.equals(Readiness.FULL) ? readiness : next;
+        readiness = committing ? noBetterThan(readiness, next) : next;
       }
     }
     if (periodic || settled && changed) {
@@ -156,6 +156,13 @@ final class Announcer {
       sentAt = brief ? context.now : sentAt;
       links.publish(brief ? heartbeat.withoutTopology() : heartbeat);
     }
+  }
+
+  private static Readiness noBetterThan(Readiness before, Readiness next) {
+    return new Readiness(
+        next.obstacles().isEmpty() ? before.obstacles() : next.obstacles(),
+        next.limits().isEmpty() ? before.limits() : next.limits(),
+        next.besides());
   }
 
   private static boolean isLost(CoreAction.PublishTopology topology) {

@@ -29,7 +29,7 @@ public final class DurabilityReadiness {
     }
     TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
     g.replicas.values().stream()
-        .filter(r -> r.usable() && hasCaughtUp(g, r))
+        .filter(r -> r.usable() && r.isKnownProcess() && hasCaughtUp(g, r))
         .forEach(r -> missing.remove(r.address()));
     boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
     if (g.master().sDown()) {

@@ -20,6 +20,30 @@ class ReadinessSimulationTest {
     }
   }
 
+  @Test
+  void anObstacleRemainsUntilTheCommitAlthoughHealthAlsoReportsAnAbsentMember() {
+    for (int latency = 1; latency <= 40; latency++) {
+      Scene.play(
+          new Setup(5, 2, Scene.DOWN_AFTER, latency, 1, true, true, ""),
+          ReadinessSimulationTest::restartReplicaBesideAbsentMember);
+    }
+  }
+
+  private static void restartReplicaBesideAbsentMember(Scene s) {
+    SimClient leader = s.startLeader();
+    SimNode replica = s.node(3);
+    s.stop(s.node(4));
+    replica.crash(true);
+    s.clock.run(2 * Scene.DOWN_AFTER);
+    assertThat(leader.status.readiness().obstacles()).isNotEmpty();
+
+    replica.start(0);
+    s.await("the obstacle is gone", () -> leader.status.readiness().obstacles().isEmpty());
+
+    assertThat(leader.status.readiness().limits()).isNotEmpty();
+    assertThat(s.world.records.committed.group().nodes().level()).contains(replica.runId);
+  }
+
   private static void restartMaster(Scene s, boolean newLeader) {
     SimClient first = s.startLeader();
     s.node(0).data.save();
