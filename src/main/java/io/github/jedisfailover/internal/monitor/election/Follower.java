@@ -43,7 +43,6 @@ final class Follower {
   private @Nullable Survey survey;
   private CoreAction.PublishTopology published;
   private boolean surveyNeeded;
-  private long surveyedAt;
   private int surveyedCopies;
   private String undisputed = "";
   private long undisputedSince;
@@ -185,7 +184,6 @@ final class Follower {
           .ifPresent(hello -> nodes.add(context.asConfigured(hello.master())));
       survey = new Survey(context, readers, nodes, known, !admitted);
       surveyAt = Long.MAX_VALUE;
-      surveyedAt = context.now;
     }
     Survey running = survey;
     if (running == null || !running.advance(node -> !admitted && subscriptions.isAwaited(node))) {
@@ -200,7 +198,7 @@ final class Follower {
     running
         .registers()
         .committed()
-        .filter(any -> heardAt < surveyedAt)
+        .filter(any -> heardAt < running.startedAt)
         .ifPresent(
             record -> {
               if (known != null && record.term() > known.term()) {

@@ -30,6 +30,10 @@ public final class Participant {
 
   private static final long FIRST_RETRY_MILLIS = 20;
   private static final long RETRY_MILLIS = 1_000;
+
+  /**
+   * There is no backoff, because a master that has finished loading soon overwrites its replicas.
+   */
   private static final long FOUNDING_POLL_MILLIS = 100;
 
   /** How long a leader that cannot reach the master leaves the election to the others. */
@@ -234,7 +238,7 @@ public final class Participant {
         rejection.isEmpty() && !managed && (shortage.isEmpty() || order instanceof Order.Settle);
     String delay =
         able && !(order instanceof Order.Settle)
-            ? founding.delay(survey.registers(), context.now)
+            ? founding.delay(survey.registers(), survey.startedAt, context.now)
             : "";
     if (!delay.isEmpty()) {
       refusal = "";

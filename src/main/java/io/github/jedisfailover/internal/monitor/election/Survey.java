@@ -39,6 +39,7 @@ final class Survey {
   private static final List<List<String>> QUESTIONS =
       List.of(NodeReport.INFO, NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS);
 
+  final long startedAt;
   final Map<NodeAddress, NodeReport> reports = new TreeMap<>();
 
   /** What rules a node out until an operator acts. Each text follows the node's address. */
@@ -67,6 +68,7 @@ final class Survey {
     this.readers = readers;
     this.known = known;
     this.checksPermissions = checksPermissions;
+    startedAt = context.now;
     deadline = context.now + TIMEOUT_MILLIS;
     nodes.forEach(this::include);
   }

@@ -26,8 +26,12 @@ public final class FoundingRule {
   /** By the run ID of a master, the time at which its replicas should have connected. */
   private final Map<String, Long> completeAt = new HashMap<>();
 
-  /** Why the participant must survey the nodes again shortly; empty if it need not. */
-  public String delay(Registers surveyed, long now) {
+  /**
+   * Why the participant must survey the nodes again shortly; empty if it need not.
+   *
+   * @param startedAt when the survey began. Its lists of replicas may be that old
+   */
+  public String delay(Registers surveyed, long startedAt, long now) {
     List<NodeReport> masters =
         surveyed.newest().isPresent() ? List.of() : surveyed.where(node -> node.info().master());
     completeAt.keySet().retainAll(masters.stream().map(NodeReport::runId).toList());
@@ -41,7 +45,7 @@ public final class FoundingRule {
       }
     }
     return masters.stream()
-        .filter(master -> now < completeAt.getOrDefault(master.runId(), now))
+        .filter(master -> startedAt < completeAt.getOrDefault(master.runId(), startedAt))
         .map(
             master ->
                 "The first election waits until the master %s has loaded its data and its replicas have had %d ms to connect"

@@ -83,6 +83,21 @@ class FoundingSimulationTest {
   }
 
   @Test
+  void aSurveyThatBeganDuringTheWaitDoesNotEndIt() {
+    Scene.play(
+        5,
+        s -> {
+          String group = restartListedNodes(s);
+          Stream.of(s.node(3), s.node(4)).forEach(node -> node.isolate(s.clock.now + 1_000));
+          startWithShortList(s);
+          s.clock.run(800);
+          s.node(2).stoppedUntil = s.clock.now + 1_350;
+          s.awaitHealth();
+          assertThat(s.world.records.committed.groupId()).isEqualTo(group);
+        });
+  }
+
+  @Test
   void aCandidateFoundsNoGroupOnAMasterThatItHasNotSurveyed() {
     Scene.play(
         3,
