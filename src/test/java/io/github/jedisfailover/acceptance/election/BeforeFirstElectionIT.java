@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Release;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,6 +45,7 @@ class BeforeFirstElectionIT {
 
   @Test
   void aReplicaWithANewerSnapshotThatWasNeverMissingReplacesTheMaster() {
+    Release.assume7(master, "replication history after a restart as master");
     RedisNode ahead = replicas.get(1);
     restartMasterWithOlderSnapshotThan(ahead);
     startInSync(replicas.get(0));

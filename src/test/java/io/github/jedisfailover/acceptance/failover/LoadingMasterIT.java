@@ -2,6 +2,7 @@ package io.github.jedisfailover.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A master that was restarted, and loads its data for longer than its callers can wait. */
@@ -27,7 +29,15 @@ class LoadingMasterIT {
 
   private final RedisServers servers = RedisServers.open();
 
+  @AfterEach
+  void closeServers() {
+    servers.close();
+  }
+
   private RedisGroup group() {
+    assumeFalse(
+        servers.binary().version().toString().startsWith("6."),
+        "skipped: Redis 6.2 has no loading-process-events-interval-bytes");
     RedisNode master = servers.start(ANSWERS_AFTER_EACH_KEY.toArray(String[]::new));
     String[] replica = {"--replicaof", "127.0.0.1", Integer.toString(master.port())};
     RedisGroup group =
@@ -77,8 +87,7 @@ class LoadingMasterIT {
   void isReplacedAfterItsPeriod() {
     RedisGroup group = group();
     RedisNode old = group.master();
-    try (servers;
-        LocalMonitors monitors = monitors(group, config -> {});
+    try (LocalMonitors monitors = monitors(group, config -> {});
         RedisFailoverClient client = client(group).monitor(monitors.observer()).build()) {
       restartWithMuchToLoad(group, client);
       assertThat(client.set("order:1", "sent")).isEqualTo("OK");
@@ -89,8 +98,7 @@ class LoadingMasterIT {
   @Test
   void replicasServeReadsForAsLongAsItMayTake() {
     RedisGroup group = group();
-    try (servers;
-        LocalMonitors monitors =
+    try (LocalMonitors monitors =
             monitors(
                 group,
                 config -> config.masterRebootDownAfterPeriod(Duration.ZERO).restartGrace(LIMIT));
