@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -96,27 +97,42 @@ class GuardedSentinelsIT {
   private static void refusedWithoutThePassword(List<Guarded> sentinels, TlsAccess tls) {
     Map<String, Object> settings = named(sentinels, tls);
     settings.put("startTimeout", "30s");
+    assertThatThrownBy(() -> RedisFailoverClient.builder().settings(settings).build())
+        .isInstanceOf(MasterUnavailableException.class)
+        .hasMessageContaining("cannot use any of the addresses in 'sentinels'")
+        .hasMessageContaining(sentinels.get(0).announced() + ": NOAUTH");
     Logger logger = (Logger) LoggerFactory.getLogger("io.github.jedisfailover.internal.discovery");
     ListAppender<ILoggingEvent> log = new ListAppender<>();
+    log.list = new CopyOnWriteArrayList<>();
     log.start();
     Level before = logger.getLevel();
     logger.setLevel(Level.WARN);
     logger.setAdditive(false);
     logger.addAppender(log);
-    assertThatThrownBy(() -> RedisFailoverClient.builder().settings(settings).build())
-        .isInstanceOf(MasterUnavailableException.class)
-        .hasMessageContaining("cannot use any of the addresses in 'sentinels'")
-        .hasMessageContaining(sentinels.get(0).announced() + ": NOAUTH");
-    logger.detachAppender(log);
-    logger.setLevel(before);
-    logger.setAdditive(true);
-    assertThat(List.copyOf(log.list))
-        .extracting(ILoggingEvent::getFormattedMessage)
-        .anySatisfy(
-            line ->
-                assertThat(line)
-                    .contains("cannot get the topology of 'mymaster': 0 of 3 monitors")
-                    .contains(sentinels.get(0).announced() + ": NOAUTH Authentication required"));
+    // A failed build() closes its client, possibly before the observer has asked all Sentinels.
+    settings.put("startTimeout", Duration.ZERO);
+    settings.put("clientName", "running");
+    RedisFailoverClient client = RedisFailoverClient.builder().settings(settings).build();
+    try (client) {
+      await()
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(log.list)
+                      .extracting(ILoggingEvent::getFormattedMessage)
+                      .anySatisfy(
+                          line ->
+                              assertThat(line)
+                                  .contains(
+                                      "[running] cannot get the topology of 'mymaster': 0 of 3 monitors")
+                                  .contains(
+                                      sentinels.get(0).announced()
+                                          + ": NOAUTH Authentication required")));
+    } finally {
+      logger.detachAppender(log);
+      logger.setLevel(before);
+      logger.setAdditive(true);
+    }
   }
 
   private static Map<String, Object> named(List<Guarded> sentinels, TlsAccess tls) {

@@ -8,6 +8,8 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.Door;
 import io.github.jedisfailover.testsupport.Programs;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +25,7 @@ class FollowingReadsThroughFaultsIT {
   private enum Fault {
     REPLICA_KILLED(redis -> killed(redis, false)),
     REPLICA_EMPTIED(redis -> killed(redis, true)),
-    PLANNED_SWITCH(redis -> redis.client().switchover());
+    PLANNED_SWITCH(ReplicatedRedis::switchover);
 
     private final Consumer<ReplicatedRedis> strike;
 
@@ -48,14 +50,14 @@ class FollowingReadsThroughFaultsIT {
     try (ReplicatedRedis redis = ReplicatedRedis.start();
         RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build()) {
       AtomicBoolean over = new AtomicBoolean();
-      Thread faults = new Thread(() -> strike(fault, redis, over));
-      faults.start();
+      FutureTask<Void> faults = new FutureTask<>(() -> strike(fault, redis, over), null);
+      new Thread(faults).start();
       Door door = PreloadingDoor.of(client);
       int locked = Programs.LOCK.wrong(door, door, "a", OPERATIONS);
       int queued = Programs.QUEUE_WITH_WORKERS.wrong(door, door, "b", OPERATIONS);
       int shown = Programs.OTHER_THREAD.wrong(door, door, "c", OPERATIONS);
       over.set(true);
-      faults.join(60_000);
+      faults.get(60, TimeUnit.SECONDS);
       assertThat(locked).as("sold under a lock, and still there").isZero();
       assertThat(queued).as("jobs without their data").isZero();
       assertThat(shown).as("older than what was saved").isZero();
