@@ -1,5 +1,6 @@
 package io.github.jedisfailover.testing;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.testkit.CarriedServer;
 import java.io.File;
 import java.io.IOException;
@@ -25,6 +26,9 @@ import java.util.regex.Pattern;
 public record RedisBinary(Path path, String version, String origin) {
   private static final Pattern VERSION = Pattern.compile("v=(\\d+\\.\\d+\\.\\d+)");
   private static final Pattern NAME = Pattern.compile("(\\w+) server ");
+  private static final Pattern TEXT_FILE_BUSY = Pattern.compile("error(=|: )26\\b");
+  private static final int BUSY_ATTEMPTS = 250;
+  private static final long BUSY_PAUSE_MILLIS = 20;
 
   /**
    * Finds a server and proves that it starts.
@@ -114,11 +118,29 @@ public record RedisBinary(Path path, String version, String origin) {
 
   private record Output(String text, int exit) {}
 
+  /**
+   * A process that another thread starts while the server is unpacked briefly inherits the open
+   * file, and Linux does not execute a file that is open for writing.
+   */
+  private static Process start(List<String> command) throws IOException {
+    for (int attempt = 1; ; attempt++) {
+      try {
+        return new ProcessBuilder(command).redirectErrorStream(true).start();
+      } catch (IOException e) {
+        if (attempt == BUSY_ATTEMPTS
+            || !TEXT_FILE_BUSY.matcher(e.toString()).find()
+            || !DaemonThreads.pause(BUSY_PAUSE_MILLIS)) {
+          throw e;
+        }
+      }
+    }
+  }
+
   private static Output run(Path path, String... arguments) {
     List<String> command = new ArrayList<>(List.of(path.toString()));
     command.addAll(List.of(arguments));
     try {
-      Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+      Process process = start(command);
       process.getOutputStream().close();
       String text = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       boolean ended = process.waitFor(10, TimeUnit.SECONDS);

@@ -1,10 +1,15 @@
 package io.github.jedisfailover.testing;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +31,21 @@ class RedisBinaryTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("exit status 127")
         .hasMessageContaining("no libssl");
+  }
+
+  @Test
+  void aServerThatIsStillOpenForWritingIsAwaited() throws Exception {
+    Path server =
+        Files.writeString(directory.resolve("redis-server"), "#!/bin/sh\necho v=7.0.15\n");
+    server.toFile().setExecutable(true);
+    FutureTask<RedisBinary> found = new FutureTask<>(() -> RedisBinary.named(server.toString()));
+    Thread finder = new Thread(found);
+    OutputStream writer = Files.newOutputStream(server, StandardOpenOption.APPEND);
+    try (writer) {
+      finder.start();
+      await().until(() -> found.isDone() || finder.getState() == Thread.State.TIMED_WAITING);
+    }
+    assertThat(found.get().version()).isEqualTo("7.0.15");
   }
 
   @Test
