@@ -32,6 +32,7 @@ final class Announcer {
   private final Set<NodeAddress> unexamined = new HashSet<>();
   private CoreAction.@Nullable PublishTopology topology;
   private Readiness readiness = Readiness.FULL;
+  private boolean provisional = true;
   private boolean settled;
   private boolean changed;
   private long unsettledAt;
@@ -128,7 +129,7 @@ final class Announcer {
       settled = examined || failedOver || context.isDue(unsettledAt + SETTLE_MILLIS);
       changed = true;
       sentAt =
-          examined && !failedOver
+          settled && !failedOver
               ? Context.NEVER
               : sentAt; // The first topology comes with the readiness.
     }
@@ -142,13 +143,15 @@ final class Announcer {
               .reduce(1, Math::max);
       if (settled || links.hasRejection()) {
         Readiness next = links.withAbsentMembers(coreReadiness.get(), committed);
-        readiness = committing ? noBetterThan(readiness, next) : next;
+        readiness = committing ? next.noBetterThan(readiness) : next;
+        provisional &= committing || !settled;
       }
     }
     if (periodic || settled && changed) {
       changed = false;
       Heartbeat heartbeat =
-          new Heartbeat(committed, ++number, participants, settled ? current : null, readiness);
+          new Heartbeat(
+              committed, ++number, participants, settled ? current : null, readiness, provisional);
       own.accept(heartbeat);
       // Followers that have lost the master must hear at once that their leader is alive. They need
       // not replace their routes for a failover that usually ends before the next heartbeat.
@@ -156,13 +159,6 @@ final class Announcer {
       sentAt = brief ? context.now : sentAt;
       links.publish(brief ? heartbeat.withoutTopology() : heartbeat);
     }
-  }
-
-  private static Readiness noBetterThan(Readiness before, Readiness next) {
-    return new Readiness(
-        next.obstacles().isEmpty() ? before.obstacles() : next.obstacles(),
-        next.limits().isEmpty() ? before.limits() : next.limits(),
-        next.besides());
   }
 
   private static boolean isLost(CoreAction.PublishTopology topology) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -42,6 +43,7 @@ final class Follower {
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
   private CoreAction.PublishTopology published;
+  private Readiness readiness = Readiness.FULL;
   private boolean surveyNeeded;
   private int surveyedCopies;
   private String undisputed = "";
@@ -78,6 +80,11 @@ final class Follower {
   /** The last heartbeat, unless the leader has been silent for long. */
   Optional<Heartbeat> heartbeat() {
     return Optional.ofNullable(last).filter(any -> context.now - heardAt < LEADERLESS_MILLIS);
+  }
+
+  /** A problem remains until a leader has examined the group and no longer reports it. */
+  Readiness readiness() {
+    return readiness;
   }
 
   /** The nodes that belong to the group, as far as this participant knows. */
@@ -130,6 +137,10 @@ final class Follower {
     known = heartbeat.record();
     surveyedCopies = 0;
     last = heartbeat;
+    readiness =
+        heartbeat.provisional()
+            ? heartbeat.readiness().noBetterThan(readiness)
+            : heartbeat.readiness();
     heardAt = context.now;
     if (managers.arePresent(context.now)) {
       return;

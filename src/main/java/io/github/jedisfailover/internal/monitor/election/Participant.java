@@ -299,7 +299,7 @@ public final class Participant {
     ElectionRecord known = follower.known();
     Optional<Heartbeat> heartbeat = follower.heartbeat();
     String problem = refusal.isEmpty() ? obstacle : refusal;
-    Readiness readiness = heartbeat.map(Heartbeat::readiness).orElse(Readiness.FULL);
+    Readiness readiness = follower.readiness();
     String leads =
         leader != null
             ? "this client leads"

@@ -25,4 +25,12 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
     limits = List.copyOf(limits);
     besides = List.copyOf(besides);
   }
+
+  /** Keeps the earlier obstacles if this has none, and likewise the earlier limits. */
+  public Readiness noBetterThan(Readiness earlier) {
+    return new Readiness(
+        obstacles.isEmpty() ? earlier.obstacles : obstacles,
+        limits.isEmpty() ? earlier.limits : limits,
+        besides);
+  }
 }

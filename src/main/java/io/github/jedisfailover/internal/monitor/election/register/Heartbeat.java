@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param participants about how many participants listen
  * @param topology {@code null} if the followers keep theirs, as they do until the leader has
  *     examined the nodes
+ * @param provisional whether the readiness may still lack problems that the previous leader
+ *     reported
  */
 @NullMarked
 public record Heartbeat(
@@ -30,19 +32,22 @@ public record Heartbeat(
     long number,
     long participants,
     CoreAction.@Nullable PublishTopology topology,
-    Readiness readiness) {
+    Readiness readiness,
+    boolean provisional) {
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
 
   public Heartbeat withoutTopology() {
-    return new Heartbeat(record, number, participants, null, readiness);
+    return new Heartbeat(record, number, participants, null, readiness, provisional);
   }
 
   public String text() {
     List<String> lines = new ArrayList<>();
     lines.add("heartbeat " + number + " " + participants + " " + RecordText.encode(record));
-
+    if (provisional) {
+      lines.add("readiness provisional");
+    }
     readiness.obstacles().forEach(remark -> lines.add("obstacle " + remark));
     readiness.limits().forEach(remark -> lines.add("limit " + remark));
     if (topology != null) {
@@ -80,7 +85,8 @@ public record Heartbeat(
               lines.number("heartbeat", 0),
               lines.number("heartbeat", 1),
               lines.all("process").isEmpty() ? null : topology(record, lines),
-              new Readiness(lines.all("obstacle"), lines.all("limit"), List.of())));
+              new Readiness(lines.all("obstacle"), lines.all("limit"), List.of()),
+              lines.all("readiness").contains("provisional")));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

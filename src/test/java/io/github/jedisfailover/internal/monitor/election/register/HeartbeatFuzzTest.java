@@ -34,7 +34,8 @@ class HeartbeatFuzzTest {
         new Readiness(
             REMARKS.subList(0, random.nextInt(4)),
             REMARKS.subList(random.nextInt(4), 3),
-            List.of()));
+            List.of()),
+        random.nextBoolean());
   }
 
   private static CoreAction.PublishTopology topology(ElectionRecord record, Random random) {
@@ -80,7 +81,8 @@ class HeartbeatFuzzTest {
   void aRemarkCannotAddALine() {
     Readiness readiness =
         new Readiness(List.of("a server's error\nprocess false"), List.of(), List.of());
-    Heartbeat heartbeat = new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness);
+    Heartbeat heartbeat =
+        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false);
     assertThat(Heartbeat.parse(heartbeat.text()).orElseThrow().topology()).isNull();
   }
 }

@@ -3,7 +3,10 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * An operator restarts the next node once the last one has synchronized and all clients are
@@ -27,6 +30,37 @@ class ReadinessSimulationTest {
           new Setup(5, 2, Scene.DOWN_AFTER, latency, 1, true, true, ""),
           ReadinessSimulationTest::restartReplicaBesideAbsentMember);
     }
+  }
+
+  @ParameterizedTest(name = "the leader is frozen: {0}")
+  @ValueSource(booleans = {false, true})
+  void anObstacleRemainsWhileTheLeaderChanges(boolean frozen) {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient leader = s.startLeader();
+          List<SimClient> others = List.of(s.startClient(), s.startClient());
+          s.awaitHealth();
+          s.stop(s.node(2));
+          s.clock.run(2 * Scene.DOWN_AFTER);
+
+          if (frozen) {
+            s.stop(leader);
+          } else {
+            leader.crash(true);
+          }
+
+          for (int millis = 0; millis < 8_000; millis++) {
+            assertThat(others).noneMatch(c -> c.status.readiness().obstacles().isEmpty());
+            s.clock.run(1);
+          }
+          assertThat(others).anyMatch(c -> c.status.leads());
+          s.node(2).mend();
+          s.await(
+              "the obstacle is gone",
+              () -> others.stream().allMatch(c -> c.status.readiness().equals(Readiness.FULL)));
+        });
   }
 
   private static void restartReplicaBesideAbsentMember(Scene s) {
