@@ -347,9 +347,8 @@ final class Leader implements LeaderLinks.Listener {
     } else if (action instanceof CoreAction.CloseLink close) {
       watched.remove(close.target().address());
       coreLinks.remove(close.target().address());
-    } else if (action instanceof CoreAction.YieldLeadership && announcer.participants() > 1) {
-      yields = true;
-      resign("the replicas reach the master and this client does not");
+    } else if (action instanceof CoreAction.YieldLeadership) {
+      yieldOrReconnect();
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       if (tickets.remove(answer.ticket())) {
         answers.add(answer);
@@ -361,6 +360,20 @@ final class Leader implements LeaderLinks.Listener {
         || action instanceof CoreAction.CalledDown
         || action instanceof CoreAction.Discarded) {
       context.tell(action);
+    }
+  }
+
+  /** The master works, so the fault is in this client or in its connection. */
+  private void yieldOrReconnect() {
+    if (announcer.participants() > 1) {
+      yields = true;
+      resign("the replicas reach the master and this client does not");
+    } else {
+      links
+          .carrier(record.master())
+          .map(link -> link.seizure().channel)
+          .filter(channel -> channel.waitingMillis() > 0)
+          .ifPresent(channel -> channel.fail("no reply, although the replicas reach it"));
     }
   }
 

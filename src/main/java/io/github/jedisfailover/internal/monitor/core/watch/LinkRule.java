@@ -146,6 +146,9 @@ public final class LinkRule {
    * old enough. The far end may have lost it without a word.
    */
   public void cutHalfOpen(Group g) {
+    if (s.elected) {
+      return; // The leader waits longer, because it cannot take over a node that runs a script.
+    }
     long age = s.period(Period.MIN_LINK_RECONNECT);
     for (WatchedNode n : g.nodes()) {
       if (n.link.seemsHalfOpen(s.now, age, g.settings.downAfterMillis() / 2)) {
