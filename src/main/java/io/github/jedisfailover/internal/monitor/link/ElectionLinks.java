@@ -2,9 +2,11 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,12 +25,16 @@ public final class ElectionLinks implements AutoCloseable {
   private static final LinkTiming TIMING = LinkTiming.forNode(2_000);
   private static final long SPARE_MILLIS = 1_500;
 
+  /** Closing a link does not end a thread that is blocked in the application's code. */
+  static final int MAX_LINKS_PER_NODE = 8;
+
   private final DaemonThreads threads;
   private final LinkAccess access;
   private final List<String> channels;
   private final Consumer<ElectionInput> participant;
   private final Map<Long, ElectionLink> links = new ConcurrentHashMap<>();
   private final Map<NodeAddress, ElectionSubscription> subscriptions = new ConcurrentHashMap<>();
+  private final Map<ElectionLink, NodeAddress> unfinished = new ConcurrentHashMap<>();
   private final BlockingQueue<ElectionLink> waiting = new LinkedBlockingQueue<>();
 
   /** One permit for each thread that runs or is starting, and that no link needs. */
@@ -53,14 +59,7 @@ public final class ElectionLinks implements AutoCloseable {
   /** Ignores actions that concern no connection. */
   public void carryOut(ElectionAction action) {
     if (action instanceof ElectionAction.Connect connect) {
-      ElectionLink link =
-          new ElectionLink(
-              threads.owner(), connect.link(), socket(connect.node()), access, participant);
-      links.put(connect.link(), link);
-      waiting.add(link);
-      if (!spareThreads.tryAcquire()) {
-        threads.startSoon("link-cmd", this::runLinks);
-      }
+      connect(connect);
     } else if (action instanceof ElectionAction.Send send) {
       Optional.ofNullable(links.get(send.link())).ifPresent(link -> link.offer(action));
     } else if (action instanceof ElectionAction.Execute execute) {
@@ -78,6 +77,26 @@ public final class ElectionLinks implements AutoCloseable {
     }
   }
 
+  private void connect(ElectionAction.Connect connect) {
+    if (Collections.frequency(unfinished.values(), connect.node()) >= MAX_LINKS_PER_NODE) {
+      participant.accept(
+          new ElectionInput.LinkLost(
+              connect.link(),
+              "earlier attempts to connect are still blocked, possibly in the credentials provider, the address mapper or DNS",
+              CoreInput.LinkDown.Sign.NONE));
+      return;
+    }
+    ElectionLink link =
+        new ElectionLink(
+            threads.owner(), connect.link(), socket(connect.node()), access, participant);
+    links.put(connect.link(), link);
+    unfinished.put(link, connect.node());
+    waiting.add(link);
+    if (!spareThreads.tryAcquire()) {
+      threads.startSoon("link-cmd", this::runLinks);
+    }
+  }
+
   /**
    * Runs one link after the other. Starting a thread can take long on a busy machine, so the
    * attempts to reach a node that is down must not need one each.
@@ -88,6 +107,7 @@ public final class ElectionLinks implements AutoCloseable {
         ElectionLink link = waiting.poll(SPARE_MILLIS, TimeUnit.MILLISECONDS);
         if (link != null) {
           ElectionInput.LinkLost loss = link.run();
+          unfinished.remove(link);
           spareThreads.release();
           participant.accept(loss);
         } else if (spareThreads.tryAcquire()) {
@@ -102,6 +122,7 @@ public final class ElectionLinks implements AutoCloseable {
   private void close(ElectionLink link) {
     link.close();
     if (waiting.remove(link)) {
+      unfinished.remove(link);
       spareThreads.release();
     }
   }

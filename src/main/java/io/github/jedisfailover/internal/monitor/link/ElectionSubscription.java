@@ -94,6 +94,9 @@ final class ElectionSubscription implements Runnable {
       return clock.millis() - heardAt < RECENT_MILLIS
           ? CoreInput.LinkDown.SOON_MILLIS
           : RETRY_MILLIS;
+    } catch (RuntimeException e) { // It may come from the application's credentials provider.
+      log.debug("No subscription on {}: {}", node, e.toString());
+      return REJECTED_MILLIS;
     } finally {
       socket.drop();
     }
