@@ -7,6 +7,7 @@ import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -119,6 +120,7 @@ class DocumentedCommandsIT {
   }
 
   @Test
+  @NeedsRedis7("ACL rules of the documented form")
   void redisTakesItsCommands() {
     List<String> commands = PageCommands.blocks("redis").stream().flatMap(String::lines).toList();
     assertThat(commands).isNotEmpty();

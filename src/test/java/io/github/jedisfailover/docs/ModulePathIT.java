@@ -3,6 +3,7 @@ package io.github.jedisfailover.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.docs.PageCommands.Block;
+import io.github.jedisfailover.testing.RedisBinary;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
@@ -129,13 +130,19 @@ class ModulePathIT {
     return paths.map(Path::toString).collect(Collectors.joining(File.pathSeparator));
   }
 
-  private static String run(String tool, String... arguments)
-      throws IOException, InterruptedException {
+  private String run(String tool, String... arguments) throws IOException, InterruptedException {
     List<String> command = new ArrayList<>(List.of(arguments));
     String forJvm = tool.equals("java") ? "" : "-J";
     command.addAll(0, List.of(forJvm + "-XX:TieredStopAtLevel=1", forJvm + "-XX:+UseSerialGC"));
     command.add(0, Path.of(System.getProperty("java.home"), "bin", tool).toString());
-    Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    // The child lacks optional libraries such as embedded-redis.
+    builder
+        .environment()
+        .put(
+            "REDIS_SERVER",
+            RedisBinary.find(Files.createTempDirectory(directory, "server")).path().toString());
+    Process process = builder.start();
     String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(process.waitFor()).as(output).isZero();
     return output;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.SearchPath;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -38,6 +39,8 @@ class RestoreCommandsIT {
   void theBackupWinsAndWhatWasNewerCanBeGivenBack() throws Exception {
     String version = System.getProperty("build.version", "");
     assumeFalse(version.isEmpty(), "started outside of Maven: nothing tells the jars' version");
+    SearchPath.assumeInstalled("redis-server");
+    SearchPath.assumeInstalled("redis-cli");
     Process restored = null;
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
       RedisNode master = redis.master();

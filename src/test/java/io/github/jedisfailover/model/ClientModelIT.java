@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.TestFactory;
  *       without root and iptables.
  * </ul>
  */
+@NeedsRedis7("EVAL_RO")
 class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.internal.testkit.Signals;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -70,12 +69,7 @@ public final class RealSentinel implements AutoCloseable {
 
   /** The executable on the PATH. */
   public static Optional<Path> find() {
-    String path = Optional.ofNullable(System.getenv("PATH")).orElse("");
-    return Arrays.stream(path.split(File.pathSeparator))
-        .filter(dir -> !dir.isEmpty())
-        .map(dir -> Path.of(dir, "redis-sentinel"))
-        .filter(Files::isExecutable)
-        .findFirst();
+    return SearchPath.find("redis-sentinel");
   }
 
   /** Its version, for example {@code 7.0.15}; empty if none is installed. */

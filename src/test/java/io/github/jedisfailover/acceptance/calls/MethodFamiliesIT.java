@@ -9,11 +9,13 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.testsupport.DefaultServer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,29 +39,34 @@ class MethodFamiliesIT {
       String writes, Consumer<UnifiedJedis> write, String reads, Consumer<UnifiedJedis> read) {}
 
   private static final List<Family> FAMILIES =
-      List.of(
-          new Family("del", r -> r.del("gone"), "ttl", r -> r.ttl("str")),
-          new Family("rename", MethodFamiliesIT::rename, "exists", r -> r.exists("str")),
-          new Family("touch", r -> r.touch("str"), "type", r -> r.type("str")),
-          new Family(
-              "sort",
-              r -> r.sort("list"),
-              "sort_ro",
-              r -> r.sortReadonly("list", new SortingParams())),
-          new Family("set", r -> r.set("str", "v"), "get", r -> r.get("str")),
-          new Family("append", r -> r.append("text", "v"), "strlen", r -> r.strlen("text")),
-          new Family("setbit", r -> r.setbit("bits", 7, true), "getbit", r -> r.getbit("bits", 7)),
-          new Family(
-              "bitop", r -> r.bitop(BitOP.NOT, "b2", "bits"), "bitpos", MethodFamiliesIT::pos),
-          new Family(
-              "bitfield",
-              r -> r.bitfield("bits", "GET", "u8", "0"),
-              "bitfield_ro",
-              r -> r.bitfieldReadonly("bits", "GET", "u8", "0")),
-          new Family("rpush", r -> r.rpush("list", "1"), "lrange", r -> r.lrange("list", 0, -1)),
-          new Family("hset", r -> r.hset("hash", "f", "v"), "hgetall", r -> r.hgetAll("hash")),
-          new Family("sadd", r -> r.sadd("set", "m"), "smembers", r -> r.smembers("set")),
-          new Family("zadd", r -> r.zadd("zset", 1, "m"), "zrange", r -> r.zrange("zset", 0, -1)));
+      Stream.of(
+              new Family("del", r -> r.del("gone"), "ttl", r -> r.ttl("str")),
+              new Family("rename", MethodFamiliesIT::rename, "exists", r -> r.exists("str")),
+              new Family("touch", r -> r.touch("str"), "type", r -> r.type("str")),
+              new Family(
+                  "sort",
+                  r -> r.sort("list"),
+                  "sort_ro",
+                  r -> r.sortReadonly("list", new SortingParams())),
+              new Family("set", r -> r.set("str", "v"), "get", r -> r.get("str")),
+              new Family("append", r -> r.append("text", "v"), "strlen", r -> r.strlen("text")),
+              new Family(
+                  "setbit", r -> r.setbit("bits", 7, true), "getbit", r -> r.getbit("bits", 7)),
+              new Family(
+                  "bitop", r -> r.bitop(BitOP.NOT, "b2", "bits"), "bitpos", MethodFamiliesIT::pos),
+              new Family(
+                  "bitfield",
+                  r -> r.bitfield("bits", "GET", "u8", "0"),
+                  "bitfield_ro",
+                  r -> r.bitfieldReadonly("bits", "GET", "u8", "0")),
+              new Family(
+                  "rpush", r -> r.rpush("list", "1"), "lrange", r -> r.lrange("list", 0, -1)),
+              new Family("hset", r -> r.hset("hash", "f", "v"), "hgetall", r -> r.hgetAll("hash")),
+              new Family("sadd", r -> r.sadd("set", "m"), "smembers", r -> r.smembers("set")),
+              new Family(
+                  "zadd", r -> r.zadd("zset", 1, "m"), "zrange", r -> r.zrange("zset", 0, -1)))
+          .filter(family -> DefaultServer.hasCommand(family.reads()))
+          .toList();
 
   private static void rename(UnifiedJedis redis) {
     redis.set("from", "v");

@@ -8,6 +8,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -43,6 +44,7 @@ class ScriptIT {
   }
 
   @Test
+  @NeedsRedis7("EVALSHA_RO")
   void aFrozenMasterLeavesAScriptUnknownAndOneThatReadsMovesOn() throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.readFrom(ReadFrom.MASTER))) {
       String add = redis.scriptLoad(ADD);
@@ -111,6 +113,7 @@ class ScriptIT {
   }
 
   @Test
+  @NeedsRedis7("EVALSHA_RO")
   void aReadingScriptOfWhichTheTextIsKnownRunsOnAReplica() {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("n", "1");
@@ -126,6 +129,7 @@ class ScriptIT {
   }
 
   @Test
+  @NeedsRedis7("EVALSHA_RO")
   void aScriptLoadedBySomebodyElseIsAskedForAtTheMaster() {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("n", "1");

@@ -10,6 +10,7 @@ import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testsupport.DefaultServer;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -76,31 +78,33 @@ class WaitingIT {
       (redis, key) -> redis.xadd(key, StreamEntryID.NEW_ENTRY, Map.of("f", "x"));
 
   private static final List<Wait> WAITS =
-      List.of(
-          new Wait("BLPOP", (r, k) -> r.blpop(0, k), PUSH),
-          new Wait("BRPOP", (r, k) -> r.brpop(0.0, k), PUSH),
-          new Wait("BRPOPLPUSH", (r, k) -> r.brpoplpush(k, "taken", 0), PUSH),
-          new Wait(
-              "BLMOVE",
-              (r, k) -> r.blmove(k, "taken", ListDirection.LEFT, ListDirection.LEFT, 0),
-              PUSH),
-          new Wait("BLMPOP", (r, k) -> r.blmpop(0, ListDirection.LEFT, k), PUSH),
-          new Wait("BZPOPMIN", (r, k) -> r.bzpopmin(0, k), SCORE),
-          new Wait("BZPOPMAX", (r, k) -> r.bzpopmax(0, k), SCORE),
-          new Wait("BZMPOP", (r, k) -> r.bzmpop(0, SortedSetOption.MIN, k), SCORE),
-          new Wait(
-              "XREAD",
-              (r, k) -> r.xread(XReadParams.xReadParams().block(0), Map.of(k, FIRST)),
-              ENTRY),
-          new Wait(
-              "XREADGROUP",
-              (r, k) ->
-                  r.xreadGroup(
-                      "g",
-                      "BLOCK",
-                      XReadGroupParams.xReadGroupParams().block(0),
-                      Map.of(k, StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY)),
-              ENTRY));
+      Stream.of(
+              new Wait("BLPOP", (r, k) -> r.blpop(0, k), PUSH),
+              new Wait("BRPOP", (r, k) -> r.brpop(0.0, k), PUSH),
+              new Wait("BRPOPLPUSH", (r, k) -> r.brpoplpush(k, "taken", 0), PUSH),
+              new Wait(
+                  "BLMOVE",
+                  (r, k) -> r.blmove(k, "taken", ListDirection.LEFT, ListDirection.LEFT, 0),
+                  PUSH),
+              new Wait("BLMPOP", (r, k) -> r.blmpop(0, ListDirection.LEFT, k), PUSH),
+              new Wait("BZPOPMIN", (r, k) -> r.bzpopmin(0, k), SCORE),
+              new Wait("BZPOPMAX", (r, k) -> r.bzpopmax(0, k), SCORE),
+              new Wait("BZMPOP", (r, k) -> r.bzmpop(0, SortedSetOption.MIN, k), SCORE),
+              new Wait(
+                  "XREAD",
+                  (r, k) -> r.xread(XReadParams.xReadParams().block(0), Map.of(k, FIRST)),
+                  ENTRY),
+              new Wait(
+                  "XREADGROUP",
+                  (r, k) ->
+                      r.xreadGroup(
+                          "g",
+                          "BLOCK",
+                          XReadGroupParams.xReadGroupParams().block(0),
+                          Map.of(k, StreamEntryID.XREADGROUP_UNDELIVERED_ENTRY)),
+                  ENTRY))
+          .filter(wait -> DefaultServer.hasCommand(wait.name()))
+          .toList();
 
   /** A connection for each wait, and some to give. */
   private static void roomForAll(RedisFailoverClient.Builder b) {

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -38,10 +39,14 @@ class EvidenceIT {
   private RedisGroup group;
   private VoterJvms voters;
 
-  @BeforeEach
-  void start() {
+  @BeforeAll
+  static void assumePartitions() {
     String missing = Partition.missingForGroups();
     assumeTrue(missing.isEmpty(), missing);
+  }
+
+  @BeforeEach
+  void start() {
     servers = RedisServers.open();
     group = servers.group(2);
     voters = VoterJvms.start(servers, group, true, List.of(), DOWN_AFTER);

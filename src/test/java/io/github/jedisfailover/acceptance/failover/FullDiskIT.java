@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,6 +55,19 @@ class FullDiskIT {
   }
 
   @Test
+  void aMasterWithoutADiskIsReplaced() throws IOException {
+    try (Stage stage = Stage.open(2)) {
+      stage.client().set("order", "paid");
+      stage.group().awaitReplicated();
+      RedisNode old = stage.group().master();
+      fill(old);
+      stage.awaitClientLeft(old);
+      assertThat(stage.client().setGet("order", "sent")).isEqualTo("paid");
+    }
+  }
+
+  @Test
+  @NeedsRedis7("MISCONF reply on replicas")
   void aMasterWithoutADiskIsReplacedOnlyIfAReplicaTakesItsWrites() throws IOException {
     try (Stage stage = Stage.open(2)) {
       stage.client().set("order", "paid");

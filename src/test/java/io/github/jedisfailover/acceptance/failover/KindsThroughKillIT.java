@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.event.GapListener;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import redis.clients.jedis.args.GeoUnit;
 
 /** Kinds of commands: which node serves them, and that they go on when the master dies or hangs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@NeedsRedis7("functions")
 class KindsThroughKillIT {
   private static final String LIBRARY =
       "#!lua name=kinds\n"

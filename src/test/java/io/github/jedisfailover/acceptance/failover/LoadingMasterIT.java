@@ -2,7 +2,6 @@ package io.github.jedisfailover.acceptance.failover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -11,15 +10,16 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A master that was restarted, and loads its data for longer than its callers can wait. */
+@NeedsRedis7("loading-process-events-interval-bytes")
 class LoadingMasterIT {
   private static final int KEYS = 300;
   private static final String MICROS_PER_KEY = "200000";
@@ -29,15 +29,7 @@ class LoadingMasterIT {
 
   private final RedisServers servers = RedisServers.open();
 
-  @AfterEach
-  void closeServers() {
-    servers.close();
-  }
-
   private RedisGroup group() {
-    assumeFalse(
-        servers.binary().version().toString().startsWith("6."),
-        "skipped: Redis 6.2 has no loading-process-events-interval-bytes");
     RedisNode master = servers.start(ANSWERS_AFTER_EACH_KEY.toArray(String[]::new));
     String[] replica = {"--replicaof", "127.0.0.1", Integer.toString(master.port())};
     RedisGroup group =
@@ -87,7 +79,8 @@ class LoadingMasterIT {
   void isReplacedAfterItsPeriod() {
     RedisGroup group = group();
     RedisNode old = group.master();
-    try (LocalMonitors monitors = monitors(group, config -> {});
+    try (servers;
+        LocalMonitors monitors = monitors(group, config -> {});
         RedisFailoverClient client = client(group).monitor(monitors.observer()).build()) {
       restartWithMuchToLoad(group, client);
       assertThat(client.set("order:1", "sent")).isEqualTo("OK");
@@ -98,7 +91,8 @@ class LoadingMasterIT {
   @Test
   void replicasServeReadsForAsLongAsItMayTake() {
     RedisGroup group = group();
-    try (LocalMonitors monitors =
+    try (servers;
+        LocalMonitors monitors =
             monitors(
                 group,
                 config -> config.masterRebootDownAfterPeriod(Duration.ZERO).restartGrace(LIMIT));

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,6 +58,7 @@ class SlowAndFullIT {
   }
 
   @Test
+  @NeedsRedis7("EVAL_RO")
   void aLongReadRunsAtTwoNodesAtMostAndSparesTheMaster() {
     try (RedisFailoverClient redis = impatient(b -> {})) {
       assertThatThrownBy(() -> redis.evalReadonly(HALF_A_SECOND, List.of("key"), List.of()))
@@ -71,6 +73,7 @@ class SlowAndFullIT {
 
   /** More than there are connections to the replicas. */
   @Test
+  @NeedsRedis7("EVAL_RO")
   void manyLongReadsLeaveTheMasterFree() throws Exception {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(2);

@@ -14,6 +14,7 @@ import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.DefaultServer;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
@@ -105,7 +106,9 @@ class AtMostOnceIT {
 
       Future<Throwable> call =
           stage.callers.submit(() -> catchThrowable(() -> ship(redis, script)));
-      await().until(() -> stage.master.calls("publish") == 1);
+      // On Redis 6.2, the client sends a PUBLISH of its own between a script and WAIT.
+      int messages = script && DefaultServer.isRedis6() ? 2 : 1;
+      await().until(() -> stage.master.calls("publish") == messages);
       stage.master.kill();
       stage.source.say(stage.one, stage.two);
 

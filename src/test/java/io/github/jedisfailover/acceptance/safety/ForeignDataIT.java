@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,6 +40,7 @@ class ForeignDataIT {
   }
 
   @Test
+  @NeedsRedis7("INFO field that shows whether it has loaded keys")
   void anotherRedisAtTheAddressOfAReplicaIsLeftAlone() {
     replica.kill();
     replica.start(); // empty, as somebody else's new server

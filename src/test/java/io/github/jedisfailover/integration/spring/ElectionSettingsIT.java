@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionChanne
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.DefaultServer;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.List;
@@ -54,10 +55,10 @@ class ElectionSettingsIT {
     servers = RedisServers.open();
     group = servers.group(2);
     nodes = group.nodes().stream().map(RedisNode::toString).collect(Collectors.joining(","));
-    boolean hasSubcommandRules = !servers.binary().version().toString().startsWith("6.");
-    String rules = hasSubcommandRules ? ElectionChannels.ACL_RULES : "&* +@all";
+    String rules = DefaultServer.isRedis6() ? "&* +@all" : ElectionChannels.ACL_RULES;
     for (RedisNode node : group.nodes()) {
-      node.command("ACL", "SETUSER app on >a ~* +@all -@dangerous +info +role".split(" "));
+      node.command(
+          "ACL", "SETUSER app on >a ~* +@all -@dangerous +info +role +acl|whoami".split(" "));
       node.command("ACL", ("SETUSER monitor on >m " + rules).split(" "));
     }
   }

@@ -6,6 +6,7 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.DefaultServer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -27,27 +28,29 @@ import redis.clients.jedis.UnifiedJedis;
 class RawRepliesIT {
   /** Nothing here changes what another one reads. */
   private static final List<String> COMMANDS =
-      List.of(
-          "HGETALL h",
-          "HRANDFIELD h 1 WITHVALUES",
-          "SMEMBERS s",
-          "ZRANGE z 0 -1 WITHSCORES",
-          "ZREVRANGEBYSCORE z +inf -inf WITHSCORES",
-          "ZUNION 1 z WITHSCORES",
-          "ZSCORE z half",
-          "ZSCORE z most",
-          "ZMPOP 1 none MIN",
-          "ZADD z XX INCR 0 half",
-          "XRANGE x - +",
-          "XREAD STREAMS x 0",
-          "XINFO STREAM x",
-          "LCS a b IDX",
-          "CONFIG GET maxmemory*",
-          "COMMAND INFO get",
-          "ACL GETUSER default",
-          "FUNCTION STATS",
-          "INFO cluster",
-          "GET none");
+      Stream.of(
+              "HGETALL h",
+              "HRANDFIELD h 1 WITHVALUES",
+              "SMEMBERS s",
+              "ZRANGE z 0 -1 WITHSCORES",
+              "ZREVRANGEBYSCORE z +inf -inf WITHSCORES",
+              "ZUNION 1 z WITHSCORES",
+              "ZSCORE z half",
+              "ZSCORE z most",
+              "ZMPOP 1 none MIN",
+              "ZADD z XX INCR 0 half",
+              "XRANGE x - +",
+              "XREAD STREAMS x 0",
+              "XINFO STREAM x",
+              "LCS a b IDX",
+              "CONFIG GET maxmemory*",
+              "COMMAND INFO get",
+              "ACL GETUSER default",
+              "FUNCTION STATS",
+              "INFO cluster",
+              "GET none")
+          .filter(line -> DefaultServer.hasCommand(line.split(" ")[0]))
+          .toList();
 
   private static RedisServers servers;
   private static RedisNode node;

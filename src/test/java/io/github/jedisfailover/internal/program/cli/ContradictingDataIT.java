@@ -13,6 +13,7 @@ import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.SearchPath;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -154,6 +155,7 @@ class ContradictingDataIT {
 
   private static void pipe(Path file, RedisNode to) throws IOException, InterruptedException {
     assertThat(Files.size(file)).isPositive();
+    SearchPath.assumeInstalled("redis-cli");
     Process process =
         new ProcessBuilder("redis-cli", "-h", to.address().host(), "-p", "" + to.port(), "--pipe")
             .redirectInput(file.toFile())

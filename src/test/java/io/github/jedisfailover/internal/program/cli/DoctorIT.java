@@ -150,7 +150,8 @@ class DoctorIT {
     RedisGroup group = servers.group(1);
     RedisNode replica = group.replicas().get(0);
     for (RedisNode node : group.nodes()) {
-      node.command("CONFIG", "SET", "maxmemory", "100mb", "maxmemory-policy", "allkeys-lru");
+      node.command("CONFIG", "SET", "maxmemory", "100mb");
+      node.command("CONFIG", "SET", "maxmemory-policy", "allkeys-lru");
     }
     ConnectionOptions nodes = new ConnectionOptions();
     nodes.nodes = group.master().toString();

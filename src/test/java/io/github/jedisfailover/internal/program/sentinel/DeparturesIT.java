@@ -12,6 +12,7 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.io.IOException;
@@ -42,6 +43,7 @@ class DeparturesIT {
 
   @ParameterizedTest(name = "without: {0}")
   @ValueSource(strings = {"", "handover"})
+  @NeedsRedis7("statistics for subcommands")
   void aProcessObeysItsEnvironment(String names) {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(1);
@@ -71,6 +73,7 @@ class DeparturesIT {
   }
 
   @Test
+  @NeedsRedis7("statistics for subcommands")
   void aVoterObeysItsConfiguration() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(1);
