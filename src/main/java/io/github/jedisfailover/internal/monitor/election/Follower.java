@@ -180,7 +180,9 @@ final class Follower {
   /** Maintains the subscriptions and the lease, whichever role the participant has. */
   void advance() {
     subscriptions.keep(nodes());
-    if (known != null && !managers.arePresent(context.now)) {
+    if (managers.arePresent(context.now)) {
+      readiness = Readiness.FULL; // No leader reports when a problem ends.
+    } else if (known != null) {
       lease.advance(known);
     }
   }

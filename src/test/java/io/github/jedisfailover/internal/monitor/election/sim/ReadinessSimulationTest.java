@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +62,26 @@ class ReadinessSimulationTest {
           s.await(
               "the obstacle is gone",
               () -> others.stream().allMatch(c -> c.status.readiness().equals(Readiness.FULL)));
+        });
+  }
+
+  @Test
+  void anObstacleThatHasEndedUnderSentinelsDoesNotReturn() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient client = s.startLeader();
+          s.stop(s.node(2));
+          s.await("there is an obstacle", () -> !client.status.readiness().obstacles().isEmpty());
+          String hello =
+              "10.0.1.1,26379,%s,0,%s,10.0.0.0,6379,0".formatted("a".repeat(40), Setup.GROUP);
+          client.feed(new ElectionInput.Message(s.node(0).address, HelloCodec.CHANNEL, hello));
+          s.await("node election is suspended", () -> client.status.managed());
+
+          s.node(2).mend();
+          s.await("the Sentinel is gone", () -> !client.status.managed());
+
+          assertThat(client.status.readiness().obstacles()).isEmpty();
         });
   }
 
