@@ -4,9 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
-import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,20 +57,41 @@ class FullDiskIT {
         .count();
   }
 
+  /** No replica could connect to it after its promotion, because it would reject their PING. */
   @Test
-  void aMasterWithoutADiskIsReplaced() throws IOException {
-    try (Stage stage = Stage.open(2)) {
-      stage.client().set("order", "paid");
-      stage.group().awaitReplicated();
-      RedisNode old = stage.group().master();
-      fill(old);
-      stage.awaitClientLeft(old);
-      assertThat(stage.client().setGet("order", "sent")).isEqualTo("paid");
+  void aPreferredReplicaOfRedis6ThatCannotSaveIsNotPromoted() throws IOException {
+    try (RedisServers servers = RedisServers.carried()) {
+      RedisGroup group = servers.group(2);
+      RedisNode old = group.master();
+      RedisNode full = group.replicas().get(0);
+      RedisNode other = group.replicas().get(1);
+      full.command("CONFIG", "SET", "replica-priority", "1");
+      try (RedisFailoverClient client =
+          RedisFailoverClient.builder()
+              .nodes(group.addresses())
+              .election(ElectionMode.NODES)
+              .startTimeout(LIMIT)
+              .callTimeout(LIMIT)
+              .build()) {
+        client.set("order", "paid");
+        fill(full);
+        group.awaitReplicated();
+
+        old.kill();
+
+        assertThat(group.awaitMasterOtherThan(old)).isEqualTo(other);
+        await()
+            .atMost(LIMIT)
+            .during(
+                Duration.ofSeconds(
+                    8)) // A switchover to the preferred replica would begin after 5 s.
+            .until(() -> full.isInSyncWith(other.address()));
+        assertThat(client.setGet("order", "sent")).isEqualTo("paid");
+      }
     }
   }
 
   @Test
-  @NeedsRedis7("MISCONF reply on replicas")
   void aMasterWithoutADiskIsReplacedOnlyIfAReplicaTakesItsWrites() throws IOException {
     try (Stage stage = Stage.open(2)) {
       stage.client().set("order", "paid");

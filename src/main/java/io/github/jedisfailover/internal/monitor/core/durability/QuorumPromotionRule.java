@@ -252,7 +252,7 @@ public final class QuorumPromotionRule {
         .max(
             Comparator.<WatchedNode>comparingLong(r -> position(g, r, replicationId))
                 .thenComparing(r -> detachedInfo(g, r).data().offset())
-                .thenComparing(r -> r.link.takesWrites())
+                .thenComparing(WatchedNode::takesWritesAsMaster)
                 .thenComparing(r -> detachedInfo(g, r).priority() != 0)
                 .thenComparing(Comparator.comparingInt(r -> -detachedInfo(g, r).priority()))
                 .thenComparing(Comparator.comparing(WatchedNode::address).reversed()));

@@ -52,6 +52,7 @@ public final class PrioritySwitchoverRule {
     Optional<WatchedNode> next =
         masters
             .candidate(g, Optional.empty())
+            .filter(WatchedNode::takesWritesAsMaster)
             .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
     if (stable && caughtUp && next.isPresent()) {
       g.term().endPreference();

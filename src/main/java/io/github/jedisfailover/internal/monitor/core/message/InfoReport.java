@@ -38,6 +38,15 @@ public record InfoReport(
     replicas = List.copyOf(replicas);
   }
 
+  public boolean isRedis6() {
+    return raw.contains("redis_version:6.");
+  }
+
+  /** Whether the last write to the snapshot or to the append-only file has failed. */
+  public boolean hasDiskError() {
+    return raw.contains("rdb_last_bgsave_status:err") || raw.contains("aof_last_write_status:err");
+  }
+
   /**
    * What a node holds. Nodes of one history hold the same up to their offsets.
    *

@@ -56,11 +56,15 @@ public final class Detection {
     return s.departures.fullDisk()
         && !m.link.takesWrites()
         && s.now - m.link.refusesWritesSince() > g.settings.downAfterMillis()
-        && g.linkedReplicas().anyMatch(Detection::wouldTakeWrites);
+        && g.linkedReplicas()
+            // The disks of all nodes often fill at about the same time.
+            .filter(
+                r -> r.infoAt() - m.link.refusesWritesSince() > g.settings.downAfterMillis() / 2)
+            .anyMatch(Detection::wouldTakeWrites);
   }
 
   private static boolean wouldTakeWrites(WatchedNode r) {
-    return r.link.takesWrites() && !r.info().syncing() && r.info().priority() != 0 && r.obeys();
+    return r.takesWritesAsMaster() && !r.info().syncing() && r.info().priority() != 0 && r.obeys();
   }
 
   private void mark(Group g, WatchedNode node, boolean down) {

@@ -249,9 +249,16 @@ public final class WatchedNode {
         || process.refusals().keySet().stream().noneMatch(RequiredCommand::vital);
   }
 
+  /** A replica of Redis 6 that cannot save replies MISCONF only after its promotion. */
+  public boolean takesWritesAsMaster() {
+    return link.takesWrites()
+        && !(info() != null && !info().master() && info().isRedis6() && info().hasDiskError());
+  }
+
   /** Its last INFO, which must exist. */
   public ReplicationStatus status(GroupRecord record) {
     NodeAddress upstream = info().master() ? null : reportedMaster();
-    return new ReplicationStatus(address(), info(), upstream, obeys(), link.takesWrites(), record);
+    return new ReplicationStatus(
+        address(), info(), upstream, obeys(), takesWritesAsMaster(), record);
   }
 }

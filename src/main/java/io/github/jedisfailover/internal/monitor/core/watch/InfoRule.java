@@ -103,6 +103,7 @@ public final class InfoRule {
   private static boolean isInTrouble(Group g, WatchedNode n) {
     return g.master().sDown()
         || !g.master().reportsMaster()
+        || !g.master().link.takesWrites()
         || g.failingOver()
         || n.info() == null
         || !n.member()

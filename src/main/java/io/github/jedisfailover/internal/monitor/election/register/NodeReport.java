@@ -34,9 +34,7 @@ public record NodeReport(NodeAddress address, InfoReport info, Register register
 
   /** The longest value that may be written to the setting of this node. */
   public int maxLength() {
-    return info.raw().contains("redis_version:6.")
-        ? Register.MAX_LENGTH_BEFORE_7
-        : Register.MAX_LENGTH;
+    return info.isRedis6() ? Register.MAX_LENGTH_BEFORE_7 : Register.MAX_LENGTH;
   }
 
   public String runId() {
