@@ -80,12 +80,19 @@ class BootSampleIT {
     sample.text("/prices/apple");
     group.awaitReplicated();
     sample.text("/notes/a"); // tells how far the master is
-    long readsOfMaster = master.calls("get");
     assertThat(sample.text("/notes/a")).isEqualTo("hello");
     assertThat(sample.json("/prices/apple").get("lookups").getAsLong())
         .as("the second price came from the cache")
         .isEqualTo(1);
-    assertThat(master.calls("get")).as("reads of the master").isEqualTo(readsOfMaster);
+    // A read falls back to the master while no replica is known to have caught up.
+    await()
+        .untilAsserted(
+            () -> {
+              long readsOfMaster = master.calls("get");
+              sample.text("/notes/a");
+              sample.text("/prices/apple");
+              assertThat(master.calls("get")).as("reads of the master").isEqualTo(readsOfMaster);
+            });
     assertThat(group.replicas().stream().mapToLong(r -> r.calls("get")).sum()).isPositive();
     assertThat(sample.post("/visits/me").get(30, TimeUnit.SECONDS)).as(sample::log).isEqualTo("1");
     assertThat(sample.post("/visits/me").get(30, TimeUnit.SECONDS)).isEqualTo("2");
