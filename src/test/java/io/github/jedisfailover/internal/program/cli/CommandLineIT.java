@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisException;
@@ -134,6 +135,29 @@ class CommandLineIT {
     Printed.here("switchover", "-n", replica).ends(Exit.USAGE);
     assertThat(Printed.here("status", "-s", sentinel, "-m", "nosuch").ends(Exit.FINDINGS).out())
         .contains("does not watch nosuch");
+  }
+
+  @Test
+  void promoteWaitsForAReplicaThatTheNewMasterDoesNotListYet() {
+    try (RedisServers servers = RedisServers.open(Access.password(SECRET))) {
+      RedisGroup group = servers.group(2);
+      RedisNode old = group.master();
+      RedisNode next = group.replicas().get(0);
+      RedisNode late = group.replicas().get(1);
+      late.command("CONFIG", "SET", "masterauth", "wrong");
+
+      CompletableFuture<Printed> promotion =
+          CompletableFuture.supplyAsync(
+              () -> Printed.here(PASSWORD, "promote", "" + next, "-n", "" + old, "--json"));
+      await()
+          .atMost(PATIENCE)
+          .ignoreExceptions()
+          .during(Duration.ofSeconds(2))
+          .until(() -> old.isInSyncWith(next.address()));
+      late.command("CONFIG", "SET", "masterauth", SECRET);
+
+      assertThat(promotion.join().ends(Exit.FINE).json().getAsJsonArray("notFollowing")).isEmpty();
+    }
   }
 
   @Test

@@ -65,7 +65,12 @@ public final class Collector implements AutoCloseable {
 
   /** Roles, offsets and opinions. */
   public Facts look() {
-    return collect(false, Duration.ZERO);
+    return look(List.of());
+  }
+
+  /** Also asks these nodes, because a new master lists a replica only after it has connected. */
+  Facts look(List<NodeAddress> known) {
+    return collect(false, Duration.ZERO, known);
   }
 
   /**
@@ -74,7 +79,7 @@ public final class Collector implements AutoCloseable {
    * @param sample how long to watch what is written and read; zero: not at all
    */
   public Facts examine(Duration sample) {
-    return collect(true, sample);
+    return collect(true, sample, List.of());
   }
 
   /**
@@ -118,12 +123,13 @@ public final class Collector implements AutoCloseable {
     return rounds(target.monitors(), this::monitor, this::peers);
   }
 
-  private Facts collect(boolean settingsToo, Duration sample) {
+  private Facts collect(boolean settingsToo, Duration sample, List<NodeAddress> known) {
     Map<NodeAddress, MonitorFacts> monitors = monitors();
     Set<NodeAddress> announced = new LinkedHashSet<>();
     monitors.values().forEach(m -> watched(m).forEach(announced::add));
     List<NodeAddress> first = new ArrayList<>(target.nodes());
     announced.stream().filter(a -> !first.contains(a)).forEach(first::add);
+    known.stream().filter(a -> !first.contains(a)).forEach(first::add);
     Map<NodeAddress, NodeFacts> nodes =
         rounds(
             first,

@@ -31,7 +31,7 @@ public final class ReplicaCatchUp {
       Collector collector, List<NodeAddress> known, NodeAddress master) {
     long start = MonotonicClock.SYSTEM.nanos();
     while (true) {
-      Facts facts = collector.look();
+      Facts facts = collector.look(known);
       boolean all =
           facts.answering().stream()
               .filter(n -> !n.address().equals(master) && !facts.isForeign(n.address()))
