@@ -112,7 +112,8 @@ final class Announcer {
   /**
    * @param committing whether the core is ahead of that record. A successor may not learn its
    *     state, so health does not improve yet
-   * @param coreReadiness is evaluated only for the periodic heartbeats, which no client waits for
+   * @param coreReadiness is evaluated only for the periodic heartbeats, and after {@link
+   *     #refresh()}
    */
   void announceIfDue(
       ElectionRecord committed,
@@ -153,11 +154,12 @@ final class Announcer {
           new Heartbeat(
               committed, ++number, participants, settled ? current : null, readiness, provisional);
       own.accept(heartbeat);
-      // Followers that have lost the master must hear at once that their leader is alive. They need
-      // not replace their routes for a failover that usually ends before the next heartbeat.
-      boolean brief = !periodic && current != null && isLost(current);
-      sentAt = brief ? context.now : sentAt;
-      links.publish(brief ? heartbeat.withoutTopology() : heartbeat);
+      if (!periodic && current != null && isLost(current)) {
+        // The followers need not replace their routes for a failover that usually ends by then.
+        sentAt = Math.max(sentAt, context.now - Heartbeat.PERIOD_MILLIS / 2);
+      } else {
+        links.publish(heartbeat);
+      }
     }
   }
 

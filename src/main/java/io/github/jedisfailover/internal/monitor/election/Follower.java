@@ -31,6 +31,11 @@ final class Follower {
   private static final long MIN_SPREAD_MILLIS = 10;
   private static final long MAX_SPREAD_MILLIS = 5_000;
 
+  /** For each rival, the leader has this long to react to a crashed node before any survey. */
+  private static final long GRACE_MILLIS = 2;
+
+  private static final long MAX_GRACE_MILLIS = 40;
+
   /** A change of the leader takes less, and does not affect the topology. */
   private static final long LEADERLESS_MILLIS = 2_000;
 
@@ -155,17 +160,28 @@ final class Follower {
     }
   }
 
+  /** The number of participants other than this one and the leader. */
+  private long rivals() {
+    return last == null ? 0 : Math.max(0, last.participants() - 2);
+  }
+
   private long spread() {
-    // Neither this participant nor the leader is a rival.
-    long rivals = last == null ? 0 : Math.max(0, last.participants() - 2);
     return context.randomBelow(
-        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals) * SPREAD_MILLIS);
+        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals()) * SPREAD_MILLIS);
   }
 
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
   void surveyIn(long millis) {
     surveyAt = Math.min(surveyAt, context.now + millis + spread());
     context.isDue(surveyAt); // The current step may not check the time again.
+  }
+
+  /**
+   * The leader may have failed together with the node. Otherwise it soon announces a new master,
+   * which takes longer with more clients, and surveys would only delay that.
+   */
+  void subscriptionLost() {
+    surveyIn(Math.min(MAX_GRACE_MILLIS / GRACE_MILLIS, rivals()) * GRACE_MILLIS);
   }
 
   /** An operator's command needs a survey although a leader is at work. */

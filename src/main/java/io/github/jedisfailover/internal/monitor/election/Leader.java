@@ -311,11 +311,10 @@ final class Leader implements LeaderLinks.Listener {
       leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
     }
     links.finishJoins().forEach(this::linkUp);
-
-    carryOutActions();
     if (before != null && !record.suspect() && !before.group().equals(record.group())) {
       announcer.refresh(); // Health must show at once that a new replica has not caught up.
     }
+    carryOutActions(); // A new master and the refreshed readiness share one heartbeat.
   }
 
   /** The clients hear of a new master before the commands that follow it occupy the nodes. */

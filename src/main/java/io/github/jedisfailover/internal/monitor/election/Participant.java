@@ -121,7 +121,7 @@ public final class Participant {
         follower.surveyIn(0); // A node is back, and may be empty.
       }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
-      own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), () -> follower.surveyIn(0));
+      own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), follower::subscriptionLost);
     } else if (input instanceof ElectionInput.Nodes in) {
       context.nodes = in;
       own.ifPresent(Leader::nodesChanged);

@@ -38,10 +38,6 @@ public record Heartbeat(
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
 
-  public Heartbeat withoutTopology() {
-    return new Heartbeat(record, number, participants, null, readiness, provisional);
-  }
-
   public String text() {
     List<String> lines = new ArrayList<>();
     lines.add("heartbeat " + number + " " + participants + " " + RecordText.encode(record));
