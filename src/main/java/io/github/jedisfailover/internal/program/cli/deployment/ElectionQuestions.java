@@ -12,7 +12,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -92,18 +91,24 @@ final class ElectionQuestions {
         : Optional.of("");
   }
 
-  /** Waits for the next heartbeat of this group, up to the connection's read timeout. */
+  /**
+   * Waits for a heartbeat of this group, up to the connection's read timeout for each message. A
+   * new leader's first heartbeats lack the group's problems, so they count only if no other
+   * follows.
+   */
   Optional<Heartbeat> heartbeat(String groupId) {
     connection.sendCommand(Command.SUBSCRIBE, ElectionChannels.HEARTBEAT);
-    return Stream.generate(() -> Connections.texts(connection.getOne()))
-        .limit(MAX_MESSAGES)
-        .filter(parts -> parts.size() == 3)
-        .map(
-            parts ->
-                Heartbeat.parse(parts.get(2)).filter(h -> h.record().groupId().equals(groupId)))
-        .filter(Optional::isPresent)
-        .findFirst()
-        .orElse(Optional.empty());
+    Heartbeat last = null;
+    for (int i = 0; i < MAX_MESSAGES && (last == null || last.provisional()); i++) {
+      List<String> parts = Connections.texts(connection.getOne());
+      if (parts.size() == 3) {
+        last =
+            Heartbeat.parse(parts.get(2))
+                .filter(h -> h.record().groupId().equals(groupId))
+                .orElse(last);
+      }
+    }
+    return Optional.ofNullable(last);
   }
 
   private Optional<Object> allowed(Command command, String... arguments) {
