@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -33,6 +34,7 @@ final class ElectionSubscription implements Runnable {
   private final List<String> channels;
   private final Consumer<ElectionInput> participant;
   private final ClosableGate gate = new ClosableGate();
+  private final WarnPace warnings = new WarnPace();
 
   ElectionSubscription(
       NodeAddress node,
@@ -95,7 +97,9 @@ final class ElectionSubscription implements Runnable {
           ? CoreInput.LinkDown.SOON_MILLIS
           : RETRY_MILLIS;
     } catch (RuntimeException e) { // It may come from the application's credentials provider.
-      log.debug("No subscription on {}: {}", node, e.toString());
+      if (warnings.due()) {
+        log.warn("Cannot subscribe to node election on {}. The client retries", node, e);
+      }
       return REJECTED_MILLIS;
     } finally {
       socket.drop();
