@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -17,6 +18,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Servers that cannot save their data refuse writes, and {@code PING}. */
@@ -57,6 +60,41 @@ class FullDiskIT {
         .count();
   }
 
+  private static RedisFailoverClient electingClient(RedisGroup group) {
+    return RedisFailoverClient.builder()
+        .nodes(group.addresses())
+        .election(ElectionMode.NODES)
+        .startTimeout(LIMIT)
+        .callTimeout(LIMIT)
+        .build();
+  }
+
+  @ParameterizedTest(name = "Redis 6.2: {0}")
+  @ValueSource(booleans = {false, true})
+  void aSwitchoverToAReplicaIsRefusedUntilItCanSave(boolean redis6) throws IOException {
+    try (RedisServers servers = redis6 ? RedisServers.carried() : RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      RedisNode full = group.replicas().get(0);
+      fill(full);
+      try (RedisFailoverClient client = electingClient(group)) {
+        assertThatThrownBy(() -> client.switchover(full.address()))
+            .isInstanceOf(SwitchoverFailedException.class)
+            .hasMessageContaining("NOGOODSLAVE " + full.address() + " cannot save");
+        assertThat(group.replicas()).contains(full);
+
+        makeRoom(full); // A replica of Redis 7 would exit if it received a write before that.
+        client.set("order", "paid");
+        await()
+            .atMost(LIMIT)
+            .ignoreException(SwitchoverFailedException.class)
+            .untilAsserted(() -> client.switchover(full.address()));
+
+        assertThat(group.master()).isEqualTo(full);
+        assertThat(client.setGet("order", "sent")).isEqualTo("paid");
+      }
+    }
+  }
+
   /** No replica could connect to it after its promotion, because it would reject their PING. */
   @Test
   void aPreferredReplicaOfRedis6ThatCannotSaveIsNotPromoted() throws IOException {
@@ -66,13 +104,7 @@ class FullDiskIT {
       RedisNode full = group.replicas().get(0);
       RedisNode other = group.replicas().get(1);
       full.command("CONFIG", "SET", "replica-priority", "1");
-      try (RedisFailoverClient client =
-          RedisFailoverClient.builder()
-              .nodes(group.addresses())
-              .election(ElectionMode.NODES)
-              .startTimeout(LIMIT)
-              .callTimeout(LIMIT)
-              .build()) {
+      try (RedisFailoverClient client = electingClient(group)) {
         client.set("order", "paid");
         fill(full);
         group.awaitReplicated();

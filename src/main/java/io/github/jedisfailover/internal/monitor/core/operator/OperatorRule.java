@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 
@@ -140,10 +141,20 @@ public final class OperatorRule {
     } else if (s.diskFails) {
       return Optional.of(
           "ERR this monitor cannot save its votes. Check its log, and use another monitor");
-    } else if (masters.candidate(g, to).isEmpty()) {
+    }
+    WatchedNode next = masters.candidate(g, to).orElse(null);
+    if (next == null) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
+    } else if (!next.takesWritesAsMaster() && savesItsData(g.master())) {
+      return Optional.of(
+          "NOGOODSLAVE %s cannot save its data and may reject writes as a master. Check its log, free disk space and run BGSAVE there"
+              .formatted(next.address()));
     }
     return Optional.empty();
+  }
+
+  private static boolean savesItsData(WatchedNode master) {
+    return master.usable() && master.info() != null && !master.info().hasDiskError();
   }
 
   private void reset(long ticket, Order.Reset o) {
