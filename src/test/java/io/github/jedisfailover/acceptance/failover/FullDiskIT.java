@@ -11,6 +11,7 @@ import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,8 +72,25 @@ class FullDiskIT {
 
   @ParameterizedTest(name = "Redis 6.2: {0}")
   @ValueSource(booleans = {false, true})
-  void aSwitchoverToAReplicaIsRefusedUntilItCanSave(boolean redis6) throws IOException {
+  void aFailedSaveThatStopsNoWritesPermitsASwitchover(boolean redis6) throws IOException {
     try (RedisServers servers = redis6 ? RedisServers.carried() : RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      RedisNode full = group.replicas().get(0);
+      full.command("CONFIG", "SET", "stop-writes-on-bgsave-error", "no");
+      fill(full);
+      try (RedisFailoverClient client = electingClient(group)) {
+        client.switchover(full.address());
+
+        assertThat(group.master()).isEqualTo(full);
+        assertThat(client.set("order", "paid")).isEqualTo("OK");
+      }
+    }
+  }
+
+  @Test
+  @NeedsRedis7("MISCONF reply on replicas")
+  void aSwitchoverToAReplicaIsRefusedUntilItCanSave() throws IOException {
+    try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       RedisNode full = group.replicas().get(0);
       fill(full);

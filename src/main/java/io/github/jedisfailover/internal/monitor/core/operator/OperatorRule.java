@@ -145,16 +145,12 @@ public final class OperatorRule {
     WatchedNode next = masters.candidate(g, to).orElse(null);
     if (next == null) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
-    } else if (!next.takesWritesAsMaster() && savesItsData(g.master())) {
+    } else if (!next.link.takesWrites() && g.master().usable() && g.master().link.takesWrites()) {
       return Optional.of(
-          "NOGOODSLAVE %s cannot save its data and may reject writes as a master. Check its log, free disk space and run BGSAVE there"
+          "NOGOODSLAVE %s cannot save its data and would reject writes as a master. Check its log, free disk space and run BGSAVE there"
               .formatted(next.address()));
     }
     return Optional.empty();
-  }
-
-  private static boolean savesItsData(WatchedNode master) {
-    return master.usable() && master.info() != null && !master.info().hasDiskError();
   }
 
   private void reset(long ticket, Order.Reset o) {

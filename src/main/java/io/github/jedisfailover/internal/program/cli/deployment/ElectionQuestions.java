@@ -92,9 +92,9 @@ final class ElectionQuestions {
   }
 
   /**
-   * Waits for a heartbeat of this group, up to the connection's read timeout for each message. A
-   * new leader's first heartbeats lack the group's problems, so they count only if no other
-   * follows.
+   * Waits for a heartbeat of this group. A new leader's first ones lack the group's problems, so
+   * they count only after {@link #MAX_MESSAGES}. Throws if the leader is silent for the
+   * connection's read timeout.
    */
   Optional<Heartbeat> heartbeat(String groupId) {
     connection.sendCommand(Command.SUBSCRIBE, ElectionChannels.HEARTBEAT);
