@@ -55,13 +55,17 @@ final class RecordCheck {
     }
     world.log("%s stores %d.%d of %s", node, record.term(), record.sequence(), connection.client);
     Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
-    Set<NodeAddress> holders = written.computeIfAbsent(record, any -> new HashSet<>());
+    boolean conflicts = written.containsKey(record) && !record.equals(written.ceilingKey(record));
     check(
-        term.leader() == connection.client && record.equals(written.ceilingKey(record)),
+        term.leader() == connection.client && !conflicts,
         "CHAIN: %s and %s both write records in term %d",
         term.leader(),
         connection.client,
         record.term());
+    if (conflicts) {
+      written.remove(record); // After the loss of all registers, a leader reuses the numbers.
+    }
+    Set<NodeAddress> holders = written.computeIfAbsent(record, any -> new HashSet<>());
     Map.Entry<ElectionRecord, Set<NodeAddress>> previous = written.lowerEntry(record);
     check(
         record.sequence() == 0 || isQuorum(previous.getKey(), previous.getValue()),
