@@ -174,6 +174,23 @@ class FoundingSimulationTest {
         });
   }
 
+  /** The new group reuses the term and the sequence numbers of the earlier one. */
+  @Test
+  void aGroupThatLostAllStateIsFoundedAgain() {
+    Scene.play(
+        3,
+        s -> {
+          s.startLeader().crash(true);
+          s.clock.run(100);
+          String group = s.world.records.committed.groupId();
+          s.world.guaranteed = false;
+          s.world.nodes.forEach(node -> s.restart(node, ""));
+          s.startLeader();
+          assertThat(s.term()).isEqualTo(1);
+          assertThat(s.world.records.committed.groupId()).isNotEqualTo(group);
+        });
+  }
+
   private static void startEmpty(List<SimNode> nodes) {
     for (SimNode node : nodes) {
       node.crash(true);
