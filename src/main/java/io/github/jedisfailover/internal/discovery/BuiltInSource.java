@@ -23,6 +23,11 @@ public interface BuiltInSource extends TopologySource {
     return "";
   }
 
+  /** Whether the source may report a master's failure only together with its successor. */
+  default boolean defersMasterLoss() {
+    return false;
+  }
+
   /**
    * Signals that calls are waiting to learn which run ID of the master they may use. Never blocks.
    * A source with an embedded monitor ignores this, because its monitor notifies it.

@@ -94,7 +94,8 @@ public final class Observation implements AutoCloseable {
   public void changed(TopologySnapshot before, TopologySnapshot after) {
     Optional<NodeAddress> was = reached(before);
     Optional<NodeAddress> is = reached(after);
-    if (was.isPresent() && is.isEmpty()) {
+    boolean lost = was.isPresent() && (is.isEmpty() || isDeferredLoss(was.get(), after));
+    if (lost) {
       lostAt = clock.nanos();
       graceEndMillis = clock.millis() + MasterLogRule.AWAY;
       calls.masterLost();
@@ -103,11 +104,23 @@ public final class Observation implements AutoCloseable {
     if (lostAt == 0 && before.master().isEmpty() && after.master().isPresent()) {
       graceEndMillis = clock.millis() + MasterLogRule.LOOKED_AT;
     }
-    if (was.isEmpty() && is.isPresent()) {
+    if ((lost || was.isEmpty()) && is.isPresent()) {
       Duration lostFor = lostAt == 0 ? Duration.ZERO : Duration.ofNanos(clock.nanos() - lostAt);
       events.publish(new FailoverEvent.MasterFound(client, clock.wallNow(), is.get(), lostFor));
     }
     narrator.changed(after);
+  }
+
+  private boolean isDeferredLoss(NodeAddress master, TopologySnapshot after) {
+    Parts now = parts;
+    if (now != null && now.source() instanceof BuiltInSource ours && ours.defersMasterLoss()) {
+      for (NodeView node : after.nodes()) {
+        if (node.address().equals(master)) {
+          return !node.reachable();
+        }
+      }
+    }
+    return false;
   }
 
   private String troubleOf(NodeAddress master) {

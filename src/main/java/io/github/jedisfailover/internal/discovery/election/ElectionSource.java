@@ -115,6 +115,11 @@ public final class ElectionSource implements SwitchoverSource {
   }
 
   @Override
+  public boolean defersMasterLoss() {
+    return true;
+  }
+
+  @Override
   public String refusal() {
     return status.refusal();
   }
