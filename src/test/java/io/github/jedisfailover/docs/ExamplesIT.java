@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
@@ -179,7 +180,9 @@ class ExamplesIT {
 
   private TinyProgram run(TinyHost host, String name, String command) throws IOException {
     Path home = Files.createDirectories(directory.resolve(name));
-    TinyProgram program = host.start(home, home.toString(), Map.of(), List.of(command.split(" ")));
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    Collections.replaceAll(words, "redis-server", files.binary().path().toString());
+    TinyProgram program = host.start(home, home.toString(), Map.of(), words);
     programs.add(program);
     return program;
   }

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.github.jedisfailover.integration.spring.SampleBuild;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.SearchPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,6 +44,7 @@ class KubernetesIT {
     assumeTrue(SampleBuild.missing().isEmpty(), SampleBuild.missing());
     String missing = TinyNetwork.missing();
     assumeTrue(missing.isEmpty(), missing);
+    SearchPath.assumeInstalled("curl");
     jar = SampleBuild.jar();
     hostsFile = Files.createFile(files.scratch("network").resolve("hosts"));
     try (TinyNetwork opened = TinyNetwork.open()) {
@@ -101,8 +103,8 @@ class KubernetesIT {
       String login = "requirepass " + password + "\nmasterauth " + password + "\n";
       Files.writeString(conf, "appendonly yes\n" + login + of);
     }
-    TinyProgram server =
-        host.start(data, data.toString(), Map.of(), List.of("redis-server", "redis.conf"));
+    List<String> command = List.of(files.binary().path().toString(), "redis.conf");
+    TinyProgram server = host.start(data, data.toString(), Map.of(), command);
     server.awaitPrinted("Ready to accept|MASTER <-> REPLICA sync");
     return new Pod(host, server);
   }
