@@ -11,7 +11,6 @@ import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,9 +87,23 @@ class FullDiskIT {
   }
 
   @Test
-  @NeedsRedis7("MISCONF reply on replicas")
-  void aSwitchoverToAReplicaIsRefusedUntilItCanSave() throws IOException {
+  void aSwitchoverBetweenTwoNodesThatCannotSaveIsRefused() throws IOException {
     try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      RedisNode full = group.replicas().get(0);
+      fill(full);
+      fill(group.master());
+      try (RedisFailoverClient client = electingClient(group)) {
+        assertThatThrownBy(() -> client.switchover(full.address()))
+            .hasMessageContaining("NOGOODSLAVE " + full.address() + " cannot save");
+      }
+    }
+  }
+
+  @ParameterizedTest(name = "Redis 6.2: {0}")
+  @ValueSource(booleans = {false, true})
+  void aSwitchoverToAReplicaIsRefusedUntilItCanSave(boolean redis6) throws IOException {
+    try (RedisServers servers = redis6 ? RedisServers.carried() : RedisServers.open()) {
       RedisGroup group = servers.group(2);
       RedisNode full = group.replicas().get(0);
       fill(full);

@@ -138,14 +138,19 @@ final class NodeDialogue implements CommandLink.Dialogue {
 
   /** The permission is optional: a node that rejects the command is assumed to have some. */
   private boolean hasSavePoints(Connection connection) {
+    return !hasSetting(connection, "save", "");
+  }
+
+  /** Returns {@code false} if the node rejects the command. */
+  private boolean hasSetting(Connection connection, String name, String value) {
     try {
-      connection.sendCommand(called(Command.CONFIG), "GET", "save");
-      return !(connection.getOne() instanceof List<?> pair
+      connection.sendCommand(called(Command.CONFIG), "GET", name);
+      return connection.getOne() instanceof List<?> pair
           && pair.size() == 2
-          && Connections.text(pair.get(1)).isEmpty());
+          && Connections.text(pair.get(1)).equals(value);
     } catch (JedisDataException e) {
-      log.debug("[{}] {} rejects CONFIG GET save: {}", owner, target.address(), e.getMessage());
-      return true;
+      log.debug("[{}] {} rejects CONFIG GET {}: {}", owner, target.address(), name, e.getMessage());
+      return false;
     }
   }
 
@@ -154,7 +159,15 @@ final class NodeDialogue implements CommandLink.Dialogue {
   }
 
   private InfoReport info(Connection connection) {
-    return InfoParser.parse(Connections.ask(connection, called(Command.INFO)));
+    InfoReport info = InfoParser.parse(Connections.ask(connection, called(Command.INFO)));
+    if (info.hidesDiskError()) {
+      boolean stopsWrites =
+          info.hasAppendError()
+              || hasSetting(connection, "stop-writes-on-bgsave-error", "yes")
+                  && hasSavePoints(connection);
+      core.accept(new CoreInput.DiskErrorChecked(target, stopsWrites));
+    }
+    return info;
   }
 
   /** What it says after the order is all that it will ever have of its master. */

@@ -125,6 +125,13 @@ public sealed interface CoreInput {
   record SavePointsRead(Target.Redis target, boolean configured) implements FromLink {}
 
   /**
+   * Precedes each {@link InfoRead} for which {@link InfoReport#hidesDiskError()} holds.
+   *
+   * @param stopsWrites whether the node's settings are known to stop writes after that error
+   */
+  record DiskErrorChecked(Target.Redis target, boolean stopsWrites) implements FromLink {}
+
+  /**
    * What came of {@link CoreAction.PauseWrites}.
    *
    * @param refusal the node's error; empty if its writes wait now

@@ -42,9 +42,18 @@ public record InfoReport(
     return raw.contains("redis_version:6.");
   }
 
+  /** A replica of Redis 6 that cannot save replies MISCONF only after its promotion. */
+  public boolean hidesDiskError() {
+    return !master && isRedis6() && hasDiskError();
+  }
+
+  public boolean hasAppendError() {
+    return raw.contains("aof_last_write_status:err");
+  }
+
   /** Whether the last write to the snapshot or to the append-only file has failed. */
-  public boolean hasDiskError() {
-    return raw.contains("rdb_last_bgsave_status:err") || raw.contains("aof_last_write_status:err");
+  private boolean hasDiskError() {
+    return raw.contains("rdb_last_bgsave_status:err") || hasAppendError();
   }
 
   /**

@@ -145,7 +145,7 @@ public final class OperatorRule {
     WatchedNode next = masters.candidate(g, to).orElse(null);
     if (next == null) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
-    } else if (!next.link.takesWrites() && g.master().usable() && g.master().link.takesWrites()) {
+    } else if (next.rejectsWritesAsMaster() && g.master().usable()) {
       return Optional.of(
           "NOGOODSLAVE %s cannot save its data and would reject writes as a master. Check its log, free disk space and run BGSAVE there"
               .formatted(next.address()));

@@ -36,6 +36,7 @@ public final class WatchedNode {
   private long asked;
   private long helloAt;
   private long helloAskedAt = NEVER;
+  private boolean diskErrorStopsWrites;
   private boolean hasSavePoints = true;
   private long savePointsAskedAt = NEVER;
 
@@ -249,10 +250,18 @@ public final class WatchedNode {
         || process.refusals().keySet().stream().noneMatch(RequiredCommand::vital);
   }
 
-  /** A replica of Redis 6 that cannot save replies MISCONF only after its promotion. */
+  public void diskErrorChecked(boolean stopsWrites) {
+    diskErrorStopsWrites = stopsWrites;
+  }
+
+  /** Whether it is certain to reply MISCONF as a master. */
+  public boolean rejectsWritesAsMaster() {
+    return !link.takesWrites() || !takesWritesAsMaster() && diskErrorStopsWrites;
+  }
+
+  /** Whether nothing indicates that it would reply MISCONF as a master. */
   public boolean takesWritesAsMaster() {
-    return link.takesWrites()
-        && !(info() != null && !info().master() && info().isRedis6() && info().hasDiskError());
+    return link.takesWrites() && !(info() != null && info().hidesDiskError());
   }
 
   /** Its last INFO, which must exist. */

@@ -75,6 +75,8 @@ public final class LinkRule {
       n.helloSaid(s.now);
     } else if (input instanceof CoreInput.SavePointsRead in) {
       n.savePointsRead(in.configured());
+    } else if (input instanceof CoreInput.DiskErrorChecked in) {
+      n.diskErrorChecked(in.stopsWrites());
     } else if (input instanceof CoreInput.InfoRead in) {
       boolean before = n.process().isRebooting();
       infos.read(g, n, in.info(), in.number());
