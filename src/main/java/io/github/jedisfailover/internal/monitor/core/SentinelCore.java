@@ -154,6 +154,22 @@ public final class SentinelCore implements MonitorCore {
     }
   }
 
+  /**
+   * How long an elected monitor and the replicas had not heard from the master at the last step.
+   */
+  public long masterSilence(String master) {
+    Group g = s.groups.get(master);
+    return g == null || g.promotionSeen() ? 0 : suspicions.silence(g);
+  }
+
+  /** Tells an elected monitor how long the master has not answered its predecessors. */
+  public void inheritMasterSilence(String master, long millis) {
+    Group g = s.groups.get(master);
+    if (g != null) {
+      suspicions.continueSilence(g, millis);
+    }
+  }
+
   private SentinelCore(CoreState state, List<NodeAddress> voters) {
     s = state;
     suspicions = new SuspicionRule(s);

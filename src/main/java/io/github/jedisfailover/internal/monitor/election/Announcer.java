@@ -118,6 +118,7 @@ final class Announcer {
   void announceIfDue(
       ElectionRecord committed,
       boolean committing,
+      long silentMillis,
       LeaderLinks links,
       Supplier<Readiness> coreReadiness) {
     CoreAction.PublishTopology current = topology;
@@ -152,7 +153,13 @@ final class Announcer {
       changed = false;
       Heartbeat heartbeat =
           new Heartbeat(
-              committed, ++number, participants, settled ? current : null, readiness, provisional);
+              committed,
+              ++number,
+              participants,
+              settled ? current : null,
+              readiness,
+              provisional,
+              silentMillis);
       own.accept(heartbeat);
       if (!periodic && current != null && isLost(current)) {
         // The followers need not replace their routes for a failover that usually ends by then.

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
@@ -42,6 +43,7 @@ final class Follower {
   final HeartbeatSubscriptions subscriptions;
   final LeasePoll lease;
   final OtherManagers managers = new OtherManagers();
+  final MasterSilence silence = new MasterSilence();
   private final Context context;
   private final Readers readers;
   private @Nullable ElectionRecord known;
@@ -142,6 +144,7 @@ final class Follower {
     known = heartbeat.record();
     surveyedCopies = 0;
     last = heartbeat;
+    silence.heard(heartbeat, context.now);
     readiness =
         heartbeat.provisional()
             ? heartbeat.readiness().noBetterThan(readiness)
@@ -227,6 +230,7 @@ final class Follower {
     running
         .registers()
         .committed()
+        .or(() -> shownByMinority(running))
         .filter(any -> heardAt < running.startedAt)
         .ifPresent(
             record -> {
@@ -247,6 +251,23 @@ final class Follower {
       managers.seen(context.now);
     }
     return Optional.of(running);
+  }
+
+  /**
+   * A client that reaches only the new master receives no heartbeats. It accepts the same evidence
+   * of a commit as a client that starts.
+   */
+  private Optional<ElectionRecord> shownByMinority(Survey ended) {
+    ElectionRecord before = known;
+    if (before == null || ended.registers().proven().isPresent()) {
+      return Optional.empty();
+    }
+    return ended
+        .registers()
+        .newest()
+        .filter(record -> record.groupId().equals(before.groupId()) && record.confirmed())
+        .filter(record -> !record.hasSameMaster(before))
+        .filter(any -> new SurveyTopology(context, ended).byRoles(false).isPresent());
   }
 
   void admit() {

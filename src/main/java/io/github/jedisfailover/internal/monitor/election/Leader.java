@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Promotion;
@@ -128,6 +129,14 @@ final class Leader implements LeaderLinks.Listener {
                 .promotions()
                 .forEach(
                     p -> core.learnPromotion(name, p.replicationId(), p.former(), p.offset())));
+  }
+
+  /** Must be called before the first {@link #advance()}. */
+  void inherit(MasterSilence silence) {
+    long millis = silence.millis(record, context.now);
+    if (millis > 0) {
+      inbox.add(() -> core.inheritMasterSilence(name, millis));
+    }
   }
 
   long term() {
@@ -382,6 +391,7 @@ final class Leader implements LeaderLinks.Listener {
       announcer.announceIfDue(
           stored,
           record != stored,
+          core.masterSilence(name),
           links,
           () ->
               core.view(context.now)

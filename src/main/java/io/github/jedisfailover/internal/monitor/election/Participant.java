@@ -177,6 +177,7 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
+      leader.inherit(follower.silence);
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;

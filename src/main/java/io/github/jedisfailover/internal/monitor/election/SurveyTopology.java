@@ -54,7 +54,7 @@ final class SurveyTopology {
         .map(any -> of(master, MasterProcess.ANY, hello.configEpoch()));
   }
 
-  /** For a client that knows no master yet. A record that the nodes hold must agree. */
+  /** For a client without a majority of the registers. A record that the nodes hold must agree. */
   Optional<CoreAction.PublishTopology> byRoles(boolean ignoresRecord) {
     Optional<ElectionRecord> record = registers.newest().filter(any -> !ignoresRecord);
     BootRule.Decision decision = Survey.masterByRoles(registers.own());

@@ -66,9 +66,18 @@ public final class SuspicionRule {
   }
 
   /** How long neither this monitor nor a replica has heard from the master. */
-  private long silence(Group g) {
+  public long silence(Group g) {
     long own = isRejected(g) ? 0 : g.master().link.silence(s.now);
     return Math.min(own, s.now - g.suspicion.reachedAt);
+  }
+
+  /**
+   * Continues the predecessor's count. The fault may have been in that monitor's network, so the
+   * master has one lease to answer this one. A failover would have to wait that long anyway.
+   */
+  public void continueSilence(Group g, long millis) {
+    long limit = g.settings.downAfterMillis() - g.settings.leaseMillis();
+    g.master().link.silentSince(s.now - Math.min(millis, limit));
   }
 
   /** The master may have failed long before this monitor was elected. Its replicas know when. */

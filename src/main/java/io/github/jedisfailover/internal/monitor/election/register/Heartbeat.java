@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  *     examined the nodes
  * @param provisional whether the readiness may still lack problems that the previous leader
  *     reported
+ * @param silentMillis how long the master has not answered the leader
  */
 @NullMarked
 public record Heartbeat(
@@ -33,7 +34,8 @@ public record Heartbeat(
     long participants,
     CoreAction.@Nullable PublishTopology topology,
     Readiness readiness,
-    boolean provisional) {
+    boolean provisional,
+    long silentMillis) {
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
@@ -43,6 +45,9 @@ public record Heartbeat(
     lines.add("heartbeat " + number + " " + participants + " " + RecordText.encode(record));
     if (provisional) {
       lines.add("readiness provisional");
+    }
+    if (silentMillis > 0) {
+      lines.add("silent " + silentMillis);
     }
     readiness.obstacles().forEach(remark -> lines.add("obstacle " + remark));
     readiness.limits().forEach(remark -> lines.add("limit " + remark));
@@ -82,7 +87,8 @@ public record Heartbeat(
               lines.number("heartbeat", 1),
               lines.all("process").isEmpty() ? null : topology(record, lines),
               new Readiness(lines.all("obstacle"), lines.all("limit"), List.of()),
-              lines.all("readiness").contains("provisional")));
+              lines.all("readiness").contains("provisional"),
+              lines.all("silent").isEmpty() ? 0 : lines.number("silent", 0)));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

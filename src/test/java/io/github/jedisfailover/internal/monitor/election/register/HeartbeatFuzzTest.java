@@ -35,7 +35,8 @@ class HeartbeatFuzzTest {
             REMARKS.subList(0, random.nextInt(4)),
             REMARKS.subList(random.nextInt(4), 3),
             List.of()),
-        random.nextBoolean());
+        random.nextBoolean(),
+        RandomRecords.counter(random));
   }
 
   private static CoreAction.PublishTopology topology(ElectionRecord record, Random random) {
@@ -82,7 +83,7 @@ class HeartbeatFuzzTest {
     Readiness readiness =
         new Readiness(List.of("a server's error\nprocess false"), List.of(), List.of());
     Heartbeat heartbeat =
-        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false);
+        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0);
     assertThat(Heartbeat.parse(heartbeat.text()).orElseThrow().topology()).isNull();
   }
 }

@@ -32,8 +32,9 @@ class ElectionQuestionsIT {
         new Thread(answer).start();
 
         await()
-            .until(() -> isReceived(node, new Heartbeat(record, 1, 1, null, Readiness.FULL, true)));
-        assertThat(isReceived(node, new Heartbeat(record, 2, 1, null, problem, false))).isTrue();
+            .until(
+                () -> isReceived(node, new Heartbeat(record, 1, 1, null, Readiness.FULL, true, 0)));
+        assertThat(isReceived(node, new Heartbeat(record, 2, 1, null, problem, false, 0))).isTrue();
 
         assertThat(answer.get().map(Heartbeat::readiness)).contains(problem);
       }

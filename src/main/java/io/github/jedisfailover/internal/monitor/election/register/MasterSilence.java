@@ -1,0 +1,37 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks how long the master has not answered the leaders, according to their heartbeats. The next
+ * leader continues from that time, so a rolling restart does not postpone a failover.
+ */
+@NullMarked
+public final class MasterSilence {
+  /** The record of the last heartbeat, if that heartbeat reported a silent master. */
+  private @Nullable ElectionRecord reported;
+
+  private long reportedAt;
+  private long since;
+
+  /** The earliest time counts, because a leader that has just started may not know it. */
+  public void heard(Heartbeat heartbeat, long now) {
+    if (!heartbeat.provisional()) {
+      since = now - Math.max(heartbeat.silentMillis(), millis(heartbeat.record(), now));
+      reported = heartbeat.silentMillis() >= Heartbeat.PERIOD_MILLIS ? heartbeat.record() : null;
+      reportedAt = now;
+    }
+  }
+
+  /** Returns 0 if this record's master is not known to be silent. */
+  public long millis(ElectionRecord record, long now) {
+    ElectionRecord before = reported;
+    if (before == null || !before.hasSameMaster(record)) {
+      return 0;
+    }
+    boolean reached = before.suspect() && !record.suspect();
+    boolean outdated = now - reportedAt > record.downAfterMillis();
+    return reached || outdated ? 0 : now - since;
+  }
+}
