@@ -141,4 +141,12 @@ class InfoParserTest {
     String keys = "# Keyspace\r\ndb0:keys=3,expires=0,avg_ttl=0\r\ndb5:keys=4,expires=0\r\n";
     assertThat(InfoParser.parse(keys).data().keys()).isEqualTo(7);
   }
+
+  @Test
+  void aFailedAppendCountsOnlyWhileTheAppendOnlyFileIsEnabled() {
+    String replica = "redis_version:6.2.11\r\nrole:slave\r\naof_last_write_status:err\r\n";
+
+    assertThat(InfoParser.parse(replica + "aof_enabled:1\r\n").hidesDiskError()).isTrue();
+    assertThat(InfoParser.parse(replica + "aof_enabled:0\r\n").hidesDiskError()).isFalse();
+  }
 }

@@ -47,8 +47,9 @@ public record InfoReport(
     return !master && isRedis6() && hasDiskError();
   }
 
+  /** Redis keeps the status after the append-only file is turned off, but then ignores it. */
   public boolean hasAppendError() {
-    return raw.contains("aof_last_write_status:err");
+    return raw.contains("aof_enabled:1") && raw.contains("aof_last_write_status:err");
   }
 
   /** Whether the last write to the snapshot or to the append-only file has failed. */
