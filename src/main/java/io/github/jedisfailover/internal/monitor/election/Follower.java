@@ -222,6 +222,7 @@ final class Follower {
       return Optional.empty();
     }
     survey = null;
+    silence.answered(running.reports.keySet());
     subscriptions.addProblems(running.problems);
     surveyedCopies =
         Math.max(
@@ -255,7 +256,8 @@ final class Follower {
 
   /**
    * A client that reaches only the new master receives no heartbeats. It accepts the same evidence
-   * of a commit as a client that starts.
+   * of a commit as a client that starts. That evidence does not cover a reduction of {@code
+   * copies}.
    */
   private Optional<ElectionRecord> shownByMinority(Survey ended) {
     ElectionRecord before = known;
@@ -266,7 +268,7 @@ final class Follower {
         .registers()
         .newest()
         .filter(record -> record.groupId().equals(before.groupId()) && record.confirmed())
-        .filter(record -> !record.hasSameMaster(before))
+        .filter(record -> !record.hasSameMaster(before) && record.copies() >= before.copies())
         .filter(any -> new SurveyTopology(context, ended).byRoles(false).isPresent());
   }
 

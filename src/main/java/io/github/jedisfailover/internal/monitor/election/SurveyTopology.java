@@ -74,11 +74,10 @@ final class SurveyTopology {
                     .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
   }
 
-  /** The record of a promotion has no replicas yet. Any later one follows its commit. */
+  /** The first record of a master process has no replicas yet. Any later one follows its commit. */
   private static boolean showsCommit(ElectionRecord record) {
-    return record.group().configEpoch() == 0
-        || record.group().nodes().record().members().values().stream()
-            .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA);
+    return record.group().nodes().record().members().values().stream()
+        .anyMatch(m -> m.role() == GroupRecord.Role.REPLICA);
   }
 
   /**

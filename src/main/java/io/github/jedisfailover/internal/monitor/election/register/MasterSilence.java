@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +11,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class MasterSilence {
+  /** A change of the leader takes less. In a longer gap, the master may have worked unobserved. */
+  private static final long MAX_GAP_MILLIS = 5_000;
+
   /** The record of the last heartbeat, if that heartbeat reported a silent master. */
   private @Nullable ElectionRecord reported;
 
@@ -24,6 +29,13 @@ public final class MasterSilence {
     }
   }
 
+  /** These nodes have answered this client itself. */
+  public void answered(Set<NodeAddress> nodes) {
+    if (reported != null && nodes.contains(reported.master())) {
+      reported = null;
+    }
+  }
+
   /** Returns 0 if this record's master is not known to be silent. */
   public long millis(ElectionRecord record, long now) {
     ElectionRecord before = reported;
@@ -31,7 +43,7 @@ public final class MasterSilence {
       return 0;
     }
     boolean reached = before.suspect() && !record.suspect();
-    boolean outdated = now - reportedAt > record.downAfterMillis();
+    boolean outdated = now - reportedAt > MAX_GAP_MILLIS;
     return reached || outdated ? 0 : now - since;
   }
 }

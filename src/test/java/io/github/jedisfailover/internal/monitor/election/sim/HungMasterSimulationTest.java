@@ -80,6 +80,38 @@ class HungMasterSimulationTest {
         });
   }
 
+  @Test
+  void timeWithoutALeaderDoesNotCount() {
+    Scene.play(
+        SETUP,
+        s -> {
+          SimClient client = s.startLeader();
+          s.cut(client, s.node(0));
+          s.clock.run(2_000);
+          s.cut(client, s.node(1), s.node(2));
+          s.clock.run(25_000);
+          client.mend();
+          s.world.nodes.forEach(Host::mend);
+          assertReplacedOnTime(s, hang(s));
+        });
+  }
+
+  @Test
+  void aReplyToAClientThatDoesNotLeadEndsTheCount() {
+    Scene.play(
+        SETUP,
+        s -> {
+          SimClient leader = s.startLeader();
+          s.startClient();
+          s.awaitHealth();
+          s.cut(leader, s.node(0));
+          s.clock.run(20_000);
+          leader.crash(true);
+          s.once("CLIENT LIST TYPE", any -> hang(s)); // The survey has ended.
+          assertReplacedOnTime(s, s.clock.now);
+        });
+  }
+
   /** Each suspicion ends with a reconnection of the replicas, which can be expensive. */
   @Test
   void theTimeStartsAgainOnceAReplicaHasReachedTheMaster() {
