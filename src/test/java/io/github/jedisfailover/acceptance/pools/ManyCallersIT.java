@@ -27,10 +27,16 @@ class ManyCallersIT {
   private static final int THREADS = 1_000;
   private static final int VIRTUAL_THREADS = 10_000;
   private static final String NAME = "crowd";
-  private static final Duration CALL = Duration.ofSeconds(15);
+
+  /**
+   * A queued caller waits for about four calls per caller ahead of it, so the timeout grows with
+   * the queue. Otherwise calls would time out on a slow machine. An exhausted pool also opens one
+   * additional connection to check the node.
+   */
+  private static final Duration TIMEOUT_PER_CALLER = Duration.ofMillis(15);
 
   /** One reply may still be waited for when the deadline comes; the rest is for a busy machine. */
-  private static final Duration LONGEST = CALL.plusSeconds(2).plusSeconds(5);
+  private static final Duration OVERRUN = Duration.ofSeconds(2).plusSeconds(5);
 
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
@@ -68,8 +74,10 @@ class ManyCallersIT {
       int callers,
       ThreadFactory factory,
       Consumer<RedisNode> fault) {
+    Duration timeout = TIMEOUT_PER_CALLER.multipliedBy(callers);
+    Duration limit = timeout.plus(OVERRUN);
     try (Stage stage = Stage.open(2);
-        RedisFailoverClient client = client(stage, sharing)) {
+        RedisFailoverClient client = client(stage, sharing, timeout)) {
       RedisNode old = stage.group().master();
       List<ConnectRate> looks =
           stage.group().replicas().stream().map(r -> new ConnectRate(r, NAME)).toList();
@@ -91,7 +99,7 @@ class ManyCallersIT {
         long burnt = cpuNanos() - cpu;
         crowd.awaitAllAnswered();
         long all = System.nanoTime();
-        int hanging = crowd.stop(LONGEST);
+        int hanging = crowd.stop(limit);
         long longest = crowd.longestMillis();
         looks.forEach(ConnectRate::close);
         ConnectRate look = looks.stream().filter(l -> l.node() == master).findFirst().orElseThrow();
@@ -116,7 +124,8 @@ class ManyCallersIT {
             look.accepted(),
             look.perSecond());
         assertThat(hanging).as("callers that never came back").isZero();
-        assertThat(longest).isLessThan(LONGEST.toMillis());
+        assertThat(longest).isLessThan(limit.toMillis());
+        assertThat(crowd.thrown().keySet()).isSubsetOf("OutcomeUnknownException");
         assertThat(look.most()).isBetween(1, sharing == SharedConnections.ON ? POOL + 1 : POOL);
       }
     }
@@ -127,7 +136,8 @@ class ManyCallersIT {
         .getProcessCpuTime();
   }
 
-  private static RedisFailoverClient client(Stage stage, SharedConnections sharing) {
+  private static RedisFailoverClient client(
+      Stage stage, SharedConnections sharing, Duration timeout) {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(POOL);
     pool.setMaxIdle(POOL);
@@ -138,7 +148,7 @@ class ManyCallersIT {
         .clientConfig(DefaultJedisClientConfig.builder().clientName(NAME).build())
         .poolConfig(pool)
         .sharedConnections(sharing)
-        .callTimeout(CALL)
+        .callTimeout(timeout)
         .monitor(stage.monitors().first())
         .build();
   }
