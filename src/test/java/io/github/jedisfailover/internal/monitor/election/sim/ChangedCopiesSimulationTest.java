@@ -64,6 +64,33 @@ class ChangedCopiesSimulationTest {
         });
   }
 
+  /** One register cannot show whether the lower value was committed. */
+  @Test
+  void aClientThatReachesOnlyANewMasterDoesNotAdoptALoweredValue() {
+    Scene.play(
+        5,
+        2,
+        s -> {
+          s.startLeader();
+          deploy(s.world, 1);
+          s.clock.run(5_000);
+          SimClient isolated = s.startClient();
+          s.await("the client has started", isolated::hasWritableMaster);
+          s.cut(isolated, s.world.nodes.toArray(Host[]::new));
+          s.node(0).crash(true);
+          s.clock.run(70_000);
+          assertThat(s.world.records.committed.copies()).isEqualTo(1);
+          SimNode next = s.world.master();
+          isolated.mend();
+          next.mend();
+
+          s.clock.run(10_000);
+
+          assertThat(isolated.master).isNotSameAs(next);
+          s.node(0).start(0);
+        });
+  }
+
   @Test
   void noAcknowledgedWriteIsLostUnderRandomFaults() {
     long writes = 0;
