@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.operator;
 
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -143,7 +144,9 @@ public final class OperatorRule {
           "ERR this monitor cannot save its votes. Check its log, and use another monitor");
     }
     WatchedNode next = masters.candidate(g, to).orElse(null);
-    if (next == null) {
+    if (next == null && awaitsInfoAfterFailover(g, to)) {
+      return Optional.of("INPROG Failover already in progress");
+    } else if (next == null) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
     } else if (next.rejectsWritesAsMaster() && g.master().usable()) {
       return Optional.of(
@@ -151,6 +154,14 @@ public final class OperatorRule {
               .formatted(next.address()));
     }
     return Optional.empty();
+  }
+
+  /** A failover invalidates all INFO replies, and a replica is no candidate until its next one. */
+  private boolean awaitsInfoAfterFailover(Group g, Optional<NodeAddress> to) {
+    return s.now < g.term().switchedAt + MasterTable.MEMBER_WAIT_MILLIS
+        && g.replicas.values().stream()
+            .filter(r -> to.map(r.address()::equals).orElse(true))
+            .anyMatch(r -> r.member() && r.usable() && !r.hasFreshInfo());
   }
 
   private void reset(long ticket, Order.Reset o) {

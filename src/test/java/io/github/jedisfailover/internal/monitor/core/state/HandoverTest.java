@@ -96,6 +96,29 @@ class HandoverTest {
         .containsOnly("");
   }
 
+  @Test
+  void theFailoverCountsAsRunningForASecondWhileTheTargetsInfoIsOutstanding() {
+    switchover(REPLICA_2);
+    vote();
+    s.run(50);
+    s.withoutInfo.add(MASTER);
+    leads(REPLICA_2);
+    for (int i = 0; i < 200 && !s.events().contains("+switch-master"); i++) {
+      s.run(10);
+    }
+    assertThat(s.events()).contains("+switch-master");
+
+    switchover(MASTER);
+    s.run(1_000);
+    switchover(MASTER);
+
+    assertThat(answers())
+        .containsExactly(
+            new OrderResult.Done(),
+            new OrderResult.Refused("INPROG Failover already in progress"),
+            new OrderResult.Refused("NOGOODSLAVE No suitable replica to promote"));
+  }
+
   /** One that has just joined looked as good as the other when it was last asked. */
   @Test
   void choosesTheReplicaThatHasMostNow() {

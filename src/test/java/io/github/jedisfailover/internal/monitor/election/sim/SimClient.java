@@ -25,6 +25,7 @@ final class SimClient extends Host {
   private static final int MAX_STEPS_PER_MILLISECOND = 5_000;
 
   final List<SimConnection> connections = new ArrayList<>();
+  final Deque<OrderResult> answers = new ArrayDeque<>();
   final boolean usesLease;
   final int copies;
   ElectionAction.Status status = ElectionAction.Status.STARTING;
@@ -198,6 +199,7 @@ final class SimClient extends Host {
       world.records.published(this, epoch);
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       world.log("%s answers %s", this, answer.result());
+      answers.add(answer.result());
       world.count(Tally.ORDERS_DONE, answer.result() instanceof OrderResult.Done ? 1 : 0);
     } else if (action instanceof CoreAction.Note note) {
       world.log("%s: %s", this, note.text());
