@@ -43,7 +43,7 @@ public final class MasterSilence {
       return 0;
     }
     boolean reached = before.suspect() && !record.suspect();
-    boolean outdated = now - reportedAt > MAX_GAP_MILLIS;
+    boolean outdated = now - reportedAt > Math.min(MAX_GAP_MILLIS, record.downAfterMillis());
     return reached || outdated ? 0 : now - since;
   }
 }

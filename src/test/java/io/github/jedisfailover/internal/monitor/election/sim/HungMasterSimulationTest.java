@@ -96,6 +96,27 @@ class HungMasterSimulationTest {
         });
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {2_000, 3_000})
+  void aShortHangAfterAPartitionCausesNoFailover(int downAfter) {
+    Scene.play(
+        new Setup(3, 0, downAfter, 1, 1, true, true, ""),
+        s -> {
+          SimClient client = s.startLeader();
+          s.cut(client, s.node(0));
+          s.clock.run(1_300);
+          s.cut(client, s.node(1), s.node(2));
+          s.clock.run(5_000);
+          client.mend();
+          s.world.nodes.forEach(Host::mend);
+          hang(s);
+          s.clock.run(downAfter * 85 / 100);
+          s.node(0).mend();
+          s.clock.run(5_000);
+          assertThat(s.world.master()).isSameAs(s.node(0));
+        });
+  }
+
   @Test
   void aReplyToAClientThatDoesNotLeadEndsTheCount() {
     Scene.play(
