@@ -51,21 +51,21 @@ public final class MasterChange {
             });
   }
 
-  /** Returns when this client knows another master than the one it knew before. */
+  /** Returns when this client knows that the master has changed. */
   public void switchover(Optional<NodeAddress> to) {
     if (!(source instanceof SwitchoverSource able)) {
       throw new UnsupportedOperationException(
           "switchover requires monitors or Sentinels. With staticNodes, use promote");
     }
     long start = clock.nanos();
-    Optional<NodeAddress> old = hub.current().master().map(NodeView::address);
+    TopologySnapshot old = hub.current();
     able.switchover(to, LIMIT)
         .ifPresent(
             reason -> {
               throw new SwitchoverFailedException(group + reason);
             });
     TopologySnapshot now = hub.current();
-    while (now.master().isEmpty() || now.master().map(NodeView::address).equals(old)) {
+    while (now.master().isEmpty() || !hasMoved(old, now)) {
       Duration left = LIMIT.minusNanos(clock.nanos() - start);
       if (left.isNegative() || closed.getAsBoolean()) {
         throw new SwitchoverFailedException(
@@ -73,5 +73,11 @@ public final class MasterChange {
       }
       now = hub.awaitNewerThan(now.version(), left).orElse(hub.current());
     }
+  }
+
+  /** A client that has missed one change may move the master back, which makes two epochs. */
+  private static boolean hasMoved(TopologySnapshot old, TopologySnapshot now) {
+    return !now.master().map(NodeView::address).equals(old.master().map(NodeView::address))
+        || now.version().configEpoch() - old.version().configEpoch() >= 2;
   }
 }
