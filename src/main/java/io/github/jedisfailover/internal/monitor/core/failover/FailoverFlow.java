@@ -486,6 +486,7 @@ public final class FailoverFlow {
     s.warn(g, "+failover-state-reconf-slaves", Texts.master(g));
     s.runReconfigScript(g, "leader", g.master().address(), g.failover().promoted().address());
     hellos.sayNow(g);
+    handover.reattachFormerMaster(g);
     FailoverEnd.answer(s, g, g.failover().promoted().address(), "");
   }
 

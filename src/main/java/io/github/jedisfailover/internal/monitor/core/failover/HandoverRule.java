@@ -126,6 +126,17 @@ public final class HandoverRule {
     return false;
   }
 
+  /**
+   * With {@code copies}, the former master has stepped down detached. It may replicate as soon as
+   * the new epoch has begun. If it missed that epoch, it would need a full resynchronization.
+   */
+  void reattachFormerMaster(Group g) {
+    Handover h = g.failover().handover();
+    if (h != null && h.steppedDown && g.countsCopies()) {
+      s.act(new CoreAction.Follow(h.master, s.names.shown(g.currentMaster())));
+    }
+  }
+
   /** The clients that follow us have left by then; the others must be made to. */
   void planDismissal(Group g) {
     if (g.failover().handover() != null && g.failover().handover().steppedDown) {

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.operator;
 
-import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -25,6 +24,9 @@ public final class OperatorRule {
   static final String NOT_SAVED = "ERR Failed to save config file. Check server logs.";
   private static final String CONFIGURED =
       "ERR this monitor is embedded in an application, which configures its masters";
+
+  /** Covers a reconnection, which Redis retries each second, and the INFO that reports it. */
+  private static final long REJOIN_MILLIS = 3_000;
 
   private final CoreState s;
   private final GroupRule groups;
@@ -144,7 +146,7 @@ public final class OperatorRule {
           "ERR this monitor cannot save its votes. Check its log, and use another monitor");
     }
     WatchedNode next = masters.candidate(g, to).orElse(null);
-    if (next == null && awaitsInfoAfterFailover(g, to)) {
+    if (next == null && isRejoining(g, to)) {
       return Optional.of("INPROG Failover already in progress");
     } else if (next == null) {
       return Optional.of("NOGOODSLAVE No suitable replica to promote");
@@ -156,12 +158,13 @@ public final class OperatorRule {
     return Optional.empty();
   }
 
-  /** A failover invalidates all INFO replies, and a replica is no candidate until its next one. */
-  private boolean awaitsInfoAfterFailover(Group g, Optional<NodeAddress> to) {
-    return s.now < g.term().switchedAt + MasterTable.MEMBER_WAIT_MILLIS
+  /** After a failover, a replica is a candidate only once a new INFO reply shows its link. */
+  private boolean isRejoining(Group g, Optional<NodeAddress> to) {
+    return s.now < g.term().switchedAt + REJOIN_MILLIS
         && g.replicas.values().stream()
             .filter(r -> to.map(r.address()::equals).orElse(true))
-            .anyMatch(r -> r.member() && r.usable() && !r.hasFreshInfo());
+            .filter(r -> r.member() && r.usable())
+            .anyMatch(r -> !r.hasFreshInfo() || !r.follows(g.master().address()));
   }
 
   private void reset(long ticket, Order.Reset o) {

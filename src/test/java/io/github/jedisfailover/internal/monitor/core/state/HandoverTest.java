@@ -97,7 +97,7 @@ class HandoverTest {
   }
 
   @Test
-  void theFailoverCountsAsRunningForASecondWhileTheTargetsInfoIsOutstanding() {
+  void theFailoverCountsAsRunningForThreeSecondsWhileTheTargetsInfoIsOutstanding() {
     switchover(REPLICA_2);
     vote();
     s.run(50);
@@ -109,7 +109,7 @@ class HandoverTest {
     assertThat(s.events()).contains("+switch-master");
 
     switchover(MASTER);
-    s.run(1_000);
+    s.run(3_000);
     switchover(MASTER);
 
     assertThat(answers())

@@ -4,27 +4,45 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A script moves the master of a healthy group repeatedly, and retries only {@code INPROG}. */
 class RepeatedSwitchoverSimulationTest {
-  static IntStream latencies() {
-    return IntStream.rangeClosed(1, 20);
+  static Stream<Arguments> latenciesAndCopies() {
+    return IntStream.rangeClosed(1, 20)
+        .boxed()
+        .flatMap(latency -> Stream.of(Arguments.of(latency, 0), Arguments.of(latency, 1)));
   }
 
   @ParameterizedTest
-  @MethodSource("latencies")
-  void noHealthyReplicaIsReportedAsUnsuitable(int latency) {
+  @MethodSource("latenciesAndCopies")
+  void noHealthyReplicaIsReportedAsUnsuitable(int latency, int copies) {
     Scene.play(
-        new Setup(3, 0, Scene.DOWN_AFTER, latency, 1, true, true, ""),
+        new Setup(3, copies, Scene.DOWN_AFTER, latency, 1, true, true, ""),
         s -> {
           SimClient client = s.startLeader();
-          for (int round = 1; round <= 6; round++) {
-            SimNode target = s.node(round % 3);
+          for (int index : new int[] {1, 2, 0, 1, 0, 1, 0}) {
+            SimNode target = s.node(index);
             assertThat(switchOver(s, client, target)).isInstanceOf(OrderResult.Done.class);
             assertThat(client.master).isSameAs(target);
           }
+        });
+  }
+
+  @Test
+  void theFormerMasterReplicatesAsSoonAsTheOtherReplicaWithCopies() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          switchOver(s, s.startLeader(), s.node(1));
+          s.await(
+              "the other replica connects", () -> s.node(2).replication.isConnectedTo(s.node(1)));
+          assertThat(s.node(0).replication.master).isEqualTo(s.node(1).address);
         });
   }
 
