@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** For each rule of the protocol, a short sequence of faults that does harm without the rule. */
@@ -301,7 +302,44 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
-  void aNewLeaderWaitsForTheLeasesEvenIfTheReplicasLostTheMasterLongAgo() {
+  void aRecoveryReplacesAMasterThatRestartedEmpty() {
+    Scene.play(
+        new Setup(3, 0, Scene.DOWN_AFTER, 1, 0, true, true, ""),
+        s -> {
+          s.startLeader().crash(true);
+          s.restart(s.node(0), "");
+          s.restart(s.node(1), "");
+          s.cut(s.node(0), s.node(1), s.node(2));
+          s.startClient();
+          s.await("the node with the data is the master", () -> s.world.master() == s.node(2));
+        });
+  }
+
+  @Test
+  void oldMembersAloneCannotCommitAChangeOfMembers() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient leader = s.startLeader();
+          s.world.addNode(s.node(0).address).start(0);
+          s.world.addNode(s.node(0).address).start(0);
+          s.world.trap =
+              (connection, command) -> {
+                if (Register.parse(leader.sentRegister).record().members().all().size() > 3) {
+                  s.cut(leader, s.node(2), s.node(3), s.node(4));
+                }
+              };
+          leader.configure(s.world.addresses());
+          s.await("the change has begun", () -> !leader.talksWith(s.node(2), s.clock.now));
+          s.clock.run(500);
+        });
+  }
+
+  /** A lease may predate the leader and be longer than its own, or be renewed during its term. */
+  @ParameterizedTest
+  @CsvSource({"2000, false", "500, false", "2000, true"})
+  void aNewLeaderWaitsForTheLeasesEvenIfTheReplicasLostTheMasterLongAgo(
+      int downAfter, boolean renews) {
     Scene.play(
         3,
         s -> {
@@ -314,10 +352,16 @@ class ElectionRulesSimulationTest {
           assertThat(writer.leaseUntil).isGreaterThan(s.clock.now);
           s.stop(writer);
           first.crash(true);
+          s.world.downAfter = downAfter;
           SimClient second = s.startClient();
           s.cut(second, s.node(0));
           s.await("the second client leads", () -> s.term() > 1);
           s.clock.run(10);
+          if (renews) {
+            writer.mend();
+            s.clock.run(600);
+            s.stop(writer);
+          }
           s.reportNoRoute(second, s.node(0));
           s.await("the master is replaced", () -> s.world.master() != s.node(0));
         });

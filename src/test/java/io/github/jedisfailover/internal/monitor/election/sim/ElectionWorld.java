@@ -28,6 +28,9 @@ final class ElectionWorld {
   /** The {@code copies} of the clients that start from now on. */
   int copies;
 
+  /** The setting of the clients that start from now on. */
+  int downAfter;
+
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
 
@@ -53,6 +56,7 @@ final class ElectionWorld {
     this.setup = setup;
     this.story = story;
     copies = setup.copies();
+    downAfter = setup.downAfter();
     log("%s", setup);
     NodeData first = new NodeData(setup.diskKind(), setup.sinceSeven(), clock.newId());
     nodes.add(new SimNode(this, address(0), first, null));

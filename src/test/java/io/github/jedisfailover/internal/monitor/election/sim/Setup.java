@@ -37,9 +37,9 @@ record Setup(
         clock.oneIn(4) ? "ARM64-COW-BUG" : "");
   }
 
-  MasterSettings settings(int ownCopies) {
-    return new MasterSettings(GROUP, 1, downAfter, FAILOVER_TIMEOUT, 1)
-        .with(MasterOption.REBOOT_DOWN_AFTER, downAfter)
+  MasterSettings settings(int ownCopies, int ownDownAfter) {
+    return new MasterSettings(GROUP, 1, ownDownAfter, FAILOVER_TIMEOUT, 1)
+        .with(MasterOption.REBOOT_DOWN_AFTER, ownDownAfter)
         .with(MasterOption.COPIES, ownCopies);
   }
 }

@@ -68,7 +68,9 @@ final class SimClient extends Host {
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
         new Participant(
-            world.setup.settings(copies), Departures.ALL, clock.random.split()::nextLong);
+            world.setup.settings(copies, world.downAfter),
+            Departures.ALL,
+            clock.random.split()::nextLong);
   }
 
   void configure(List<NodeAddress> seeds) {
