@@ -90,7 +90,7 @@ public final class CaughtUpRule {
     FailoverAttempt failover = g.failover();
     WatchedNode promoted = Objects.requireNonNull(failover.promoted());
     SyncReplicaSet a = g.attachments();
-    a.replicationId = promoted.info().data().history();
+    a.replicationId = g.record().replicationId();
     a.caughtUp.add(Objects.requireNonNull(failover.chosen()).info().runId());
     Handover handover = failover.handover();
     if (handover != null && handover.steppedDown) {

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
 import io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.quorum.Election;
 import io.github.jedisfailover.internal.monitor.core.quorum.FailoverEnd;
@@ -473,9 +474,13 @@ public final class FailoverFlow {
     g.beginEpoch(g.failover().epoch);
     WatchedNode next = g.failover().promoted();
     next.join();
+    // The node may have restarted while the former master was stepping down.
+    InfoReport chosen = g.failover().chosen().info();
+    boolean restarted = s.departures.emptyMaster() && !next.runId().equals(chosen.runId());
+    InfoReport elected = restarted ? chosen : next.info();
     GroupRecord record =
-        g.record().replaceMaster(g.master().address(), next.address(), next.runId());
-    g.record(record.withMasterData(next.info().data().history(), record.durable()));
+        g.record().replaceMaster(g.master().address(), next.address(), elected.runId());
+    g.record(record.withMasterData(elected.data().history(), record.durable()));
     if (g.settings.copies() > 0) {
       CaughtUpRule.promoted(g);
     }

@@ -132,7 +132,7 @@ public final class HandoverRule {
    */
   void reattachFormerMaster(Group g) {
     Handover h = g.failover().handover();
-    if (h != null && h.steppedDown && g.countsCopies()) {
+    if (h != null && h.steppedDown && g.countsCopies() && g.failover().isChosenProcessConnected()) {
       s.act(new CoreAction.Follow(h.master, s.names.shown(g.currentMaster())));
     }
   }

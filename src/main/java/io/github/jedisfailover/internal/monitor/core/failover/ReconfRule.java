@@ -37,7 +37,7 @@ final class ReconfRule {
       if (running >= g.settings.parallelSyncs()) {
         break;
       }
-      if (g.failover().reconf(r) == Reconf.NONE && r.link.up()) {
+      if (mayPoint(g, r)) {
         point(g, r, "+slave-reconf-sent");
         running++;
       }
@@ -87,11 +87,17 @@ final class ReconfRule {
     if (outstanding) {
       s.warn(g, "+failover-end-for-timeout", Texts.master(g));
       others.stream()
-          .filter(r -> g.failover().reconf(r) == Reconf.NONE && r.link.up())
+          .filter(r -> mayPoint(g, r))
           .forEach(r -> point(g, r, "+slave-reconf-sent-be"));
     }
     s.warn(g, "+failover-end", Texts.master(g));
     g.failover().enter(Phase.UPDATE_CONFIG, s.now);
+  }
+
+  private boolean mayPoint(Group g, WatchedNode r) {
+    return g.failover().reconf(r) == Reconf.NONE
+        && r.link.up()
+        && (!s.departures.emptyMaster() || g.failover().isChosenProcessConnected());
   }
 
   private void point(Group g, WatchedNode r, String event) {

@@ -140,6 +140,14 @@ public final class FailoverAttempt {
         && !node.info().data().history().equals(selected.data().history());
   }
 
+  /** Whether the selected process answers. Any other process could overwrite its replicas. */
+  public boolean isChosenProcessConnected() {
+    WatchedNode node = Objects.requireNonNull(promoted);
+    return node.link.up()
+        && node.isKnownProcess()
+        && node.runId().equals(Objects.requireNonNull(chosen).info().runId());
+  }
+
   /** The pause of the healthy master's writes; {@code null} if there is none. */
   public @Nullable Handover handover() {
     return handover;
