@@ -283,16 +283,7 @@ class ElectionRulesSimulationTest {
         3,
         s -> {
           SimClient leader = s.startLeader();
-          s.world.addNode(s.node(0).address).start(0);
-          s.world.addNode(s.node(0).address).start(0);
-          s.world.trap =
-              (connection, command) -> {
-                if (Register.parse(leader.sentRegister).record().members().all().size() > 3) {
-                  s.cut(leader, s.node(1), s.node(2));
-                }
-              };
-          leader.configure(s.world.addresses());
-          s.await("the change has begun", () -> !leader.talksWith(s.node(1), s.clock.now));
+          beginAddingTwoMembers(s, leader, 1, 2);
           s.clock.run(100);
           s.world.trap = (connection, command) -> {};
           leader.crash(true);
@@ -321,16 +312,7 @@ class ElectionRulesSimulationTest {
         3,
         s -> {
           SimClient leader = s.startLeader();
-          s.world.addNode(s.node(0).address).start(0);
-          s.world.addNode(s.node(0).address).start(0);
-          s.world.trap =
-              (connection, command) -> {
-                if (Register.parse(leader.sentRegister).record().members().all().size() > 3) {
-                  s.cut(leader, s.node(2), s.node(3), s.node(4));
-                }
-              };
-          leader.configure(s.world.addresses());
-          s.await("the change has begun", () -> !leader.talksWith(s.node(2), s.clock.now));
+          beginAddingTwoMembers(s, leader, 2, 3, 4);
           s.clock.run(500);
         });
   }
@@ -421,5 +403,21 @@ class ElectionRulesSimulationTest {
           s.stop(s.node(0));
           s.await("the master is replaced", () -> s.world.master() != s.node(0));
         });
+  }
+
+  /** The leader loses these nodes as soon as it sends the first record with the new members. */
+  private static void beginAddingTwoMembers(Scene s, SimClient leader, int... lost) {
+    s.world.addNode(s.node(0).address).start(0);
+    s.world.addNode(s.node(0).address).start(0);
+    s.world.trap =
+        (connection, command) -> {
+          if (Register.parse(leader.sentRegister).record().members().all().size() > 3) {
+            for (int index : lost) {
+              s.cut(leader, s.node(index));
+            }
+          }
+        };
+    leader.configure(s.world.addresses());
+    s.await("the change has begun", () -> !leader.talksWith(s.node(lost[0]), s.clock.now));
   }
 }
