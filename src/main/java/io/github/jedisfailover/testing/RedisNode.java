@@ -1,6 +1,5 @@
 package io.github.jedisfailover.testing;
 
-import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.testkit.Await;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -10,7 +9,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.function.BooleanSupplier;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
@@ -155,8 +153,9 @@ public final class RedisNode implements AutoCloseable {
   /**
    * Keeps it busy from now on, as slow commands of others would: what is asked meanwhile waits for
    * at most this long, half as long on average, and the node serves all that has come in in one go.
-   * Returns when a first question had to wait; at once if the node is dead or frozen, which is slow
-   * when it is back. Uses DEBUG SLEEP.
+   * It uses DEBUG SLEEP, and returns when the first sleep begins, so the next command waits. A
+   * later command that arrives between two sleeps may not wait. If the node is dead or frozen, this
+   * method returns at once, and the node is slow when it runs again.
    *
    * @param delay 1 ms to 10 s; zero ends it
    * @throws IllegalArgumentException if out of range
@@ -171,21 +170,10 @@ public final class RedisNode implements AutoCloseable {
     }
     if (delay.toMillis() > 0) {
       slowness = Slowness.of(this, delay);
-      Await.until("delayed responses from " + address, READY, () -> isSlow(delay), process::output);
+      if (isAlive() && !isFrozen()) {
+        slowness.awaitStart(READY);
+      }
     }
-  }
-
-  private boolean isSlow(Duration delay) {
-    if (!isAlive() || isFrozen()) {
-      return true;
-    }
-    long begin = MonotonicClock.SYSTEM.nanos();
-    try {
-      command("PING");
-    } catch (JedisConnectionException e) {
-      return true; // no answer within a second
-    }
-    return MonotonicClock.SYSTEM.nanos() - begin > delay.toNanos() / 4;
   }
 
   /**
@@ -258,22 +246,11 @@ public final class RedisNode implements AutoCloseable {
     }
   }
 
-  /** The same command again and again on one connection, however long it takes. */
-  void repeat(String name, BooleanSupplier more, String... arguments) {
-    CommandArguments request = request(name, arguments);
-    try (Connection connection = connect()) {
-      connection.setSoTimeout((int) READY.toMillis() * 2);
-      while (more.getAsBoolean()) {
-        connection.executeCommand(request);
-      }
-    }
-  }
-
-  private Connection connect() {
+  Connection connect() {
     return new Connection(new HostAndPort(address.host(), address.port()), admin);
   }
 
-  private static CommandArguments request(String name, String... arguments) {
+  static CommandArguments request(String name, String... arguments) {
     CommandArguments request = new CommandArguments(() -> SafeEncoder.encode(name));
     Arrays.stream(arguments).forEach(request::add);
     return request;

@@ -46,8 +46,19 @@ class RedisServersIT {
         waited = waited.plusNanos(System.nanoTime() - begin);
         node.slow(Duration.ZERO);
       }
-      // A question that comes between two sleeps need not wait, but that is chance.
       assertThat(waited).isGreaterThan(Duration.ofMillis(300));
+    }
+  }
+
+  @Test
+  void slowNamesTheCauseIfTheNodeRejectsDebug() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisNode node = servers.start();
+      node.command("ACL", "SETUSER", "default", "-debug");
+      assertThatThrownBy(() -> node.slow(Duration.ofMillis(1)))
+          .isInstanceOf(IllegalStateException.class)
+          .cause()
+          .hasMessageContaining("NOPERM");
     }
   }
 
