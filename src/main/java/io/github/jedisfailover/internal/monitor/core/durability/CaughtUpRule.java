@@ -26,6 +26,9 @@ public final class CaughtUpRule {
 
   /** Called after an INFO reply of any node. */
   public void read(Group g) {
+    if (g.settings.copies() > 0 && g.promotionSeen() && countAfterSwitchover(g)) {
+      s.persist();
+    }
     if (g.settings.copies() == 0 || s.tilt || !g.isMasterInUse()) {
       return;
     }
@@ -85,6 +88,24 @@ public final class CaughtUpRule {
         .count();
   }
 
+  /**
+   * Counts the former master and the replicas that have all of its writes, and returns whether any
+   * was added. A process that started later may have lost writes of the new master.
+   */
+  private static boolean countAfterSwitchover(Group g) {
+    Handover handover = g.failover().handover();
+    if (handover == null || !handover.steppedDown) {
+      return false;
+    }
+    boolean added = g.attachments().caughtUp.add(handover.runId);
+    for (WatchedNode r : g.replicas.values()) {
+      if (r.process().since <= handover.stepDownAskedAt && handover.hasAllWrites(r)) {
+        added |= g.attachments().caughtUp.add(r.runId());
+      }
+    }
+    return added;
+  }
+
   /** Called after a promotion. The nodes that have as much as the new master count as caught up. */
   public static void promoted(Group g) {
     FailoverAttempt failover = g.failover();
@@ -92,10 +113,7 @@ public final class CaughtUpRule {
     SyncReplicaSet a = g.attachments();
     a.replicationId = g.record().replicationId();
     a.caughtUp.add(Objects.requireNonNull(failover.chosen()).info().runId());
-    Handover handover = failover.handover();
-    if (handover != null && handover.steppedDown) {
-      a.caughtUp.add(handover.runId);
-    }
+    countAfterSwitchover(g);
     InfoReport next = failover.detached(promoted);
     for (WatchedNode r : g.replicas.values()) {
       InfoReport detached = failover.detached(r);

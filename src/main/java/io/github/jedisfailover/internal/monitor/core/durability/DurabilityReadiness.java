@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -27,10 +28,7 @@ public final class DurabilityReadiness {
     if (copies == 0 || g.failover().promoted() != null) {
       return;
     }
-    TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
-    g.replicas.values().stream()
-        .filter(r -> r.usable() && r.isKnownProcess() && hasCaughtUp(g, r))
-        .forEach(r -> missing.remove(r.address()));
+    TreeSet<NodeAddress> missing = missingReplicas(s, g);
     boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
     if (g.master().sDown()) {
       boolean overdue =
@@ -72,6 +70,23 @@ public final class DurabilityReadiness {
                           ? "remove them from 'nodes' in every application"
                           : "send SENTINEL RESET " + g.name() + " to each monitor"));
     }
+  }
+
+  /** Whether this monitor can use enough replicas to find all acknowledged writes. */
+  static boolean reachesEnoughReplicas(CoreState s, Group g) {
+    return missingReplicas(s, g).size() < g.provenCopies()
+        && usableReplicas(g).anyMatch(WatchedNode::obeys);
+  }
+
+  private static TreeSet<NodeAddress> missingReplicas(CoreState s, Group g) {
+    TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
+    usableReplicas(g).forEach(r -> missing.remove(r.address()));
+    return missing;
+  }
+
+  private static Stream<WatchedNode> usableReplicas(Group g) {
+    return g.replicas.values().stream()
+        .filter(r -> r.usable() && r.isKnownProcess() && hasCaughtUp(g, r));
   }
 
   private static boolean hasCaughtUp(Group g, WatchedNode r) {

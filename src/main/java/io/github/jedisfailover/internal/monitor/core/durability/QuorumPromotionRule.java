@@ -154,6 +154,8 @@ public final class QuorumPromotionRule {
   /**
    * Returns the replicas that are not ahead of the best one. Only they count as having responded.
    * If a replica's replication ID cannot be placed, its offset is the upper bound of what it has.
+   * An ID that precedes the failed master's is never ahead, because that master had all
+   * acknowledged writes when it was promoted.
    */
   private static List<WatchedNode> coveredBy(
       Group g, Optional<WatchedNode> best, List<WatchedNode> proven, String replicationId) {
@@ -166,7 +168,9 @@ public final class QuorumPromotionRule {
             r -> {
               long own = position(g, r, replicationId);
               boolean placed = own != ReplIdHistory.UNKNOWN || highest == ReplIdHistory.UNKNOWN;
-              return (placed ? own : detachedInfo(g, r).data().offset()) <= highest;
+              InfoReport.Data data = detachedInfo(g, r).data();
+              return (placed ? own : data.offset()) <= highest
+                  || g.lineage.precedes(data.history(), replicationId);
             })
         .toList();
   }

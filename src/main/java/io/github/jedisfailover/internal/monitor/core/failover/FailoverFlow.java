@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
 import io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule;
+import io.github.jedisfailover.internal.monitor.core.durability.TakeoverRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
@@ -122,7 +123,7 @@ public final class FailoverFlow {
       }
     } else if (election.mayStandAgain(g)) {
       election.stand(g, Trigger.FAILURE, Optional.empty());
-    } else if (election.isOver(g)) {
+    } else if (election.isOver(g) || TakeoverRule.isDue(s, g)) {
       election.standAgainSoon(g);
     } else if (g.election.reportBackoff()) {
       long wait = g.election.backoffSince() + 2 * g.settings.failoverTimeoutMillis() - s.now;

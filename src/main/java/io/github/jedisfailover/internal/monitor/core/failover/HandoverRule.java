@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
 
 /**
  * A manual failover of a healthy master loses nothing: its writes wait until the replica has all of
@@ -34,6 +35,9 @@ import io.github.jedisfailover.topology.NodeAddress;
  * demotion.
  */
 public final class HandoverRule {
+  /** How long after the start of the pause the replicas other than the target are awaited. */
+  private static final long OTHERS_WAIT_MILLIS = 100;
+
   private final CoreState s;
 
   public HandoverRule(CoreState state) {
@@ -62,15 +66,26 @@ public final class HandoverRule {
     }
   }
 
-  /** Asks the replica over and over, and tells whether it has everything. */
+  /**
+   * Polls the replicas, and returns whether the target has all writes. With {@code copies}, it also
+   * waits briefly for the other replicas. If the new master fails at once, a failover can rely only
+   * on those that were seen with all writes.
+   */
   boolean caughtUp(Group g) {
     Handover h = g.failover().handover();
+    long since = g.failover().phaseSince();
+    long othersUntil = since + Math.min(OTHERS_WAIT_MILLIS, (h.orderUntil - since) / 2);
     WatchedNode next = g.failover().promoted();
-    boolean there = h.caughtUp(next);
-    if (!there && h.offset != NEVER && s.now - next.infoAskedAt() >= Times.TICK) {
-      s.askInfo(next);
+    List<WatchedNode> behind =
+        g.replicas.values().stream()
+            .filter(
+                r -> r == next || g.countsCopies() && r.usable() && r.follows(h.master.address()))
+            .filter(r -> !h.caughtUp(r))
+            .toList();
+    if (h.offset != NEVER) {
+      behind.stream().filter(r -> s.now - r.infoAskedAt() >= Times.TICK).forEach(s::askInfo);
     }
-    return there;
+    return h.caughtUp(next) && (behind.isEmpty() || s.now >= othersUntil);
   }
 
   /** Whether an order to lead could still be undone, and must be, since the pause is over. */

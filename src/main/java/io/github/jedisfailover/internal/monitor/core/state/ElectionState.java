@@ -12,6 +12,7 @@ public final class ElectionState {
   private String leader = "*";
   private long leaderEpoch;
   private long votedAt = NEVER;
+  private long unableToLeadAt = NEVER;
   private long backoffSince = NEVER;
   private boolean backoffReported;
   private long standAt;
@@ -34,6 +35,14 @@ public final class ElectionState {
     leader = candidate;
     leaderEpoch = epoch;
     votedAt = now;
+  }
+
+  /** Returns for how long since its last vote this monitor has been able to lead the failover. */
+  public long recordAbleToLead(boolean able, long now) {
+    if (!able) {
+      unableToLeadAt = now;
+    }
+    return now - Math.max(unableToLeadAt, votedAt);
   }
 
   /** This monitor may have voted in every epoch up to this one. */

@@ -33,6 +33,9 @@ public final class Handover {
 
   private boolean paused;
 
+  /** The master's position while it is paused; {@code null} until {@link #offset} is known. */
+  private InfoReport.Data position;
+
   public Handover(Target.Redis master, long now, long pauseMillis) {
     this.master = master;
     this.orderUntil = now + pauseMillis * 2 / 3;
@@ -49,9 +52,16 @@ public final class Handover {
     if (paused && offset == NEVER && info.master()) {
       offset = info.offset();
       runId = info.runId();
+      position = info.data();
     }
     stays = stepDownAskedAt != NEVER && info.master();
     steppedDown = stepDownAskedAt != NEVER && !info.master();
+  }
+
+  /** Whether the node has reported all writes of the paused master, whatever its role is now. */
+  public boolean hasAllWrites(WatchedNode node) {
+    InfoReport info = node.info();
+    return position != null && info != null && !info.syncing() && info.data().covers(position);
   }
 
   public boolean caughtUp(WatchedNode replica) {

@@ -21,6 +21,7 @@ final class SimCopies {
   private final int needed;
   private final Map<SimMonitor, Written> waiting = new HashMap<>();
   private final List<Written> confirmed = new ArrayList<>();
+  private final Map<SimRedis, DataSet> atPromotion = new HashMap<>();
   private long newestEpoch;
   private long electedAt;
   long confirmations;
@@ -41,6 +42,11 @@ final class SimCopies {
     }
   }
 
+  /** The node may crash and lose its disk before the leader publishes it. */
+  void promoting(SimRedis node) {
+    atPromotion.put(node, node.data.copy());
+  }
+
   /** Clients of this leader's process write there from now on. */
   void published(SimRedis next, long epoch) {
     promotions++;
@@ -49,7 +55,10 @@ final class SimCopies {
       newestEpoch = epoch;
       // The promoted process may have ended while its leader stood still: the next is no master.
       if (next.master() || next.startedAt <= electedAt) {
-        check(next, "was published");
+        check(
+            next,
+            next.alive ? next.data : atPromotion.getOrDefault(next, next.data),
+            "was published");
       }
     }
   }
@@ -83,15 +92,15 @@ final class SimCopies {
     }
     if (there && copies >= needed) {
       confirmations++;
-      check(master, "confirms a write");
+      check(master, master.data, "confirms a write");
       confirmed.removeIf(c -> c.isIn(master.data) && c.line() == write.line());
       confirmed.add(write);
     }
   }
 
-  private void check(SimRedis master, String what) {
+  private void check(SimRedis master, DataSet data, String what) {
     for (Written c : confirmed) {
-      if (!c.isIn(master.data)) {
+      if (!c.isIn(data)) {
         throw new AssertionError(
             master
                 + " "
@@ -101,7 +110,7 @@ final class SimCopies {
                 + " of "
                 + c.master()
                 + ", has "
-                + master.data);
+                + data);
       }
     }
   }

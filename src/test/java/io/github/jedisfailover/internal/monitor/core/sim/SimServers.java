@@ -105,6 +105,9 @@ final class SimServers {
       w.tell("%s makes %s the master: %s", m, node, node.data);
 
       w.audit.promoting(node, m);
+      if (w.copies != null) {
+        w.copies.promoting(node);
+      }
       node.lead(SimRedis.Order.MONITOR, w.now);
       node.rewrite();
     } else if (action instanceof CoreAction.MakeReplicaOf a) {
@@ -114,7 +117,9 @@ final class SimServers {
       follow(node, m, a.master());
     } else if (action instanceof CoreAction.StepDown a) {
       w.handovers++;
-      w.lostInHandover += node.data.writes - node.data.in(w.nodes.get(a.master()).data);
+      if (w.copies == null) { // With copies, the node is detached, and SimCopies checks the writes.
+        w.lostInHandover += node.data.writes - node.data.in(w.nodes.get(a.master()).data);
+      }
       follow(node, m, a.master());
       node.pausedUntil = 0;
     } else {

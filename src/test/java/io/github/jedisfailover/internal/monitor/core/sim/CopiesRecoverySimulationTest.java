@@ -1,0 +1,169 @@
+package io.github.jedisfailover.internal.monitor.core.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * With {@code copies}, voters replace a failed master without an operator if its replicas have all
+ * acknowledged writes. {@link SimCopies} checks every promotion for lost writes.
+ */
+@Tag("slow")
+class CopiesRecoverySimulationTest {
+  private static final long FIRST = Long.getLong("simulation.first", 1);
+  private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 10);
+
+  @Test
+  void theNewMasterCrashesJustAfterASwitchover() {
+    play(
+        w -> {
+          switchOver(w);
+          await(w, "the former master steps down", 2_000, () -> !node(w, 0).master());
+          w.runFor(w.random.nextInt(300));
+          new Accidents(w).end(node(w, 1), false);
+
+          awaitMasterOtherThan(w, node(w, 1), 10_000);
+        });
+  }
+
+  /** Two nodes fail here, so the group may need an operator. */
+  @Test
+  void noWriteIsLostIfReplicasLagDuringASwitchoverAndBothMastersCrash() {
+    play(
+        w -> {
+          Accidents accidents = new Accidents(w);
+          node(w, 2).copying.degrade(true, w.now + w.random.nextInt(2_000));
+          w.runFor(300);
+          w.faults = w.random.nextBoolean();
+          switchOver(w);
+          w.runFor(w.random.nextInt(200));
+          accidents.restart(node(w, 0), w.random.nextInt(6_000), w.random.nextBoolean());
+          accidents.restart(node(w, 1), w.random.nextInt(6_000), w.random.nextBoolean());
+          w.runFor(12_000);
+
+          for (SimMonitor m : w.monitors) {
+            SimRedis master = w.takingWritesOf(m);
+            w.invariants.check(master == null || w.copies.areAllIn(master), "writes were lost");
+          }
+        });
+  }
+
+  @ParameterizedTest(name = "it restarts: {0}")
+  @ValueSource(booleans = {false, true})
+  void aReplicaThatIsBehindOrRestartsAfterASwitchoverDoesNotCount(boolean restarts) {
+    play(
+        w -> {
+          SimRedis replica = node(w, 2);
+          w.cut(replica.address, node(w, 1).address, 60_000);
+          if (!restarts) {
+            w.cut(replica.address, node(w, 0).address, 60_000);
+          }
+          w.runFor(300);
+          switchOver(w);
+          awaitMasterOtherThan(w, node(w, 0), 2_000);
+          if (restarts) {
+            Accidents accidents = new Accidents(w);
+            accidents.end(replica, true);
+            accidents.start(replica, 0);
+          }
+          w.runFor(2_000);
+
+          for (SimMonitor m : w.monitors) {
+            assertThat(m.core.view(w.now).master(SimWorld.GROUP).orElseThrow().copies().caughtUp())
+                .doesNotContain(replica.runId);
+          }
+        });
+  }
+
+  @Test
+  void anotherVoterTakesOverFromALeaderThatCannotReachAReplica() {
+    play(
+        w -> {
+          w.cut(anyMonitor(w).address, node(w, 2).address, 60_000);
+          w.runFor(3_000);
+          new Accidents(w).end(node(w, 0), false);
+
+          awaitMasterOtherThan(w, node(w, 0), 10_000);
+        });
+  }
+
+  @Test
+  void noVoterTakesOverWhileTheReplicasAreUnreachableForAll() {
+    play(
+        w -> {
+          Accidents accidents = new Accidents(w);
+          for (int i = 1; i <= w.settings.copies(); i++) {
+            accidents.freeze(node(w, i), 20_000);
+          }
+          accidents.end(node(w, 0), false);
+          w.runFor(5_000);
+          List<Long> attempts = w.monitors.stream().map(m -> m.epochOfTry).toList();
+          w.runFor(15_000);
+          awaitMasterOtherThan(w, node(w, 0), 5_000);
+
+          w.invariants.check(
+              attempts.equals(w.monitors.stream().map(m -> m.epochOfTry).toList()),
+              "a voter started another election");
+        });
+  }
+
+  private static void play(Consumer<SimWorld> script) {
+    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> play(seed, script));
+  }
+
+  private static void play(long seed, Consumer<SimWorld> script) {
+    Story story = new Story();
+    SimWorld w = SimWorld.counting(seed, seed % 4 == 0 ? 2 : 1, story);
+    try {
+      SimInstallation.of(w);
+      w.nodes.values().forEach(SimRedis::startsAsNobodysReplica);
+      w.faults = false;
+      w.runFor(6_000);
+      Order defaultTimeout =
+          new Order.Set(SimWorld.GROUP, List.of("failover-timeout", "180000"), List.of());
+      w.monitors.forEach(m -> w.input(m, m.life, new CoreInput.Operator(0, defaultTimeout)));
+      w.invariants.check(w.copies.confirmations > 0, "no write was acknowledged");
+      script.accept(w);
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+    }
+  }
+
+  private static void switchOver(SimWorld w) {
+    SimMonitor m = anyMonitor(w);
+    Order order = new Order.Switchover(SimWorld.GROUP, Optional.of(node(w, 1).address));
+    w.input(m, m.life, new CoreInput.Operator(-1, order));
+  }
+
+  private static void awaitMasterOtherThan(SimWorld w, SimRedis failed, int millis) {
+    await(
+        w,
+        "another master accepts writes",
+        millis,
+        () -> w.monitors.stream().map(w::takingWritesOf).anyMatch(n -> n != null && n != failed));
+  }
+
+  private static void await(SimWorld w, String what, int millis, BooleanSupplier condition) {
+    for (long end = w.now + millis; !condition.getAsBoolean(); w.runFor(5)) {
+      w.invariants.check(w.now < end, "timed out waiting until " + what);
+    }
+  }
+
+  private static SimMonitor anyMonitor(SimWorld w) {
+    return w.monitors.get(w.random.nextInt(w.monitors.size()));
+  }
+
+  private static SimRedis node(SimWorld w, int index) {
+    return w.nodes.get(w.nodeOrder.get(index));
+  }
+}
