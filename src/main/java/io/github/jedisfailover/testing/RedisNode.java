@@ -155,7 +155,7 @@ public final class RedisNode implements AutoCloseable {
    * at most this long, half as long on average, and the node serves all that has come in in one go.
    * It uses DEBUG SLEEP, and returns when the first sleep begins, so the next command waits. A
    * later command that arrives between two sleeps may not wait. If the node is dead or frozen, this
-   * method returns at once, and the node is slow when it runs again.
+   * method does not wait for a sleep, and the node is slow when it runs again.
    *
    * @param delay 1 ms to 10 s; zero ends it
    * @throws IllegalArgumentException if out of range

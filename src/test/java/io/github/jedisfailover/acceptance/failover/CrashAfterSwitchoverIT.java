@@ -9,30 +9,22 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** With {@code copies}, the new master crashes before any replica has synchronized with it. */
+/** With {@code copies}, the new master crashes before all replicas have synchronized with it. */
 class CrashAfterSwitchoverIT {
   private static final Duration TIMEOUT = Duration.ofSeconds(45);
 
   @ParameterizedTest
   @EnumSource(ElectionMode.class)
   void writesResumeWithoutAnOperator(ElectionMode mode) {
-    try (ReplicatedRedis redis =
-            ReplicatedRedis.builder()
-                .election(mode)
-                .copies(1)
-                .downAfter(Duration.ofSeconds(5))
-                .start();
-        RedisFailoverClient client =
-            redis
-                .clientBuilder()
-                .durability(Durability.REPLICATED)
-                .callTimeout(TIMEOUT)
-                .copyTimeout(Duration.ofSeconds(20))
-                .build()) {
+    try (ReplicatedRedis redis = start(mode, 2);
+        RedisFailoverClient client = client(redis)) {
       RedisNode target = redis.replicas().get(0);
       RedisNode other = redis.replicas().get(1);
       client.mset("count", "1", "deleted", "x", "expired", "x");
@@ -55,5 +47,64 @@ class CrashAfterSwitchoverIT {
       assertThat(client.incr("count")).isEqualTo(2);
       assertThat(client.keys("*")).containsExactly("count");
     }
+  }
+
+  @Test
+  void aWriteSurvivesThatOnlyAReplicaOfTheTargetHasAcknowledged() {
+    try (ReplicatedRedis redis = start(ElectionMode.VOTERS, 3);
+        RedisFailoverClient client = client(redis)) {
+      // The leader reconfigures one replica at a time, in this order.
+      List<RedisNode> replicas =
+          redis.replicas().stream().sorted(Comparator.comparing(RedisNode::address)).toList();
+      RedisNode target = replicas.get(0);
+      RedisNode chained = replicas.get(2);
+      client.set("before", "1");
+      redis.awaitAllWell();
+      redis.nodes().forEach(node -> node.command("CONFIG", "SET", "masterauth", "wrong"));
+      chained.replicaOf(target);
+      client.del("before");
+
+      client.switchover(target.address());
+      chained.command("CONFIG", "SET", "masterauth", "");
+      client.set("acknowledged", "1");
+      target.kill();
+
+      List<RedisNode> others = redis.nodes().stream().filter(RedisNode::isAlive).toList();
+      await("a promotion, or the report that none is safe")
+          .atMost(TIMEOUT)
+          .ignoreExceptionsInstanceOf(JedisConnectionException.class)
+          .until(() -> !masters(others).isEmpty() || waitsFor(client, chained));
+      assertThat(masters(others)).isSubsetOf(chained);
+      assertThat(chained.command("GET", "acknowledged")).isEqualTo("1");
+    }
+  }
+
+  private static List<RedisNode> masters(List<RedisNode> nodes) {
+    return nodes.stream().filter(node -> node.role().equals("master")).toList();
+  }
+
+  private static boolean waitsFor(RedisFailoverClient client, RedisNode node) {
+    return client
+        .health()
+        .toString()
+        .contains("because acknowledged writes may exist only on [" + node.address() + "]");
+  }
+
+  private static ReplicatedRedis start(ElectionMode mode, int replicas) {
+    return ReplicatedRedis.builder()
+        .election(mode)
+        .replicas(replicas)
+        .copies(1)
+        .downAfter(Duration.ofSeconds(5))
+        .start();
+  }
+
+  private static RedisFailoverClient client(ReplicatedRedis redis) {
+    return redis
+        .clientBuilder()
+        .durability(Durability.REPLICATED)
+        .callTimeout(TIMEOUT)
+        .copyTimeout(Duration.ofSeconds(20))
+        .build();
   }
 }

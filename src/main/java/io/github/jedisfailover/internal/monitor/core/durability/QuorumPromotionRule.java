@@ -154,8 +154,6 @@ public final class QuorumPromotionRule {
   /**
    * Returns the replicas that are not ahead of the best one. Only they count as having responded.
    * If a replica's replication ID cannot be placed, its offset is the upper bound of what it has.
-   * An ID that precedes the failed master's is never ahead, because that master had all
-   * acknowledged writes when it was promoted.
    */
   private static List<WatchedNode> coveredBy(
       Group g, Optional<WatchedNode> best, List<WatchedNode> proven, String replicationId) {
@@ -168,9 +166,7 @@ public final class QuorumPromotionRule {
             r -> {
               long own = position(g, r, replicationId);
               boolean placed = own != ReplIdHistory.UNKNOWN || highest == ReplIdHistory.UNKNOWN;
-              InfoReport.Data data = detachedInfo(g, r).data();
-              return (placed ? own : data.offset()) <= highest
-                  || g.lineage.precedes(data.history(), replicationId);
+              return (placed ? own : detachedInfo(g, r).data().offset()) <= highest;
             })
         .toList();
   }

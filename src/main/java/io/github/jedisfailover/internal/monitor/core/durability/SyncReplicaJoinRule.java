@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.durability;
 
+import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
@@ -194,6 +195,27 @@ public final class SyncReplicaJoinRule {
         if (!a.agreed.contains(node) && !a.pending.containsKey(node)) {
           ask(g, node, null);
         }
+      }
+    }
+  }
+
+  /**
+   * Called after a promotion. A switchover detaches no replica, so the target's own replicas can
+   * acknowledge writes without a command. They are stored and reported with the first replicas that
+   * count as caught up, so every leader that relies on those also waits for these.
+   */
+  public static void promoted(CoreState s, Group g) {
+    if (g.failover().handover() == null) {
+      return;
+    }
+    ReplicationStatus target = Objects.requireNonNull(g.failover().chosen());
+    List<NodeAddress> listed =
+        target.info().replicas().stream().map(a -> g.known(s.names, a)).toList();
+    for (WatchedNode r : g.replicas.values()) {
+      boolean follows =
+          r.link.up() && !r.reportsMaster() && target.address().equals(r.reportedMaster());
+      if (r.member() && (follows || listed.contains(r.address()))) {
+        g.attachments().nodes.add(r.address());
       }
     }
   }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Ends a voter's wait for a leader that promotes no replica. With {@code copies}, a leader waits
  * without a timeout for replicas that it cannot use, although other voters may be able to use them.
+ * A voter takes over at most once per failure, because the obstacle may affect every leader.
  */
 @NullMarked
 public final class TakeoverRule {
@@ -15,7 +16,7 @@ public final class TakeoverRule {
   private TakeoverRule() {}
 
   /** Called on each tick while the master is down and this monitor waits for another leader. */
-  public static boolean isDue(CoreState s, Group g) {
+  public static boolean takesOver(CoreState s, Group g) {
     // With 'whenUncertain: promote', the leader's wait has a timeout, which a takeover would
     // restart.
     boolean leaderWaits = g.countsCopies() && !g.settings.promotesUncertain();
@@ -24,6 +25,11 @@ public final class TakeoverRule {
             && leaderWaits
             && !g.election.leader().equals(s.myId)
             && DurabilityReadiness.reachesEnoughReplicas(s, g);
-    return g.election.recordAbleToLead(able, s.now) >= WAIT_MILLIS;
+    if (!able) {
+      g.election.recordUnableToLead(s.now);
+    }
+    long downSince = g.master().progress().downSince();
+    long since = Math.max(downSince, Math.max(g.election.votedAt(), g.election.unableToLeadAt()));
+    return s.now - since >= WAIT_MILLIS && g.election.claimTakeover(downSince);
   }
 }

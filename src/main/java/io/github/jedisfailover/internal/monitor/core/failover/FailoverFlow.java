@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
 import io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule;
+import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.durability.TakeoverRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
@@ -123,7 +124,7 @@ public final class FailoverFlow {
       }
     } else if (election.mayStandAgain(g)) {
       election.stand(g, Trigger.FAILURE, Optional.empty());
-    } else if (election.isOver(g) || TakeoverRule.isDue(s, g)) {
+    } else if (election.isOver(g) || TakeoverRule.takesOver(s, g)) {
       election.standAgainSoon(g);
     } else if (g.election.reportBackoff()) {
       long wait = g.election.backoffSince() + 2 * g.settings.failoverTimeoutMillis() - s.now;
@@ -251,7 +252,9 @@ public final class FailoverFlow {
     if (g.countsCopies() && g.master().sDown() && mayGuess(g)) {
       witnesses.warnOfUncertainPromotion(g);
     }
-    if (handover.begin(g)) {
+    if (!election.stillOurs(g)) {
+      abort(g, "-failover-abort-not-elected");
+    } else if (handover.begin(g)) {
       g.failover().enter(Phase.HAND_OVER, s.now);
     } else if (g.failover().trigger == Trigger.SWITCHOVER) {
       abort(g, "-failover-abort-slave-timeout");
@@ -484,6 +487,7 @@ public final class FailoverFlow {
     g.record(record.withMasterData(elected.data().history(), record.durable()));
     if (g.settings.copies() > 0) {
       CaughtUpRule.promoted(g);
+      SyncReplicaJoinRule.promoted(s, g);
     }
     g.failover().enter(Phase.RECONF_SLAVES, s.now);
     s.persist();

@@ -23,7 +23,9 @@ public final class FailoverEnd {
   public static void end(CoreState s, Group g, NodeAddress master, String why) {
     Handover h = g.failover().handover();
     answer(s, g, master, why);
-    if (h != null && !h.steppedDown && h.refusal.isEmpty()) {
+    // A server has only one pause, and a later leader may rely on it. It expires by itself.
+    boolean superseded = g.election.leaderEpoch() > g.failover().epoch;
+    if (h != null && !h.steppedDown && h.refusal.isEmpty() && !superseded) {
       s.act(new CoreAction.ResumeWrites(h.master));
     }
     g.discardFailover();

@@ -13,6 +13,7 @@ public final class ElectionState {
   private long leaderEpoch;
   private long votedAt = NEVER;
   private long unableToLeadAt = NEVER;
+  private long takeoverFor = NEVER;
   private long backoffSince = NEVER;
   private boolean backoffReported;
   private long standAt;
@@ -37,12 +38,20 @@ public final class ElectionState {
     votedAt = now;
   }
 
-  /** Returns for how long since its last vote this monitor has been able to lead the failover. */
-  public long recordAbleToLead(boolean able, long now) {
-    if (!able) {
-      unableToLeadAt = now;
-    }
-    return now - Math.max(unableToLeadAt, votedAt);
+  /** When this monitor last lacked the replicas to take over from another leader. */
+  public long unableToLeadAt() {
+    return unableToLeadAt;
+  }
+
+  public void recordUnableToLead(long now) {
+    unableToLeadAt = now;
+  }
+
+  /** Returns {@code true} once for the failure that began at this time. */
+  public boolean claimTakeover(long downSince) {
+    boolean first = takeoverFor != downSince;
+    takeoverFor = downSince;
+    return first;
   }
 
   /** This monitor may have voted in every epoch up to this one. */

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records which replication ID succeeded which, and at what offset. Each promotion creates a new
@@ -43,18 +42,8 @@ public final class ReplIdHistory {
     if (data.history().equals(replicationId)) {
       return data.offset();
     }
+    long position = data.offset();
     Fork fork = data.former().isEmpty() ? null : new Fork(data.former(), data.formerUntil());
-    return Math.min(data.offset(), forkOffset(fork, replicationId));
-  }
-
-  /** Whether the later replication ID is known to descend from the earlier one. */
-  public boolean precedes(String earlier, String later) {
-    return forkOffset(forks.get(later), earlier) != UNKNOWN;
-  }
-
-  private long forkOffset(@Nullable Fork latest, String replicationId) {
-    long position = Long.MAX_VALUE;
-    Fork fork = latest;
     for (int step = 0; fork != null && step <= MAX_FORKS; step++) { // The IDs may form a cycle.
       position = Math.min(position, fork.offset());
       if (fork.from().equals(replicationId)) {

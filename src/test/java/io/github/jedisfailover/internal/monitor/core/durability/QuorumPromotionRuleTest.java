@@ -59,16 +59,16 @@ class QuorumPromotionRuleTest {
     assertThat(promoted()).containsExactly(wins ? REPLICA_2 : REPLICA_1);
   }
 
-  @ParameterizedTest(name = "replication ID {0}")
-  @CsvSource({"earlier, true", "unknown, false"})
-  void aHigherOffsetUnderAnEarlierReplicationIdIsNotAhead(String id, boolean promotes) {
-    Data current = new Data("one", 7, false, 500, "earlier", 500, Startup.UNKNOWN);
-    s.give(Witnesses.detached(REPLICA_1, process(REPLICA_1), current));
-    Data afterPing = new Data(id, 7, false, 514, "", 0, Startup.UNKNOWN);
-    s.give(Witnesses.detached(REPLICA_2, process(REPLICA_2), afterPing));
+  /** A lagging replica adopts a master's new replication ID at its own offset. */
+  @Test
+  void aHigherOffsetUnderAnEarlierReplicationIdMayHoldAcknowledgedWrites() {
+    Data lagging = new Data("one", 7, false, 500, "earlier", 500, Startup.UNKNOWN);
+    s.give(Witnesses.detached(REPLICA_1, process(REPLICA_1), lagging));
+    Data ahead = new Data("earlier", 7, false, 900, "", 0, Startup.UNKNOWN);
+    s.give(Witnesses.detached(REPLICA_2, process(REPLICA_2), ahead));
     s.run(100);
 
-    assertThat(promoted()).isEqualTo(promotes ? List.of(REPLICA_1) : List.of());
+    assertThat(promoted()).doesNotContain(REPLICA_1);
   }
 
   /** It may have lost what the process before it has confirmed. */

@@ -27,7 +27,7 @@ class CopiesRecoverySimulationTest {
   void theNewMasterCrashesJustAfterASwitchover() {
     play(
         w -> {
-          switchOver(w);
+          switchOver(w, node(w, 1));
           await(w, "the former master steps down", 2_000, () -> !node(w, 0).master());
           w.runFor(w.random.nextInt(300));
           new Accidents(w).end(node(w, 1), false);
@@ -45,16 +45,13 @@ class CopiesRecoverySimulationTest {
           node(w, 2).copying.degrade(true, w.now + w.random.nextInt(2_000));
           w.runFor(300);
           w.faults = w.random.nextBoolean();
-          switchOver(w);
+          switchOver(w, node(w, 1));
           w.runFor(w.random.nextInt(200));
           accidents.restart(node(w, 0), w.random.nextInt(6_000), w.random.nextBoolean());
           accidents.restart(node(w, 1), w.random.nextInt(6_000), w.random.nextBoolean());
           w.runFor(12_000);
 
-          for (SimMonitor m : w.monitors) {
-            SimRedis master = w.takingWritesOf(m);
-            w.invariants.check(master == null || w.copies.areAllIn(master), "writes were lost");
-          }
+          checkWritableMasters(w);
         });
   }
 
@@ -69,7 +66,7 @@ class CopiesRecoverySimulationTest {
             w.cut(replica.address, node(w, 0).address, 60_000);
           }
           w.runFor(300);
-          switchOver(w);
+          switchOver(w, node(w, 1));
           awaitMasterOtherThan(w, node(w, 0), 2_000);
           if (restarts) {
             Accidents accidents = new Accidents(w);
@@ -82,6 +79,22 @@ class CopiesRecoverySimulationTest {
             assertThat(m.core.view(w.now).master(SimWorld.GROUP).orElseThrow().copies().caughtUp())
                 .doesNotContain(replica.runId);
           }
+        });
+  }
+
+  @Test
+  void noWriteIsLostIfSwitchoversOverlap() {
+    play(
+        w -> {
+          w.faults = true;
+          for (int i = 1; i <= 3; i++) {
+            switchOver(w, node(w, i % 3));
+            w.runFor(w.random.nextInt(400));
+          }
+          w.faults = false;
+          w.runFor(2_500);
+
+          checkWritableMasters(w);
         });
   }
 
@@ -107,14 +120,31 @@ class CopiesRecoverySimulationTest {
           }
           accidents.end(node(w, 0), false);
           w.runFor(5_000);
-          List<Long> attempts = w.monitors.stream().map(m -> m.epochOfTry).toList();
+          List<Long> attempts = attempts(w);
           w.runFor(15_000);
           awaitMasterOtherThan(w, node(w, 0), 5_000);
 
-          w.invariants.check(
-              attempts.equals(w.monitors.stream().map(m -> m.epochOfTry).toList()),
-              "a voter started another election");
+          assertThat(attempts(w)).isEqualTo(attempts);
         });
+  }
+
+  @Test
+  void takeoversEndIfNoLeaderCanCompareTheReplicas() {
+    play(
+        w -> {
+          new Accidents(w).end(node(w, 0), false);
+          node(w, 2).data.id = "unrelated";
+          node(w, 2).data.stream(1_000);
+          w.runFor(22_000);
+          List<Long> attempts = attempts(w);
+          w.runFor(7_000);
+
+          assertThat(attempts(w)).isEqualTo(attempts);
+        });
+  }
+
+  private static List<Long> attempts(SimWorld w) {
+    return w.monitors.stream().map(m -> m.epochOfTry).toList();
   }
 
   private static void play(Consumer<SimWorld> script) {
@@ -139,9 +169,16 @@ class CopiesRecoverySimulationTest {
     }
   }
 
-  private static void switchOver(SimWorld w) {
+  private static void checkWritableMasters(SimWorld w) {
+    for (SimMonitor m : w.monitors) {
+      SimRedis master = w.takingWritesOf(m);
+      w.invariants.check(master == null || w.copies.areAllIn(master), "writes were lost");
+    }
+  }
+
+  private static void switchOver(SimWorld w, SimRedis target) {
     SimMonitor m = anyMonitor(w);
-    Order order = new Order.Switchover(SimWorld.GROUP, Optional.of(node(w, 1).address));
+    Order order = new Order.Switchover(SimWorld.GROUP, Optional.of(target.address));
     w.input(m, m.life, new CoreInput.Operator(-1, order));
   }
 

@@ -190,6 +190,10 @@ final class SimServers {
   }
 
   private void publish(SimRedis node, CoreAction.SayHello a) {
+    if (w.now < node.pausedUntil) { // CLIENT PAUSE WRITE also postpones PUBLISH.
+      w.at(5, () -> publish(node, a));
+      return;
+    }
     if (node.master()) {
       node.data.stream(1);
     }
