@@ -10,8 +10,6 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import java.util.ArrayList;
-import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,7 +36,7 @@ final class ElectionLink {
   private final LinkAccess access;
   private final Consumer<ElectionInput> participant;
   private final ClosableGate gate = new ClosableGate();
-  private final Map<Object, ElectionAction> queue = new LinkedHashMap<>();
+  private final ElectionQueue queue = new ElectionQueue();
 
   /** One for each address of the node. */
   private final Map<Target, NodeDialogue> dialogues = new ConcurrentHashMap<>();
@@ -56,17 +54,8 @@ final class ElectionLink {
     this.participant = participant;
   }
 
-  /** A command of the core replaces an earlier one of its kind, so a frozen node has no backlog. */
   void offer(ElectionAction action) {
-    Object kind =
-        action instanceof ElectionAction.Execute execute
-            ? List.of(LinkQueue.kind(execute.action()), execute.action().target())
-            : new Object();
-    gate.change(
-        () -> {
-          queue.remove(kind);
-          queue.put(kind, action);
-        });
+    gate.change(() -> queue.add(action));
   }
 
   /** Returns when the connection has ended. */
@@ -96,14 +85,7 @@ final class ElectionLink {
   }
 
   private Optional<ElectionAction> take() throws InterruptedException {
-    return gate.take(
-        () -> !queue.isEmpty(),
-        () -> {
-          Iterator<ElectionAction> oldest = queue.values().iterator();
-          ElectionAction action = oldest.next();
-          oldest.remove();
-          return action;
-        });
+    return gate.take(() -> !queue.isEmpty(), queue::remove);
   }
 
   private void carryOut(Connection connection, ElectionAction action) {

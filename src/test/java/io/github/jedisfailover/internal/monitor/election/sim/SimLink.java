@@ -5,9 +5,10 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.link.ElectionQueue;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -23,11 +24,10 @@ final class SimLink {
   private final SimClient client;
   private final SimNode node;
   private final long link;
-  private final Map<Object, Queued> queue = new LinkedHashMap<>();
+  private final Map<ElectionAction, Long> terms = new IdentityHashMap<>();
+  private ElectionQueue queue = new ElectionQueue();
   private boolean busy = true;
   private long term;
-
-  private record Queued(ElectionAction action, long term) {}
 
   SimLink(ElectionWorld world, SimClient client, SimNode node, long link) {
     this.world = world;
@@ -45,13 +45,8 @@ final class SimLink {
 
   /** A command of the core replaces an earlier one of its kind. */
   void offer(ElectionAction action, long leaderTerm) {
-    Object kind = new Object();
-    if (action instanceof ElectionAction.Execute execute) {
-      boolean promotes = execute.action() instanceof CoreAction.MakeMaster;
-      kind = promotes ? CoreAction.MakeReplicaOf.class : execute.action().getClass();
-    }
-    queue.remove(kind);
-    queue.put(kind, new Queued(action, leaderTerm));
+    queue.add(action);
+    terms.put(action, leaderTerm);
     if (!busy) {
       busy = true;
       client.after(0, this::next);
@@ -59,19 +54,19 @@ final class SimLink {
   }
 
   void close() {
-    queue.clear();
+    queue = new ElectionQueue();
     connection.closeAtClient(true);
   }
 
   private void next() {
     busy = !queue.isEmpty() && client.connections.contains(connection);
     if (busy) {
-      Queued first = queue.remove(queue.keySet().iterator().next());
-      term = first.term();
-      if (first.action() instanceof ElectionAction.Send send) {
+      ElectionAction first = queue.remove();
+      term = terms.remove(first);
+      if (first instanceof ElectionAction.Send send) {
         send(send.commands());
       } else {
-        execute(((ElectionAction.Execute) first.action()).action());
+        execute(((ElectionAction.Execute) first).action());
       }
     }
   }

@@ -1,0 +1,55 @@
+package io.github.jedisfailover.internal.monitor.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The order in which a slow node receives the leader's commands. */
+class ElectionQueueTest {
+  private static final Target.Redis NODE =
+      new Target.Redis("orders", new NodeAddress("127.0.0.1", 7000));
+  private static final ElectionAction DETACH = execute(new CoreAction.Detach(NODE));
+  private static final ElectionAction PROMOTE = execute(new CoreAction.MakeMaster(NODE, false));
+  private static final ElectionAction INFO = execute(new CoreAction.AskInfo(NODE));
+  private static final ElectionAction HEARTBEAT =
+      new ElectionAction.Send(1, List.of(List.of("PUBLISH", "channel", "text")));
+
+  @Test
+  void aRetryKeepsItsPosition() {
+    assertThat(sent(DETACH, INFO, HEARTBEAT, DETACH, INFO, HEARTBEAT))
+        .containsExactly(DETACH, INFO, HEARTBEAT, HEARTBEAT);
+  }
+
+  @Test
+  void aRetryDoesNotOvertakeARoleChange() {
+    assertThat(sent(DETACH, INFO, PROMOTE, DETACH, INFO)).containsExactly(PROMOTE, DETACH, INFO);
+  }
+
+  @Test
+  void anotherRoleReplacesTheEarlierOneAtTheEnd() {
+    ElectionAction demote =
+        execute(new CoreAction.MakeReplicaOf(NODE, new NodeAddress("127.0.0.1", 7001), false));
+
+    assertThat(sent(PROMOTE, HEARTBEAT, demote)).containsExactly(HEARTBEAT, demote);
+  }
+
+  private static ElectionAction execute(CoreAction.ToLink action) {
+    return new ElectionAction.Execute(1, action);
+  }
+
+  private static List<ElectionAction> sent(ElectionAction... offered) {
+    ElectionQueue queue = new ElectionQueue();
+    List.of(offered).forEach(queue::add);
+    List<ElectionAction> sent = new ArrayList<>();
+    while (!queue.isEmpty()) {
+      sent.add(queue.remove());
+    }
+    return sent;
+  }
+}
