@@ -6,11 +6,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,7 +35,7 @@ class CrashAfterSwitchoverIT {
       redis.awaitAllWell();
       target.command("ACL", "SETUSER", "default", "-psync", "-sync");
 
-      client.switchover(target.address());
+      switchOver(client, target);
       await()
           .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(JedisConnectionException.class)
@@ -64,7 +66,7 @@ class CrashAfterSwitchoverIT {
       chained.replicaOf(target);
       client.del("before");
 
-      client.switchover(target.address());
+      switchOver(client, target);
       chained.command("CONFIG", "SET", "masterauth", "");
       client.set("acknowledged", "1");
       target.kill();
@@ -83,11 +85,20 @@ class CrashAfterSwitchoverIT {
     return nodes.stream().filter(node -> node.role().equals("master")).toList();
   }
 
+  /** A switchover aborts if the target does not catch up within a second. */
+  private static void switchOver(RedisFailoverClient client, RedisNode target) {
+    await()
+        .atMost(TIMEOUT)
+        .pollDelay(Duration.ZERO)
+        .pollInSameThread()
+        .ignoreExceptionsInstanceOf(SwitchoverFailedException.class)
+        .untilAsserted(() -> client.switchover(target.address()));
+  }
+
   private static boolean waitsFor(RedisFailoverClient client, RedisNode node) {
-    return client
-        .health()
-        .toString()
-        .contains("because acknowledged writes may exist only on [" + node.address() + "]");
+    return Pattern.compile("because acknowledged writes may exist only on [^\\]]*:" + node.port())
+        .matcher(client.health().toString())
+        .find();
   }
 
   private static ReplicatedRedis start(ElectionMode mode, int replicas) {
