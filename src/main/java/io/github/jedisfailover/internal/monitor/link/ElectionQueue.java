@@ -18,31 +18,25 @@ public final class ElectionQueue {
 
   /**
    * A retry keeps its position, because it would otherwise never reach the front on a slow node. It
-   * moves to the end if it would overtake a command that may change the node.
+   * moves to the end if it would overtake a conflicting command.
    */
   public void add(ElectionAction action) {
-    Object kind =
-        action instanceof ElectionAction.Execute execute
-            ? List.of(LinkQueue.kind(execute.action()), execute.action().target())
-            : new Object();
-    boolean retry = !isChange(action) || action.equals(waiting.get(kind));
-    if (!retry || hasChangeBehind(kind)) {
+    if (!(action instanceof ElectionAction.Execute execute)) {
+      waiting.put(new Object(), action);
+      return;
+    }
+    CoreAction.ToLink command = execute.action();
+    Object kind = List.of(LinkQueue.kind(command), command.target());
+    boolean differs = LinkQueue.isChange(command) && !action.equals(waiting.get(kind));
+    if (differs || LinkQueue.behind(waiting, kind).anyMatch(other -> conflict(command, other))) {
       waiting.remove(kind);
     }
     waiting.put(kind, action);
   }
 
-  private boolean hasChangeBehind(Object kind) {
-    return waiting.entrySet().stream()
-        .dropWhile(entry -> !entry.getKey().equals(kind))
-        .skip(1)
-        .anyMatch(entry -> isChange(entry.getValue()));
-  }
-
-  private static boolean isChange(ElectionAction action) {
-    return action instanceof ElectionAction.Execute execute
-        && !(execute.action() instanceof CoreAction.Ping)
-        && !(execute.action() instanceof CoreAction.AskInfo);
+  private static boolean conflict(CoreAction command, ElectionAction other) {
+    return other instanceof ElectionAction.Execute execute
+        && LinkQueue.conflict(command, execute.action());
   }
 
   public boolean isEmpty() {

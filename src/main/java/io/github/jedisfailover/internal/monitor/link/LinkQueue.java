@@ -6,6 +6,8 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Actions that wait for one connection: at most one of each kind, the newest, so that a frozen node
@@ -13,6 +15,17 @@ import java.util.Optional;
  */
 final class LinkQueue {
   private static final int MAX_KINDS = 1_000;
+  private static final Set<Class<?>> CHANGES =
+      Set.of(
+          CoreAction.MakeMaster.class,
+          CoreAction.MakeReplicaOf.class,
+          CoreAction.Follow.class,
+          CoreAction.Detach.class,
+          CoreAction.StepDown.class,
+          CoreAction.PauseWrites.class,
+          CoreAction.ResumeWrites.class,
+          CoreAction.TakeWrites.class,
+          CoreAction.DismissClients.class);
 
   private final ClosableGate gate = new ClosableGate();
   private final Map<Kind, CoreAction> waiting = new LinkedHashMap<>();
@@ -21,10 +34,38 @@ final class LinkQueue {
     Kind kind = kind(action);
     gate.change(
         () -> {
+          if (behind(waiting, kind).anyMatch(other -> conflict(action, other))) {
+            waiting.remove(kind);
+          }
           if (waiting.size() < MAX_KINDS || waiting.containsKey(kind)) {
             waiting.put(kind, action);
           }
         });
+  }
+
+  /** The entries that a replacement of this kind would overtake if it kept its position. */
+  static <K, V> Stream<V> behind(Map<K, V> queue, K kind) {
+    return queue.containsKey(kind)
+        ? queue.entrySet().stream()
+            .dropWhile(e -> !e.getKey().equals(kind))
+            .skip(1)
+            .map(Map.Entry::getValue)
+        : Stream.empty();
+  }
+
+  /** Whether the node's state may depend on the order of the two commands. */
+  static boolean conflict(CoreAction one, CoreAction other) {
+    return isChange(one) && isChange(other) && !(detaches(one) && detaches(other));
+  }
+
+  static boolean isChange(CoreAction action) {
+    return CHANGES.contains(action.getClass());
+  }
+
+  private static boolean detaches(CoreAction action) {
+    return action instanceof CoreAction.Detach
+        || action instanceof CoreAction.Follow follow
+            && CoreAction.Detach.NOBODY.equals(follow.master());
   }
 
   record Kind(Class<?> type, String master) {}

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The order in which a slow node receives the leader's commands. */
-class ElectionQueueTest {
+class CommandOrderTest {
   private static final Target.Redis NODE =
       new Target.Redis("orders", new NodeAddress("127.0.0.1", 7000));
   private static final ElectionAction DETACH = execute(new CoreAction.Detach(NODE));
@@ -28,7 +28,26 @@ class ElectionQueueTest {
 
   @Test
   void aRetryDoesNotOvertakeARoleChange() {
-    assertThat(sent(DETACH, INFO, PROMOTE, DETACH, INFO)).containsExactly(PROMOTE, DETACH, INFO);
+    assertThat(sent(DETACH, PROMOTE, DETACH)).containsExactly(PROMOTE, DETACH);
+  }
+
+  @Test
+  void twoRetriesThatBothDetachKeepTheirPositions() {
+    ElectionAction guard = execute(new CoreAction.Follow(NODE, CoreAction.Detach.NOBODY));
+
+    assertThat(sent(DETACH, guard, INFO, HEARTBEAT, DETACH, guard, INFO))
+        .containsExactly(DETACH, guard, INFO, HEARTBEAT);
+  }
+
+  @Test
+  void aVotersSecondPauseDoesNotOvertakeTheEndOfTheFirst() throws InterruptedException {
+    CoreAction pause = new CoreAction.PauseWrites(NODE, 1_500);
+    CoreAction resume = new CoreAction.ResumeWrites(NODE);
+    LinkQueue queue = new LinkQueue();
+    List.of(pause, resume, pause).forEach(queue::offer);
+
+    assertThat(queue.take()).contains(resume);
+    assertThat(queue.take()).contains(pause);
   }
 
   @Test
