@@ -269,6 +269,10 @@ final class Follower {
         .newest()
         .filter(record -> record.groupId().equals(before.groupId()) && record.confirmed())
         .filter(record -> !record.hasSameMaster(before) && record.copies() >= before.copies())
+        .filter(
+            record ->
+                !record.masterRunId().equals(before.masterRunId())
+                    || !SurveyTopology.mayBeUncommittedRenewal(record))
         .filter(any -> new SurveyTopology(context, ended).byRoles(false).isPresent());
   }
 

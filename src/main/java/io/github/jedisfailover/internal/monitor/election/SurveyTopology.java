@@ -40,9 +40,13 @@ final class SurveyTopology {
   }
 
   CoreAction.PublishTopology of(ElectionRecord record) {
+    return of(record, record.group().configEpoch());
+  }
+
+  private CoreAction.PublishTopology of(ElectionRecord record, long epoch) {
     MasterProcess process =
         record.confirmed() ? MasterProcess.of(record.masterRunId()) : MasterProcess.HELD;
-    return of(record.master(), process, record.group().configEpoch());
+    return of(record.master(), process, epoch);
   }
 
   /** Empty until the node itself confirms that it is a master. */
@@ -70,8 +74,13 @@ final class SurveyTopology {
         .map(
             node ->
                 record
-                    .map(this::of)
+                    .map(r -> mayBeUncommittedRenewal(r) ? of(r, 0) : of(r))
                     .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
+  }
+
+  /** The first record of a renewed epoch keeps the replicas, but counts none as caught up. */
+  static boolean mayBeUncommittedRenewal(ElectionRecord record) {
+    return record.copies() > 0 && record.group().nodes().level().isEmpty();
   }
 
   /** The first record of a master process has no replicas yet. Any later one follows its commit. */
