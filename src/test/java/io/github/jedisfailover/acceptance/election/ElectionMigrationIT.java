@@ -19,6 +19,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
@@ -89,6 +90,15 @@ class ElectionMigrationIT {
         assertThat(voters.switches()).isNotEmpty();
         assertThat(record(group.master()).term()).as("no client has led meanwhile").isEqualTo(term);
       }
+      List<String> replicas =
+          group.replicas().stream().map(node -> node.info("server").get("run_id")).toList();
+      eventually()
+          .pollInterval(Duration.ofMillis(1))
+          .until(() -> client.health().reasons().isEmpty());
+      assertThat(group.nodes())
+          .as("health is UP only after the leader has stored that both replicas have caught up")
+          .anySatisfy(
+              node -> assertThat(record(node).group().nodes().level()).containsAll(replicas));
       stage.awaitHealthy(client);
       assertThat(record(group.master()).master()).isEqualTo(group.master().address());
       failOver(client, load);

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +40,14 @@ final class Follower {
 
   /** A change of the leader takes less, and does not affect the topology. */
   private static final long LEADERLESS_MILLIS = 2_000;
+
+  /** Other monitors may change the group, so an earlier leader's report no longer holds. */
+  private static final Readiness UNCHECKED =
+      new Readiness(
+          List.of(),
+          List.of(
+              "Node election is resuming, and no leader has checked the replicas yet. Wait for that before you stop a node"),
+          List.of());
 
   final HeartbeatSubscriptions subscriptions;
   final LeasePoll lease;
@@ -200,7 +209,7 @@ final class Follower {
   void advance() {
     subscriptions.keep(nodes());
     if (managers.arePresent(context.now)) {
-      readiness = Readiness.FULL; // No leader reports when a problem ends.
+      readiness = UNCHECKED;
     } else if (known != null) {
       lease.advance(known);
     }
