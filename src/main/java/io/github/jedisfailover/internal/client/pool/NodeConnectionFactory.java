@@ -34,6 +34,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   /** How long the present thread waits for a node that it connects to; usually as configured. */
   private static final ThreadLocal<Integer> PATIENCE = new ThreadLocal<>();
 
+  final PendingChecks checks;
   private final HostAndPort node;
   private final RunIdGate gate; // null for replicas
   private final ReplicaSyncGate copies = new ReplicaSyncGate(); // for those
@@ -61,6 +62,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.clock = clock;
     this.meter = meter;
     this.witness = witness;
+    checks = new PendingChecks(clock);
   }
 
   /** A step that borrows or connects. */
@@ -102,7 +104,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   public PooledObject<Connection> makeObject() {
     boolean interrupted = InterruptFlag.putAside();
     try {
-      return new DefaultPooledObject<>(withNewTokens(opened()));
+      return new DefaultPooledObject<>(withNewTokens(checks.run(this::opened)));
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -199,14 +201,14 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   }
 
   /** Not by Jedis' own check, which logs a failure: a call would wait for the log. */
-  private static boolean answers(NodeConnection connection) {
+  private boolean answers(NodeConnection connection) {
     Integer most = PATIENCE.get();
     int usual = connection.getSoTimeout();
     try {
       if (most != null) {
         connection.setSoTimeout(sooner(most, usual));
       }
-      boolean there = connection.isConnected() && connection.ping();
+      boolean there = connection.isConnected() && checks.run(connection::ping);
       connection.setSoTimeout(usual);
       return there;
     } catch (JedisException e) {
@@ -258,7 +260,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     try {
       logInAgain(connection);
-      return connection.ping();
+      return checks.run(connection::ping);
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
       if (e instanceof JedisConnectionException

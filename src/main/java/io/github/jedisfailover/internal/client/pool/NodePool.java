@@ -42,6 +42,7 @@ public final class NodePool {
   private final PoolMeter meter;
   private final LiveConnections live;
   private final NodeConnectionPool pool;
+  private final PendingChecks checks;
   private final int maxIdle;
   private final NodeDialler dialler;
   private final NodeDialler rawDialler;
@@ -96,6 +97,7 @@ public final class NodePool {
             role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
     maxIdle = config.getMaxIdle();
     IdleConnectionTrimmer.closeLater(config);
+    checks = factory.checks;
     pool = new NodeConnectionPool(this, factory, config);
     dialler = new NodeDialler(this, factory, live);
     rawDialler = new NodeDialler(this, factory, live);
@@ -412,6 +414,11 @@ public final class NodePool {
             Stream.of(live.writingSince()), allShared().map(SharedConnection::writingSince))
         .flatMapToLong(OptionalLong::stream)
         .reduce((one, other) -> one - other < 0 ? one : other);
+  }
+
+  /** Returns how long the oldest handshake or validation has waited, or 0 if there is none. */
+  public long longestCheckNanos() {
+    return checks.longestNanos();
   }
 
   /** As last seen. */

@@ -41,6 +41,9 @@ public final class ReadGuard {
 
   private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
 
+  /** A handshake has several round trips, so it may take longer than a write. */
+  private static final long CHECK_PATIENCE_NANOS = 5 * PATIENCE_NANOS;
+
   /** A master that has answered within this time is not probed before a slow read. */
   private static final long RECENT_NANOS = 500_000;
 
@@ -254,10 +257,10 @@ public final class ReadGuard {
      */
     public boolean isWorthWaiting(Lane lane) {
       OptionalLong since = lane.pool().writingSince();
-      if (past instanceof CausalReads following
-          && following.silence() >= PATIENCE_NANOS
-          && since.isPresent()
-          && clock.nanos() - since.getAsLong() >= PATIENCE_NANOS) {
+      long writing = since.isPresent() ? clock.nanos() - since.getAsLong() : 0;
+      long silence = past instanceof CausalReads following ? following.silence() : 0;
+      if (Math.min(silence, writing) >= PATIENCE_NANOS
+          || Math.min(silence, lane.pool().longestCheckNanos()) >= CHECK_PATIENCE_NANOS) {
         master.wasSilent();
       }
       return !master.isSilent();
