@@ -46,7 +46,7 @@ class ViewKindsIT {
   }
 
   private void cutWarmConnection(RedisFailoverClient redis) {
-    FaultStage.warmUp(redis, 1);
+    stage.warmUp(redis, 1);
     FaultStage.cutWarm(stage.master);
   }
 
