@@ -53,9 +53,15 @@ final class LinkQueue {
         : Stream.empty();
   }
 
-  /** Whether the node's state may depend on the order of the two commands. */
-  static boolean conflict(CoreAction one, CoreAction other) {
-    return isChange(one) && isChange(other) && !(detaches(one) && detaches(other));
+  /**
+   * Whether the later command must not overtake the earlier one. A role change reports its own
+   * result, whereas the core reads the result of a reconnection from a later {@code INFO}.
+   */
+  static boolean conflict(CoreAction later, CoreAction earlier) {
+    if (later instanceof CoreAction.AskInfo) {
+      return earlier instanceof CoreAction.DropMasterLink;
+    }
+    return isChange(later) && isChange(earlier) && !(detaches(later) && detaches(earlier));
   }
 
   static boolean isChange(CoreAction action) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The order in which a slow node receives the leader's commands. */
+/** The order in which a slow node receives the commands of a leader or a voter. */
 class CommandOrderTest {
   private static final Target.Redis NODE =
       new Target.Redis("orders", new NodeAddress("127.0.0.1", 7000));
@@ -29,6 +29,15 @@ class CommandOrderTest {
   @Test
   void aRetryDoesNotOvertakeARoleChange() {
     assertThat(sent(DETACH, PROMOTE, DETACH)).containsExactly(PROMOTE, DETACH);
+  }
+
+  @Test
+  void theInfoThatChecksAReconnectionFollowsIt() {
+    ElectionAction reconnect = execute(new CoreAction.DropMasterLink(NODE));
+    ElectionAction check = execute(new CoreAction.AskInfo(NODE, 7));
+
+    assertThat(sent(INFO, reconnect, check, HEARTBEAT, check))
+        .containsExactly(reconnect, check, HEARTBEAT);
   }
 
   @Test
