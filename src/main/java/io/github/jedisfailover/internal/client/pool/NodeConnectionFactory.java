@@ -104,7 +104,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   public PooledObject<Connection> makeObject() {
     boolean interrupted = InterruptFlag.putAside();
     try {
-      return new DefaultPooledObject<>(withNewTokens(checks.run(this::opened)));
+      return new DefaultPooledObject<>(withNewTokens(opened()));
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -208,7 +208,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       if (most != null) {
         connection.setSoTimeout(sooner(most, usual));
       }
-      boolean there = connection.isConnected() && checks.run(connection::ping);
+      boolean there = connection.isConnected() && checks.ping(connection);
       connection.setSoTimeout(usual);
       return there;
     } catch (JedisException e) {
@@ -260,7 +260,9 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     try {
       logInAgain(connection);
-      return checks.run(connection::ping);
+      return pooled.getState() == PooledObjectState.ALLOCATED
+          ? checks.ping(connection)
+          : connection.ping();
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
       if (e instanceof JedisConnectionException

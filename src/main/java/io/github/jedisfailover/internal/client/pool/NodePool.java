@@ -416,7 +416,7 @@ public final class NodePool {
         .reduce((one, other) -> one - other < 0 ? one : other);
   }
 
-  /** Returns how long the oldest handshake or validation has waited, or 0 if there is none. */
+  /** Returns how long the oldest validation has waited, or 0 if there is none. */
   public long longestCheckNanos() {
     return checks.longestNanos();
   }

@@ -3,10 +3,13 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
 
-/** Tracks the handshakes and validations of one pool that wait for the node. Thread-safe. */
+/**
+ * Tracks the validations for which the borrowers of one pool wait. Handshakes do not count, because
+ * DNS, TLS and credentials can be slow although the node is healthy. Thread-safe.
+ */
 @NullMarked
 final class PendingChecks {
   private final MonotonicClock clock;
@@ -16,11 +19,11 @@ final class PendingChecks {
     this.clock = clock;
   }
 
-  <T> T run(Supplier<T> check) {
+  boolean ping(Connection connection) {
     Long start = clock.nanos();
     starts.add(start);
     try {
-      return check.get();
+      return connection.ping();
     } finally {
       starts.remove(start);
     }

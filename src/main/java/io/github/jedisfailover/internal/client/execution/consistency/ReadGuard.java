@@ -41,7 +41,7 @@ public final class ReadGuard {
 
   private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
 
-  /** A handshake has several round trips, so it may take longer than a write. */
+  /** A burst after idle time validates many connections at once, which can delay the replies. */
   private static final long CHECK_PATIENCE_NANOS = 5 * PATIENCE_NANOS;
 
   /** A master that has answered within this time is not probed before a slow read. */

@@ -7,13 +7,16 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import java.time.Duration;
 import java.util.concurrent.Future;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
 
-/** A write holds the only connection to a hung master, and has not sent its command yet. */
-class ReadBehindHandshakeIT {
+/** A write holds the only connection to the master, and has not sent its command yet. */
+class ReadAtBusyPoolIT {
   private final FaultStage stage = new FaultStage();
 
   @AfterEach
@@ -23,21 +26,45 @@ class ReadBehindHandshakeIT {
   }
 
   @Test
-  void aReplicaServesTheReadWhileTheWriteOpensAConnection() {
+  void aSlowAddressLookupDoesNotMakeAHealthyMasterUnresponsive() {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(1);
+    pool.setMinEvictableIdleDuration(Duration.ofMillis(1));
+    pool.setTimeBetweenEvictionRuns(Duration.ofMillis(50));
+    pool.setTestWhileIdle(false);
+    ReentrantLock lookup = new ReentrantLock();
+    JedisClientConfig config =
+        DefaultJedisClientConfig.builder()
+            .hostAndPortMapper(
+                node -> {
+                  if (node.getPort() == stage.master.port()) {
+                    lookup.lock();
+                    lookup.unlock();
+                  }
+                  return node;
+                })
+            .build();
     try (RedisFailoverClient redis =
-        client(
-            pool -> {
-              pool.setMinEvictableIdleDuration(Duration.ofMillis(1));
-              pool.setTimeBetweenEvictionRuns(Duration.ofMillis(50));
-              pool.setTestWhileIdle(false);
-            })) {
+        stage.client(
+            b -> b.callTimeout(Duration.ofMinutes(5)).poolConfig(pool).clientConfig(config))) {
       redis.set("key", "written");
       await()
           .untilAsserted(
               () ->
                   assertThat(stage.master.command("CLIENT", "LIST").toString())
                       .doesNotContain(" cmd=set "));
-      assertReadIsServed(redis);
+      Future<String> read;
+      lookup.lock();
+      try {
+        stage.callers.stayBlocked(stage.callers.submit(() -> redis.incr("n")));
+        read = stage.callers.submit(() -> redis.get("key"));
+        await("the read keeps waiting for the master")
+            .during(Duration.ofSeconds(2))
+            .until(() -> !read.isDone());
+      } finally {
+        lookup.unlock();
+      }
+      assertThat(read).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("written");
     }
   }
 
