@@ -51,7 +51,8 @@ class ScriptIT {
       String read = redis.scriptLoad(READ);
       redis.evalsha(add, KEY, List.of("5"));
       stage.syncReplicas();
-      stage.warmUp(redis, 2); // a call that still had to connect would be sent to the next one
+      stage.warmUpTrusted(
+          redis, 2); // a call that still had to connect would be sent to the next one
       stage.master.freeze();
       Future<?> adding = stage.callers.submit(() -> redis.evalsha(add, KEY, List.of("9")));
       Future<?> reading = stage.callers.submit(() -> redis.evalshaReadonly(read, KEY, List.of()));

@@ -92,7 +92,7 @@ class FailoverIT {
   @Test
   void oneDeadConnectionMakesTheOtherIdleOnesDistrusted() {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUp(redis, 8);
+      stage.warmUpTrusted(redis, 8);
       FaultStage.cutWarm(stage.master);
       assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
       for (int i = 1; i <= 8; i++) {
@@ -189,7 +189,7 @@ class FailoverIT {
     try (RedisFailoverClient redis =
         stage.client(b -> b.retry(RetryPolicy.DEFAULT.repeatingIdempotentWrites()))) {
       redis.set("k", "v");
-      stage.warmUp(redis, 2);
+      stage.warmUpTrusted(redis, 2);
       stage.syncReplicas();
       stage.master.freeze();
       Future<String> set = stage.callers.submit(() -> redis.set("k", "w"));

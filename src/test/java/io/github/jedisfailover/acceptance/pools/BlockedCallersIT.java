@@ -48,7 +48,7 @@ class BlockedCallersIT {
     try (RedisFailoverClient redis =
         stage.client(b -> b.readFrom(ReadFrom.MASTER).listener(listener))) {
       redis.set("k", "v");
-      stage.warmUp(redis, 3);
+      stage.warmUpTrusted(redis, 3);
       stage.syncReplicas();
       stage.master.freeze();
       Future<Long> write = stage.callers.submit(() -> redis.incr("n"));

@@ -46,7 +46,7 @@ class ViewKindsIT {
   }
 
   private void cutWarmConnection(RedisFailoverClient redis) {
-    stage.warmUp(redis, 1);
+    stage.warmUpTrusted(redis, 1);
     FaultStage.cutWarm(stage.master);
   }
 

@@ -69,7 +69,7 @@ class RestartedMasterIT {
   @MethodSource("doors")
   void aWriteWaitsForTheWordOnIt(Consumer<RedisFailoverClient> write) throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUp(redis, 2);
+      FaultStage.warmUp(redis, 2);
       stage.master.empty();
       Future<?> waiting = stage.callers.submit(() -> write.accept(redis));
       stage.callers.stayBlocked(waiting);
@@ -86,7 +86,7 @@ class RestartedMasterIT {
   void aWriteGoesToTheReplicaThatTakesItsPlace(Consumer<RedisFailoverClient> write)
       throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUp(redis, 2);
+      FaultStage.warmUp(redis, 2);
       stage.master.empty();
       Future<?> waiting = stage.callers.submit(() -> write.accept(redis));
       stage.callers.stayBlocked(waiting);

@@ -27,7 +27,7 @@ class UnreadWritesIT {
   @RepeatedTest(5)
   void theyGoOnAtTheNextMasterAndNobodyIsLeftInDoubt() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUp(redis, CALLERS);
+      stage.warmUpTrusted(redis, CALLERS);
       stage.master.freeze();
       List<Future<Long>> writes = new ArrayList<>();
       for (int i = 0; i < CALLERS; i++) {
@@ -56,7 +56,7 @@ class UnreadWritesIT {
 
   private void assertSilentOneIsFirst() {
     try (RedisFailoverClient redis = stage.client()) {
-      stage.warmUp(redis, CALLERS);
+      stage.warmUpTrusted(redis, CALLERS);
       String first =
           stage
               .master
