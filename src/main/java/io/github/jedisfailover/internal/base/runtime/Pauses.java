@@ -16,7 +16,7 @@ public final class Pauses {
   private Pauses() {}
 
   /**
-   * How much longer to wait, once, after a timer has fired.
+   * How much longer to wait after a timer has fired.
    *
    * @param lateNanos how long after its planned time it fired
    */

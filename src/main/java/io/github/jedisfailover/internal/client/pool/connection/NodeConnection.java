@@ -81,6 +81,12 @@ public final class NodeConnection extends Connection {
     return socket;
   }
 
+  /** A reply that arrives at its deadline is returned, so Jedis does not notice that timeout. */
+  @Override
+  public boolean isBroken() {
+    return super.isBroken() || socket.hasTimedOut();
+  }
+
   public ServerIdentity server() {
     return server;
   }

@@ -98,6 +98,11 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     return outer.getOutputStream();
   }
 
+  boolean hasTimedOut() {
+    WatchedSocket made = socket;
+    return made != null && made.hasTimedOut();
+  }
+
   boolean isOpen() {
     Socket made = socket;
     return made != null && !made.isClosed();

@@ -139,8 +139,9 @@ final class Multiplexer implements Transport {
     long now = clock.nanos();
     queue.holdWritesIfLate(now - quickestNanos);
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
-    if (now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
-      queue.seal(); // Writes to an exited server would have unknown outcomes.
+    if (socket.connection().isBroken()
+        || now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
+      queue.seal(); // Writes to a closed socket or an exited server would have unknown outcomes.
     }
     boolean alone = queue.oldestSent() == null;
     SharedCall first = queue.take();

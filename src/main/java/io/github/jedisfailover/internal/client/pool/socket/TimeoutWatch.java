@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool.socket;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.base.runtime.Pauses;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import java.time.Duration;
 import java.util.Set;
@@ -54,29 +53,18 @@ public final class TimeoutWatch {
   private void run() {
     Thread own = Thread.currentThread();
     thread = own;
+    long planned = MonotonicClock.SYSTEM.nanos();
     while (!own.isInterrupted()) {
       long now = MonotonicClock.SYSTEM.nanos();
       // Set it first, so that an earlier deadline wakes this thread.
       nextCheck = now + LONGEST_NANOS;
       long pause = remindIfDue(now);
       for (WatchedSocket socket : open) {
-        pause = Math.min(pause, socket.closeIfDue(now));
+        pause = Math.min(pause, socket.closeIfDue(now, now - planned));
       }
-      nextCheck = now + pause;
-      LockSupport.parkNanos(this, pause);
-      allowForPause(now + pause);
-    }
-  }
-
-  /**
-   * If this thread woke late, the readers were probably paused too, and their replies are there.
-   */
-  private void allowForPause(long planned) {
-    long now = MonotonicClock.SYSTEM.nanos();
-    long end = now + Pauses.graceNanos(now - planned);
-    while (end - now > 0 && !Thread.currentThread().isInterrupted()) {
-      LockSupport.parkNanos(this, end - now);
-      now = MonotonicClock.SYSTEM.nanos();
+      planned = now + pause;
+      nextCheck = planned;
+      LockSupport.parkNanos(this, planned - MonotonicClock.SYSTEM.nanos());
     }
   }
 

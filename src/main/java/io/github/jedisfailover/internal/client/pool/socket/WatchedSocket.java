@@ -10,7 +10,6 @@ import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -20,26 +19,18 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class WatchedSocket extends Socket {
-  private static final long NOTHING = 0;
-  private static final long OVER = 2;
-
   /** A large value is written in parts, so that a slow network is not taken for a blocked one. */
   private static final int WRITE_BYTES = 128 << 10;
 
-  /** How long a reader gets to take a reply that has arrived. */
-  private static final long PICK_UP_NANOS = 10_000_000;
-
-  /**
-   * The deadline of the current connect or read, which is always odd, or {@code NOTHING} or {@code
-   * OVER}.
-   */
-  private final AtomicLong due = new AtomicLong(NOTHING);
+  /** The deadline of the current connect or read. */
+  private final SocketDeadline due = new SocketDeadline();
 
   /** The deadline of the current write, which another thread may perform concurrently. */
-  private final AtomicLong writeDue = new AtomicLong(NOTHING);
+  private final SocketDeadline writeDue = new SocketDeadline();
 
   private final TimeoutWatch watch;
   private volatile int millis;
+  private volatile boolean timedOut;
   private volatile int writeLimit; // 0 for the usual limit.
   private volatile boolean usesSocketTimeout; // Whether the socket's own timeout is used.
   private volatile @Nullable Runnable onSilence;
@@ -84,9 +75,9 @@ public final class WatchedSocket extends Socket {
     try {
       super.connect(node, 0);
     } catch (IOException e) {
-      throw isOver(due) ? new SocketTimeoutException("Connect timed out") : e;
+      throw due.end() ? new SocketTimeoutException("Connect timed out") : e;
     }
-    if (isOver(due)) {
+    if (due.end()) {
       throw new SocketTimeoutException("Connect timed out");
     }
   }
@@ -115,9 +106,9 @@ public final class WatchedSocket extends Socket {
           try {
             out.write(from, offset + done, Math.min(WRITE_BYTES, length - done));
           } catch (IOException e) {
-            throw isOver(writeDue) ? new SocketTimeoutException("Write timed out") : e;
+            throw writeDue.end() ? new SocketTimeoutException("Write timed out") : e;
           }
-          if (isOver(writeDue)) {
+          if (writeDue.end()) {
             throw new SocketTimeoutException("Write timed out");
           }
         }
@@ -132,41 +123,37 @@ public final class WatchedSocket extends Socket {
     return millis == 0 ? 0 : Math.max(millis, watch.callMillis());
   }
 
-  private void begin(AtomicLong step, int timeout) {
+  private void begin(SocketDeadline step, int timeout) {
     if (timeout > 0) {
-      long end = MonotonicClock.SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(timeout) | 1;
-      step.set(end);
+      long end = MonotonicClock.SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(timeout);
+      step.begin(end);
       watch.expect(end);
     }
   }
 
-  /** Ends the current operation, and returns whether it had timed out. */
-  private static boolean isOver(AtomicLong step) {
-    return step.get() != NOTHING && step.getAndSet(NOTHING) == OVER;
+  /**
+   * Returns whether a read has timed out. The socket is then unusable, even if that read still
+   * returned bytes.
+   */
+  public boolean hasTimedOut() {
+    return timedOut;
   }
 
   /**
    * Closes the socket if a deadline has passed.
    *
+   * @param lateNanos how long after its planned time the watching thread woke
    * @return the nanoseconds until the next deadline; {@code Long.MAX_VALUE} if there is none
    */
-  long closeIfDue(long now) {
-    return Math.min(closeIfDue(due, now), closeIfDue(writeDue, now));
-  }
-
-  private long closeIfDue(AtomicLong step, long now) {
-    long end = step.get();
-    if (end == NOTHING || end == OVER) {
-      return Long.MAX_VALUE;
+  long closeIfDue(long now, long lateNanos) {
+    long left =
+        Math.min(
+            due.check(now, lateNanos, this::hasInput), writeDue.check(now, lateNanos, () -> false));
+    if (left > 0) {
+      return left;
     }
-    long left = end - now;
-    if (left <= 0 && step == due && hasInput()) {
-      return PICK_UP_NANOS;
-    }
-    if (left <= 0 && step.compareAndSet(end, OVER)) {
-      closeQuietly();
-    }
-    return left <= 0 ? Long.MAX_VALUE : left;
+    closeQuietly();
+    return Long.MAX_VALUE;
   }
 
   private boolean hasInput() {
@@ -214,12 +201,20 @@ public final class WatchedSocket extends Socket {
       try {
         count = in.read(into, offset, length);
       } catch (IOException e) {
-        throw isOver(due) ? new SocketTimeoutException("Read timed out") : e;
+        throw readTimedOut() ? new SocketTimeoutException("Read timed out") : e;
       }
-      if (isOver(due) && count <= 0) { // Bytes that were read count, as in Jedis.
+      if (readTimedOut() && count <= 0) { // Bytes that were read count, as in Jedis.
         throw new SocketTimeoutException("Read timed out");
       }
       return count;
+    }
+
+    private boolean readTimedOut() {
+      boolean expired = due.end();
+      if (expired) {
+        timedOut = true;
+      }
+      return expired;
     }
 
     private int readWithSocketTimeout(byte[] into, int offset, int length) throws IOException {

@@ -71,6 +71,16 @@ class WatchedSocketTest {
   }
 
   @Test
+  void remembersThatAReadTimedOut() throws IOException {
+    WatchedSocket socket = (WatchedSocket) connected(50);
+    assertThat(socket.hasTimedOut()).isFalse();
+
+    assertTimesOut(socket, 50);
+
+    assertThat(socket.hasTimedOut()).isTrue();
+  }
+
+  @Test
   void aShorterTimeoutDoesNotWaitForALongerOne() throws Exception {
     Socket patient = connected(NEVER);
     threads.start("patient", () -> assertThatThrownBy(() -> patient.getInputStream().read()));
