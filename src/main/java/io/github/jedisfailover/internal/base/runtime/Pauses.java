@@ -8,6 +8,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class Pauses {
+  /** Pauses can follow each other closely, but timeouts must also expire on an overloaded host. */
+  public static final int MAX_EXTENSIONS = 3;
+
   /** A timer that fires later than this was delayed by a pause. */
   private static final long LATE_NANOS = 10_000_000;
 

@@ -116,6 +116,7 @@ public final class SharedConnection {
 
   private void await(SharedCall call) {
     long graceEnd = 0;
+    int extensions = 0;
 
     while (call.isOpen()) {
       long now = clock.nanos();
@@ -131,8 +132,12 @@ public final class SharedConnection {
                 call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
       }
       if (left <= 0 && seen == State.SENT) {
-        graceEnd = graceEnd == 0 ? now + Pauses.graceNanos(-left) : graceEnd;
-        left = graceEnd - now;
+        left = extensions == 0 ? left : Math.max(left, graceEnd - now);
+        if (left <= 0 && extensions < Pauses.MAX_EXTENSIONS) {
+          extensions++;
+          left = Pauses.graceNanos(-left);
+          graceEnd = now + left;
+        }
       }
       if (left > 0) {
         transport.sleep(call, left > NEAR_NANOS && call.timeoutNanos == 0 ? 0 : left);

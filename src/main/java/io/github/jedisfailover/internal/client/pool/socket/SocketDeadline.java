@@ -14,9 +14,6 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class SocketDeadline {
-  /** Pauses can follow each other closely, but timeouts must also expire on an overloaded host. */
-  private static final int MAX_EXTENSIONS = 3;
-
   /** How long a reader gets to take a reply that has arrived. */
   private static final long PICK_UP_NANOS = 10_000_000;
 
@@ -55,7 +52,7 @@ final class SocketDeadline {
     long left = end - now;
     long grace = Pauses.graceNanos(Math.max(lateNanos, -left));
     int used = end == extendedTo ? extensions : 0;
-    if (grace > Math.max(left, 0) && used < MAX_EXTENSIONS) {
+    if (grace > Math.max(left, 0) && used < Pauses.MAX_EXTENSIONS) {
       extensions = used + 1;
       extendedTo = (now + grace) | 1;
       due.compareAndSet(end, extendedTo);

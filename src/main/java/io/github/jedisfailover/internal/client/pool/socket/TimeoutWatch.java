@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read with a socket timeout costs Java three system calls: it tries, polls and reads. Without
  * one it takes a single call, which saves about a sixth of the client's cost for a short command.
- * One thread therefore enforces all timeouts, and wakes at most once per timeout.
+ * One thread therefore enforces all timeouts, and usually wakes once per timeout.
  */
 @NullMarked
 public final class TimeoutWatch {

@@ -132,7 +132,7 @@ public final class WatchedSocket extends Socket {
   }
 
   /**
-   * Returns whether a read has timed out. The socket is then unusable, even if that read still
+   * Returns whether an operation has timed out. The socket is then unusable, even if a read still
    * returned bytes.
    */
   public boolean hasTimedOut() {
@@ -152,6 +152,7 @@ public final class WatchedSocket extends Socket {
     if (left > 0) {
       return left;
     }
+    timedOut = true;
     closeQuietly();
     return Long.MAX_VALUE;
   }

@@ -14,7 +14,10 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -22,8 +25,8 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.Protocol;
 
-/** A reply that arrives at its deadline leaves a closed socket, although no call has failed. */
-class ClosedSharedConnectionIT {
+class SharedConnectionTimeoutsIT {
+  /** A reply that arrives at its deadline leaves a closed socket, although no call has failed. */
   @Test
   void divertsAWriteAfterATimeoutThatNoCallNoticed() throws IOException {
     try (RedisServers servers = RedisServers.open();
@@ -37,6 +40,39 @@ class ClosedSharedConnectionIT {
       assertThatThrownBy(() -> socket.input().read()).isInstanceOf(SocketTimeoutException.class);
 
       assertThat(shared.run(increment())).isEqualTo(SharedCall.State.DIVERTED);
+    }
+  }
+
+  @Test
+  void waitsForAReplyThroughTwoPauses() throws IOException {
+    try (RedisServers servers = RedisServers.open();
+        DaemonThreads threads = new DaemonThreads("paused")) {
+      SharedCall call = increment();
+      call.limit(1, 1, false);
+      AtomicReference<SharedConnection> shared = new AtomicReference<>();
+      AtomicInteger pauses = new AtomicInteger();
+      // The caller always wakes a second late. The reply is read when it wakes the third time.
+      MonotonicClock clock =
+          new MonotonicClock() {
+            @Override
+            public Instant wallNow() {
+              return Instant.EPOCH;
+            }
+
+            @Override
+            public long nanos() {
+              if (call.state() == SharedCall.State.SENT && pauses.incrementAndGet() == 3) {
+                shared.get().seal();
+                shared.get().serve();
+              }
+              return TimeUnit.SECONDS.toNanos(pauses.get());
+            }
+          };
+      SharedSocket socket = connect(servers.start(), threads);
+      shared.set(new SharedConnection(socket, 8, false, clock, (calls, nanos) -> {}));
+
+      assertThat(shared.get().run(call)).isEqualTo(SharedCall.State.ANSWERED);
+      assertThat(call.reply()).isEqualTo(1L);
     }
   }
 
