@@ -88,6 +88,16 @@ public final class SharedCall {
   }
 
   /**
+   * Allows sending until at least the given time. The reply's deadline moves equally, so that a
+   * write that is sent late does not have an unknown outcome for lack of time.
+   */
+  void postpone(long untilNanos) {
+    long delay = Math.max(0, untilNanos - sendBy);
+    sendBy += delay;
+    answerBy += delay;
+  }
+
+  /**
    * Sets the checks before and after the command.
    *
    * @param timeoutMillis the caller gives up if the server sends nothing for this long; 0 for no

@@ -131,12 +131,15 @@ public final class SharedConnection {
                 left,
                 call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
       }
-      if (left <= 0 && seen == State.SENT) {
+      if (left <= 0 && (seen == State.SENT || !call.interrupted)) {
         left = extensions == 0 ? left : Math.max(left, graceEnd - now);
         if (left <= 0 && extensions < Pauses.MAX_EXTENSIONS) {
           extensions++;
           left = Pauses.graceNanos(-left);
           graceEnd = now + left;
+          if (seen == State.QUEUED) {
+            call.postpone(graceEnd);
+          }
         }
       }
       if (left > 0) {

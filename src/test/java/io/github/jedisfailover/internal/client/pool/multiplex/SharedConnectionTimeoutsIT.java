@@ -76,7 +76,7 @@ class SharedConnectionTimeoutsIT {
     }
   }
 
-  private static SharedSocket connect(RedisNode node, DaemonThreads threads) {
+  static SharedSocket connect(RedisNode node, DaemonThreads threads) {
     TimeoutWatch timeouts = new TimeoutWatch();
     timeouts.start(threads);
     LiveConnections live = new LiveConnections(null, timeouts);
