@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.internal.base.runtime.Pauses;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -194,7 +195,10 @@ public final class DurabilityGuard {
     try {
       Supplier<@Nullable String> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : LEASE_EXPIRED;
-      boolean known = awaitNone(context, obstacle, deadline, "lease") == null;
+      // After a pause beyond the deadline, the lease still needs time to be renewed.
+      long grace = Pauses.graceNanos(-deadline.leftNanos());
+      Deadline limit = grace > 0 ? context.deadlineIn(Duration.ofNanos(grace)) : deadline;
+      boolean known = awaitNone(context, obstacle, limit, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
           : new UnconfirmedWrite("the master replied, but " + LEASE_EXPIRED, null);

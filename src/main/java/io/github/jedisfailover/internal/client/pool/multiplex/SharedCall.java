@@ -89,7 +89,7 @@ public final class SharedCall {
 
   /**
    * Allows sending until at least the given time. The reply's deadline moves equally, so that a
-   * write that is sent late does not have an unknown outcome for lack of time.
+   * call has as much time for its reply as one that is sent at its original deadline.
    */
   void postpone(long untilNanos) {
     long delay = Math.max(0, untilNanos - sendBy);
