@@ -49,6 +49,7 @@ public final class SharedCall {
   long answerBy;
   long timeoutNanos;
   boolean mayRead;
+  boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   @Nullable Batch batch;
   long queuedAt;
   volatile long sentAt;
@@ -84,6 +85,7 @@ public final class SharedCall {
   public void limit(long sentNanos, long answeredNanos, boolean patient) {
     sendBy = sentNanos;
     answerBy = answeredNanos;
+    mayBeSentLate = patient;
     mayRead = patient && !VirtualThreads.is(caller);
   }
 

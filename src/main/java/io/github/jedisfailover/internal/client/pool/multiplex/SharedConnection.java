@@ -131,7 +131,7 @@ public final class SharedConnection {
                 left,
                 call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
       }
-      if (left <= 0 && (seen == State.SENT || !call.interrupted)) {
+      if (left <= 0 && (seen == State.SENT || call.mayBeSentLate)) {
         left = extensions == 0 ? left : Math.max(left, graceEnd - now);
         if (left <= 0 && extensions < Pauses.MAX_EXTENSIONS) {
           extensions++;
@@ -157,6 +157,7 @@ public final class SharedConnection {
    */
   private static void interrupt(SharedCall call, long now) {
     call.interrupted = true;
+    call.mayBeSentLate = false;
     call.sendBy = now;
     if (VirtualThreads.is(call.caller) && call.answerBy - now > INTERRUPTED_NANOS) {
       call.answerBy = now + INTERRUPTED_NANOS;

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,9 +52,9 @@ class QueuedCallPauseIT {
     node = servers.start();
     SharedSocket socket = SharedConnectionTimeoutsIT.connect(node, threads);
     shared = new SharedConnection(socket, 1, false, clock, (calls, nanos) -> {});
-    pop("ahead", true);
+    pop("ahead", call -> {});
     await().until(() -> shared.writingSince().isPresent());
-    queued = pop("queued", false);
+    queued = pop("queued", call -> call.mayRead = false);
     await().until(() -> queued.call().parked || queued.outcome().isDone());
   }
 
@@ -99,15 +100,23 @@ class QueuedCallPauseIT {
     assertThat(queued.call().wasInterrupted()).isTrue();
   }
 
+  @Test
+  void aCallWithoutTimeForItsReplyGetsNoExtension() {
+    Caller limited = pop("limited", call -> call.limit(1, 1, false));
+
+    assertThat(limited.outcome()).succeedsWithin(TIMEOUT).isEqualTo(State.WITHDRAWN);
+  }
+
   /** Starts a call that must be sent by second 1 and answered by second 3. */
-  private Caller pop(String key, boolean readsReplies) {
+  private Caller pop(String key, Consumer<SharedCall> adjustment) {
     CompletableFuture<SharedCall> created = new CompletableFuture<>();
     CompletableFuture<State> outcome =
         CompletableFuture.supplyAsync(
             () -> {
               CommandArguments pop = new CommandArguments(Protocol.Command.BLPOP).key(key).add(0);
               SharedCall call = new SharedCall(pop, 32, true, 0);
-              call.limit(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(3), readsReplies);
+              call.limit(TimeUnit.SECONDS.toNanos(1), TimeUnit.SECONDS.toNanos(3), true);
+              adjustment.accept(call);
               created.complete(call);
               return shared.run(call);
             },
