@@ -133,6 +133,9 @@ final class SharedAttempt<T> implements Exchange<T> {
         sendBy,
         shortOfTime ? Math.max(deadline, now + left) : deadline + socketNanos(config),
         !shortOfTime);
+    if (write != null) {
+      call.withdrawIfLate(); // The pause may have ended the lease, and no time is left to await it.
+    }
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
     if (waitsForReplicas) {
       attempt.replicated = write;

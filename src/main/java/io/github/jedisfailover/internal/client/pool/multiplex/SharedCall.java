@@ -89,6 +89,11 @@ public final class SharedCall {
     mayRead = patient && !VirtualThreads.is(caller);
   }
 
+  /** Denies the call more time in the queue after a JVM pause. Must follow {@link #limit}. */
+  public void withdrawIfLate() {
+    mayBeSentLate = false;
+  }
+
   /**
    * Allows sending until at least the given time. The reply's deadline moves equally, so that a
    * call has as much time for its reply as one that is sent at its original deadline.
