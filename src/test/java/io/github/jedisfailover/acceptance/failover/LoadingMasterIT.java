@@ -11,12 +11,15 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Snapshots;
 import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A master that was restarted, and loads its data for longer than its callers can wait. */
 @NeedsRedis7("loading-process-events-interval-bytes")
@@ -61,7 +64,7 @@ class LoadingMasterIT {
     }
     group.awaitReplicated();
     RedisNode master = group.master();
-    master.command("SAVE");
+    Snapshots.save(master);
     master.kill();
     CompletableFuture.runAsync(() -> master.start("--key-load-delay", MICROS_PER_KEY));
     await().atMost(LIMIT).until(() -> loads(master));
@@ -75,12 +78,13 @@ class LoadingMasterIT {
     }
   }
 
-  @Test
-  void isReplacedAfterItsPeriod() {
+  @ParameterizedTest(name = "restartGrace: {0}")
+  @ValueSource(strings = {"PT0S", "PT1H"})
+  void isReplacedAfterItsPeriod(Duration grace) {
     RedisGroup group = group();
     RedisNode old = group.master();
     try (servers;
-        LocalMonitors monitors = monitors(group, config -> {});
+        LocalMonitors monitors = monitors(group, config -> config.restartGrace(grace));
         RedisFailoverClient client = client(group).monitor(monitors.observer()).build()) {
       restartWithMuchToLoad(group, client);
       assertThat(client.set("order:1", "sent")).isEqualTo("OK");
@@ -110,6 +114,9 @@ class LoadingMasterIT {
   }
 
   private static void hasReplicas(RedisFailoverClient client) {
-    assertThat(client.topology().current().replicas()).filteredOn(NodeView::fitForReads).hasSize(2);
+    assertThat(client.topology().current().replicas())
+        .as(client::dump)
+        .filteredOn(NodeView::fitForReads)
+        .hasSize(2);
   }
 }

@@ -11,6 +11,7 @@ import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Snapshots;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Supplier;
@@ -140,7 +141,7 @@ class ReturningMasterIT {
     try (Shop shop = new Shop(RedisServers.open())) {
       RedisNode old = shop.group.master();
       shop.write(KEYS[0]);
-      old.command("SAVE");
+      Snapshots.save(old);
       shop.write(KEYS);
       old.kill();
       old.start();
@@ -167,11 +168,10 @@ class ReturningMasterIT {
   @CsvSource({"yes, false", "no, false", "yes, true", "no, true"})
   void everythingRestartsAtOnce(String appendOnly, boolean older) {
     RedisServers servers = older ? RedisServers.carried() : RedisServers.open();
-    // The master would delete a snapshot that is saved in the second after a synchronization.
-    try (Shop shop = new Shop(servers, "--appendonly", appendOnly, "--rdb-del-sync-files", "no")) {
+    try (Shop shop = new Shop(servers, "--appendonly", appendOnly)) {
       shop.write(KEYS);
       if (appendOnly.equals("no")) {
-        shop.group.nodes().forEach(n -> n.command("SAVE"));
+        shop.group.nodes().forEach(Snapshots::save);
       }
       shop.monitors.voters().forEach(LocalVoter::stop);
       shop.group.nodes().forEach(RedisNode::kill);

@@ -96,6 +96,7 @@ public record MasterTable(
    * @param answers whether its last INFO describes the process that answers now
    * @param down whether it is silent, loads for too long, or cannot save
    * @param exited whether connections are refused and its replicas have lost it too
+   * @param restarting whether it may be restarting, and {@code restartGrace} has not ended
    * @param mayReturn {@code false} if its host name has moved to another address
    * @param quorum whether an election can be won, or was won
    * @param downMillis how long it is subjectively down; 0 if it is not
@@ -107,6 +108,7 @@ public record MasterTable(
       boolean answers,
       boolean down,
       boolean exited,
+      boolean restarting,
       boolean mayReturn,
       boolean quorum,
       long downMillis,
@@ -200,8 +202,7 @@ public record MasterTable(
 
   private Decision unreachable(Optional<ReplicationStatus> promoted) {
     Optional<ReplicationStatus> best = promoted.or(this::replacement);
-    boolean grace = reachability.goneMillis() < settings.restartGraceMillis();
-    if (reachability.exited() && grace && !copies) {
+    if (reachability.restarting() && !copies) {
       return Decision.of(Row.UNDECIDED);
     }
     if (reachability.down()) {

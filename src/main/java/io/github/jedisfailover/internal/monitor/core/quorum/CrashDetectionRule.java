@@ -22,6 +22,9 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A monitor that the nodes elect after the crash has had no connection that could close. It
  * relies on refused connections and on the replicas, whenever they lost their links.
+ *
+ * <p>{@code restartGrace} only delays a failover, so a closed connection is enough to start it. A
+ * server that restarts quickly, or behind a proxy, never refuses a connection.
  */
 @NullMarked
 public final class CrashDetectionRule {
@@ -40,9 +43,15 @@ public final class CrashDetectionRule {
   /** Called after each input that concerns the group. */
   public void afterInput(Group g) {
     MasterTerm term = g.term();
+    if (g.master().hasFreshInfo() && !g.master().loads() && !g.hasUnacceptedMaster()) {
+      term.endRestart();
+    }
     if (term.hasExited() && g.master().link.answers()) {
       term.answerAgain();
     } else if (!term.hasExited() && s.departures.endedMaster() && !term.isSilent()) {
+      if (g.master().link.wasClosed()) {
+        term.expectRestart(s.now);
+      }
       long since = g.master().link.vacantSince(s.now);
       if (since != NEVER && replicasConfirm(g, since)) {
         boolean unobserved = g.master().link.isInherited();

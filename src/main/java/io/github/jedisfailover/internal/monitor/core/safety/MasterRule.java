@@ -203,6 +203,7 @@ public final class MasterRule {
         m.hasFreshInfo() && !term.hasExited(),
         term.isDown() || g.hasForeignMaster(),
         term.hasExited(),
+        term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,

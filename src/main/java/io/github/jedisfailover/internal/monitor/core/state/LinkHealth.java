@@ -202,6 +202,11 @@ public final class LinkHealth {
     return vacant ? refusedTwiceAt : NEVER;
   }
 
+  /** Whether the far end has closed this monitor's connection, and there is no new one. */
+  public boolean wasClosed() {
+    return !up && closed && !inherited;
+  }
+
   /** Whether it is up and owes no answer. */
   public boolean answers() {
     return up && actPing == NEVER;

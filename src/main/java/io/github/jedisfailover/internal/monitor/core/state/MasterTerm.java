@@ -21,10 +21,11 @@ public final class MasterTerm {
   private long decidedAt;
   private long changedAt;
   private boolean failed;
-  private boolean down;
+  private boolean unfit;
   private boolean silent;
   private long exitedSince = NEVER;
   private long goneSince = NEVER;
+  private long restartSince = NEVER;
   private long oDownSince = NEVER;
   private long settledOffset;
   private long recentOffset;
@@ -83,7 +84,7 @@ public final class MasterTerm {
 
   /** Whether the master is silent, loads for too long, or cannot save. */
   public boolean isDown() {
-    return down;
+    return silent || unfit;
   }
 
   public boolean isSilent() {
@@ -92,7 +93,7 @@ public final class MasterTerm {
 
   public void observe(boolean isSilent, boolean isUnfit) {
     silent = isSilent;
-    down = isSilent || isUnfit;
+    unfit = isUnfit;
   }
 
   public boolean hasExited() {
@@ -112,6 +113,21 @@ public final class MasterTerm {
   public void exit(long since) {
     exitedSince = since;
     goneSince = goneSince == NEVER ? since : goneSince;
+    expectRestart(since);
+  }
+
+  /** Notes that the master may be restarting. Repeated crashes count from the first one. */
+  public void expectRestart(long since) {
+    restartSince = restartSince == NEVER ? since : restartSince;
+  }
+
+  public void endRestart() {
+    restartSince = NEVER;
+  }
+
+  /** Whether a restart may explain the silence. Loading for too long ends the grace early. */
+  public boolean isWithinRestartGrace(long graceMillis, long now) {
+    return restartSince != NEVER && now - restartSince < graceMillis && (hasExited() || !unfit);
   }
 
   public void answerAgain() {

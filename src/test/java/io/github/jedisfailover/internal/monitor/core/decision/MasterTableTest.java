@@ -48,6 +48,7 @@ class MasterTableTest {
   private boolean copies;
   private boolean down;
   private boolean exited;
+  private boolean restarting;
   private boolean quorum;
   private long goneMillis;
   private long changedMillis;
@@ -59,6 +60,7 @@ class MasterTableTest {
             !down && !exited,
             down,
             exited,
+            restarting,
             true,
             quorum,
             0,
@@ -285,10 +287,9 @@ class MasterTableTest {
   @Test
   void row4WaitsForTheRestartGrace() {
     exited = true;
-    settings = settings.with(MasterOption.RESTART_GRACE, 2_000);
-    goneMillis = 1_999;
+    restarting = true;
     assertOnly(Row.UNDECIDED);
-    goneMillis = 2_000;
+    restarting = false;
     assertPromotes(Row.EXITED, REPLICA_1);
   }
 
@@ -314,7 +315,7 @@ class MasterTableTest {
 
   @Test
   void row6DoesNotWaitForTheRestartGrace() {
-    settings = settings.with(MasterOption.RESTART_GRACE, 60_000);
+    restarting = true;
     master = emptyMaster(MASTER).keys(99);
     assertPromotes(Row.BEHIND, REPLICA_1, REPLICA_1, REPLICA_2);
   }

@@ -230,6 +230,49 @@ class CrashDetectionRuleTest {
     assertThat(s.published().master().orElseThrow().reachable()).isTrue();
   }
 
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "a proxy accepts connections for the server, NONE,    NONE",
+    "the server listens again at once,           REFUSED, NONE",
+    "the replicas have not confirmed the exit,   REFUSED, REFUSED",
+  })
+  void theGraceNeedsNoProofOfAnExit(String situation, Sign first, Sign second) {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    s.silent.add(MASTER);
+    see(Sign.CLOSED, first, second);
+    assertElectionStartsAfter(GRACE);
+  }
+
+  @Test
+  void aClosedConnectionToALiveMasterDoesNotShortenALaterGrace() {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    see(Sign.CLOSED);
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.run(GRACE / 2);
+    masterEnds();
+    assertElectionStartsAfter(GRACE);
+  }
+
+  @Test
+  void aClosedConnectionToALiveMasterDoesNotDelayALaterFailover() {
+    s = Script.with(MasterOption.RESTART_GRACE, GRACE);
+    see(Sign.CLOSED);
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.run(100);
+    s.silent.add(MASTER);
+    s.run(1_600);
+    agree("*");
+    assertThat(s.events()).contains("+try-failover");
+  }
+
+  private void assertElectionStartsAfter(long millis) {
+    s.run(millis - 100);
+    agree("*");
+    assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
+    s.run(200);
+    assertThat(s.events()).contains("+try-failover");
+  }
+
   /** Silence is another matter: nobody starts such a server again. */
   @Test
   void theGraceIsNotForSilence() {
