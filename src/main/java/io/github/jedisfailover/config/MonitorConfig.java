@@ -203,7 +203,7 @@ public final class MonitorConfig {
   }
 
   /**
-   * How long a master whose process has ended may take to come back before it is replaced.
+   * How long a master that has closed its connections may take to come back before it is replaced.
    *
    * @return zero if the monitors do not wait for a restart
    */
@@ -496,10 +496,10 @@ public final class MonitorConfig {
     }
 
     /**
-     * How long a master whose process has ended may take to come back before it is replaced, up to
-     * 1 h; default zero. No election starts during that time, and writes block. For servers that a
-     * supervisor starts again at once, with all their data. With {@link #copies} above 0 such a
-     * master never leads again, and is not waited for.
+     * How long a master that has closed its connections may take to come back before it is
+     * replaced, up to 1 h; default zero. No election starts during that time, and writes block. For
+     * servers that a supervisor starts again at once, with all their data. With {@link #copies}
+     * above 0 such a master never leads again, and is not waited for.
      *
      * @param grace the duration, in whole milliseconds
      * @return this builder

@@ -39,7 +39,9 @@ class LateLeaseCheckIT {
       HandFedSource source = HandFedSource.of(master);
       source.lease =
           () -> {
-            boolean replied = caller.equals(Thread.currentThread()) && master.calls("incr") > 0;
+            boolean replied =
+                caller.equals(Thread.currentThread())
+                    && (checks.get() > 0 || master.calls("incr") > 0);
             return replied && checks.getAndIncrement() < expiredChecks ? 0 : 1;
           };
       try (RedisFailoverClient redis =

@@ -323,6 +323,7 @@ public final class SentinelCore implements MonitorCore {
   /** Draws the conclusions from what an input has changed. */
   private void advance(Group g) {
     boolean wasFailed = g.term().hasFailed();
+    evidence.trackRestart(g);
     if (!s.tilt) {
       evidence.afterInput(g);
       if (g.term().isSilent() && g.master().link.answers()) {

@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Plays one core against a scripted world, on a clock of its own. */
 public final class Script {
@@ -100,9 +101,13 @@ public final class Script {
 
   /** With one setting that is not as usual. */
   public static Script with(MasterOption option, long value) {
+    return with(settings -> settings.with(option, value));
+  }
+
+  public static Script with(UnaryOperator<MasterSettings> change) {
     return new Script(
         List.of(ME, PEER_1, PEER_2),
-        SETTINGS.with(option, value),
+        change.apply(SETTINGS),
         new PersistentState("me", 0, List.of()),
         true);
   }

@@ -22,9 +22,6 @@ import org.jspecify.annotations.NullMarked;
  *
  * <p>A monitor that the nodes elect after the crash has had no connection that could close. It
  * relies on refused connections and on the replicas, whenever they lost their links.
- *
- * <p>{@code restartGrace} only delays a failover, so a closed connection is enough to start it. A
- * server that restarts quickly, or behind a proxy, never refuses a connection.
  */
 @NullMarked
 public final class CrashDetectionRule {
@@ -40,18 +37,26 @@ public final class CrashDetectionRule {
     this.s = state;
   }
 
+  /**
+   * Starts and ends {@code restartGrace}, also during TILT. The grace only delays a failover, so a
+   * closed connection is enough evidence. A server that restarts quickly, or behind a proxy, never
+   * refuses a connection.
+   */
+  public void trackRestart(Group g) {
+    WatchedNode m = g.master();
+    if (m.hasFreshInfo() && !m.loads() && !g.hasUnacceptedMaster()) {
+      g.term().endRestart();
+    } else if (s.departures.endedMaster() && m.link.wasClosed() && !g.term().isSilent()) {
+      g.term().expectRestart(s.now);
+    }
+  }
+
   /** Called after each input that concerns the group. */
   public void afterInput(Group g) {
     MasterTerm term = g.term();
-    if (g.master().hasFreshInfo() && !g.master().loads() && !g.hasUnacceptedMaster()) {
-      term.endRestart();
-    }
     if (term.hasExited() && g.master().link.answers()) {
       term.answerAgain();
     } else if (!term.hasExited() && s.departures.endedMaster() && !term.isSilent()) {
-      if (g.master().link.wasClosed()) {
-        term.expectRestart(s.now);
-      }
       long since = g.master().link.vacantSince(s.now);
       if (since != NEVER && replicasConfirm(g, since)) {
         boolean unobserved = g.master().link.isInherited();

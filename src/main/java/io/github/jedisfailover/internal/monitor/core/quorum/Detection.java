@@ -40,8 +40,7 @@ public final class Detection {
     boolean claimsReplica =
         !m.reportsMaster()
             && s.now - m.progress().roleSince() > downAfter + 2 * s.period(Period.INFO);
-    long patience = g.settings.rebootDownAfterMillis();
-    boolean loadsTooLong = patience != 0 && m.process().isRebootingLongerThan(patience, s.now);
+    boolean loadsTooLong = g.masterLoadsTooLong(s.now);
     boolean unfit = claimsReplica && !s.departures.adoption(); // Else row 9 decides about it.
     g.term()
         .observe(

@@ -198,12 +198,13 @@ public final class MasterRule {
     WatchedNode m = g.master();
     MasterTerm term = g.term();
     boolean elected = g.failingOver() && g.failover().phase() != Group.Phase.WAIT_START;
+    boolean loadsTooLong = m.hasFreshInfo() && g.masterLoadsTooLong(s.now);
 
     return new MasterTable.Reachability(
         m.hasFreshInfo() && !term.hasExited(),
         term.isDown() || g.hasForeignMaster(),
         term.hasExited(),
-        term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
+        !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,

@@ -252,6 +252,12 @@ public final class Group {
         && now - master.infoAt() < 2 * periods.get(Period.INFO);
   }
 
+  /** Whether the master's last known process has exceeded {@code masterRebootDownAfterPeriod}. */
+  public boolean masterLoadsTooLong(long now) {
+    long limit = settings.rebootDownAfterMillis();
+    return limit != 0 && master.process().isRebootingLongerThan(limit, now);
+  }
+
   /** Whether the process that was last seen at the master's address is not the accepted one. */
   public boolean hasUnacceptedMaster() {
     return !master.runId().isEmpty() && !record.accepts(master.runId());

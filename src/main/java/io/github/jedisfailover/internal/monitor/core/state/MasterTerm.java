@@ -21,7 +21,7 @@ public final class MasterTerm {
   private long decidedAt;
   private long changedAt;
   private boolean failed;
-  private boolean unfit;
+  private boolean down;
   private boolean silent;
   private long exitedSince = NEVER;
   private long goneSince = NEVER;
@@ -84,7 +84,7 @@ public final class MasterTerm {
 
   /** Whether the master is silent, loads for too long, or cannot save. */
   public boolean isDown() {
-    return silent || unfit;
+    return down;
   }
 
   public boolean isSilent() {
@@ -93,7 +93,7 @@ public final class MasterTerm {
 
   public void observe(boolean isSilent, boolean isUnfit) {
     silent = isSilent;
-    unfit = isUnfit;
+    down = isSilent || isUnfit;
   }
 
   public boolean hasExited() {
@@ -125,9 +125,8 @@ public final class MasterTerm {
     restartSince = NEVER;
   }
 
-  /** Whether a restart may explain the silence. Loading for too long ends the grace early. */
   public boolean isWithinRestartGrace(long graceMillis, long now) {
-    return restartSince != NEVER && now - restartSince < graceMillis && (hasExited() || !unfit);
+    return restartSince != NEVER && now - restartSince < graceMillis;
   }
 
   public void answerAgain() {

@@ -16,6 +16,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction.CalledDo
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -263,6 +264,38 @@ class CrashDetectionRuleTest {
     s.run(1_600);
     agree("*");
     assertThat(s.events()).contains("+try-failover");
+  }
+
+  @Test
+  void theGraceStartsDuringTilt() {
+    s = Script.with(MasterOption.RESTART_GRACE, 60_000);
+    s.now += 2_500;
+    masterEnds();
+    assertElectionStartsAfter(60_000);
+    assertThat(s.events()).contains("+tilt", "-tilt");
+  }
+
+  @Test
+  void aSecondCrashDuringLoadingNeitherShortensNorExtendsTheGrace() {
+    s =
+        Script.with(
+            settings ->
+                settings
+                    .with(MasterOption.RESTART_GRACE, GRACE)
+                    .with(MasterOption.REBOOT_DOWN_AFTER, 3_000));
+    masterEnds();
+    s.silent.clear();
+    s.restarts.put(MASTER, 1);
+    s.pongs.put(MASTER, "LOADING Redis is loading the dataset in memory");
+    s.data.put(MASTER, new InfoReport.Data("one", -1, true));
+    s.give(new CoreInput.LinkUp(redis(MASTER)));
+    s.run(2_000);
+
+    s.silent.add(MASTER);
+    replicasLostIt(2);
+    see(Sign.CLOSED, Sign.NONE);
+
+    assertElectionStartsAfter(GRACE - 2_000);
   }
 
   private void assertElectionStartsAfter(long millis) {
