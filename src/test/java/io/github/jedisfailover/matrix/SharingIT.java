@@ -13,6 +13,7 @@ import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -85,9 +86,9 @@ class SharingIT {
                 .clientList()
                 .lines()
                 .filter(line -> line.contains(" cmd=strlen "))
-                .reduce((older, newer) -> newer)
-                .orElseThrow()
-                .replaceFirst("id=(\\d+) .*", "$1");
+                .map(line -> line.replaceFirst("id=(\\d+) .*", "$1"))
+                .max(Comparator.comparingLong(Long::parseLong))
+                .orElseThrow();
         tracker.sendCommand(Protocol.Command.CLIENT, "TRACKING", "ON", "REDIRECT", id, "BCAST");
 
         assertEachHasItsOwnReply(client);

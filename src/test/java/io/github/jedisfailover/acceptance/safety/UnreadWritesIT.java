@@ -1,11 +1,11 @@
 package io.github.jedisfailover.acceptance.safety;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -46,15 +46,11 @@ class UnreadWritesIT {
   }
 
   /**
-   * The process closes its connections in the order in which they were made. On a busy machine the
-   * system may let the second overtake the first.
+   * The process closes its connections in the order in which they were made. Only the client IDs
+   * show that order, because Redis rotates the rows of {@code CLIENT LIST}.
    */
   @Test
   void theConnectionThatTellsOfTheEndIsTheFirst() {
-    await().untilAsserted(this::assertSilentOneIsFirst);
-  }
-
-  private void assertSilentOneIsFirst() {
     try (RedisFailoverClient redis = stage.client()) {
       stage.warmUpTrusted(redis, CALLERS);
       String first =
@@ -64,7 +60,7 @@ class UnreadWritesIT {
               .toString()
               .lines()
               .filter(line -> line.contains(" cmd=get ") || line.contains(" cmd=NULL "))
-              .findFirst()
+              .min(Comparator.comparingLong(line -> Long.parseLong(line.split("[= ]")[1])))
               .orElseThrow();
       assertThat(first).as("one that never said a word").contains(" cmd=NULL ");
     }
