@@ -18,4 +18,10 @@ else
   set -- -jar "$jar" "$@"
 fi
 # Xlog:disable: the JVM says on the standard output what is wrong with its archive.
-exec "$java" -Xshare:auto -Xlog:disable -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"
+set -- "$java" -Xshare:auto -Xlog:disable -XX:TieredStopAtLevel=1 -XX:+UseSerialGC "$@"
+# A script's background job inherits an ignored SIGINT, which Redis handles but a JVM cannot.
+# GNU env restores the signal. It would take a path that contains '=' for an assignment.
+if [ "${java#*=}" = "$java" ] && env --default-signal=INT true 2>/dev/null; then
+  set -- env --default-signal=INT "$@"
+fi
+exec "$@"

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The built program beside the installed redis-sentinel: same words, same exit status. */
 class SentinelProcessIT {
@@ -147,16 +148,23 @@ class SentinelProcessIT {
     assertThat(both.get(1).err()).isEmpty();
   }
 
-  @Test
-  void withALogFileItIsSilentAndHangUpEndsNothing() throws IOException {
+  /** A script's background job inherits an ignored SIGINT, and nohup adds SIGHUP. */
+  @ParameterizedTest
+  @ValueSource(strings = {"--default-signal=INT,HUP", "--ignore-signal=INT,HUP"})
+  void withALogFileItIsSilentAndHangUpEndsNothing(String inherited) throws IOException {
+    assumeTrue(
+        end(List.of("env"), directory, new String[] {inherited, "true"}).status() == 0,
+        "skipped: needs env from GNU coreutils 8.31 or later");
     List<List<String>> logs = new ArrayList<>();
     for (List<String> program : List.of(SentinelProgram.real(), SentinelProgram.ours())) {
       Path where =
           fresh(
               SentinelProgram.isReal(program) ? "real" : "ours",
               "port PORT\nlogfile a.log\npidfile x.pid\nsentinel monitor m 127.0.0.1 1 2\n");
+      List<String> command = new ArrayList<>(List.of("env", inherited));
+      command.addAll(program);
       try (SentinelProgram run =
-          SentinelProgram.start(program, where, "s.conf", "--loglevel", "verbose")) {
+          SentinelProgram.start(command, where, "s.conf", "--loglevel", "verbose")) {
         run.awaitPong(port);
         assertThat(where.resolve("x.pid")).as("its own process").hasContent(run.pid() + "\n");
         run.signal("HUP");
