@@ -59,7 +59,33 @@ public record RedisBinary(Path path, String version, String origin) {
 
   /** The one carried in embedded-redis, whatever else there is. */
   static RedisBinary carried(Path scratch) {
-    return verified(CarriedServer.unpack(scratch), "bundled with embedded-redis");
+    return bundled(CarriedServer.unpack(scratch), System.getProperty("os.name"));
+  }
+
+  /** Verifies the bundled server, whose shared libraries the operating system must provide. */
+  static RedisBinary bundled(Path path, String system) {
+    try {
+      return verified(path, "bundled with embedded-redis");
+    } catch (IllegalStateException e) {
+      throw new IllegalStateException(
+          e.getMessage()
+              + "\n"
+              + requirements(system)
+              + " Alternatively, install redis-server, or set REDIS_SERVER to its path.",
+          e.getCause());
+    }
+  }
+
+  private static String requirements(String system) {
+    if (system.startsWith("Mac")) {
+      return "On Apple silicon, the bundled server needs Homebrew's OpenSSL."
+          + " Run 'brew install openssl@3'.";
+    }
+    if (system.startsWith("Windows")) {
+      return "The test kit does not support Windows. Run 'wsl --install', and run Java in WSL.";
+    }
+    return "On Linux, the bundled server needs glibc 2.34 or later and libssl 3."
+        + " Install the package libssl3 (Debian, Ubuntu) or openssl-libs (Fedora, RHEL).";
   }
 
   /**

@@ -12,6 +12,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A server that is there and does not start is an error that says so, not a reason for another. */
 class RedisBinaryTest {
@@ -31,6 +33,23 @@ class RedisBinaryTest {
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("exit status 127")
         .hasMessageContaining("no libssl");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "Mac OS X, brew install openssl@3",
+    "Linux, glibc 2.34 or later and libssl 3",
+    "Windows 11, WSL"
+  })
+  void aBundledServerThatDoesNotStartNamesWhatToInstall(String system, String advice)
+      throws IOException {
+    Path broken =
+        Files.writeString(
+            directory.resolve("redis-server"), "#!/bin/sh\necho missing library\nexit 127\n");
+    broken.toFile().setExecutable(true);
+    assertThatThrownBy(() -> RedisBinary.bundled(broken, system))
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("exit status 127", "missing library", advice, "REDIS_SERVER");
   }
 
   @Test
