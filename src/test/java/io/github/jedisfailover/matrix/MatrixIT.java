@@ -7,6 +7,7 @@ import io.github.jedisfailover.testsupport.ChildJvm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -71,6 +72,16 @@ class MatrixIT {
           .map(HA::concat)
           .toList();
 
+  /** Tests that older servers skip, by the server that runs them. */
+  private static final Map<String, List<String>> NEWER_FEATURES =
+      Map.of(
+          "Redis 8.8", List.of(HA + "acceptance.cache.JedisCacheContractIT"),
+          "Valkey 9.1",
+              List.of(
+                  HA
+                      + "acceptance.observers.SentinelObserverIT"
+                      + "#aSwitchoverLosesNothingWhereTheyCanCoordinateIt"));
+
   private static final List<Outcome> OUTCOMES = new ArrayList<>();
 
   @TempDir static Path scratch;
@@ -85,7 +96,12 @@ class MatrixIT {
   Stream<DynamicTest> passesOn() {
     String classPath = ChildJvm.classPath();
     return Server.all(scratch).stream()
-        .map(server -> checked(new Row(server, classPath), WHOLE ? ALL : CORE));
+        .map(server -> checked(new Row(server, classPath), testsOn(server)));
+  }
+
+  private static List<String> testsOn(Server server) {
+    List<String> additional = NEWER_FEATURES.getOrDefault(server.name(), List.of());
+    return Stream.concat((WHOLE ? ALL : CORE).stream(), additional.stream()).distinct().toList();
   }
 
   /** On the newest server that is always there, or on all. */

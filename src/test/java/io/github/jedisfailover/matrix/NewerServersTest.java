@@ -23,15 +23,20 @@ class NewerServersTest {
   }
 
   @Test
-  void withoutApt() throws Exception {
+  void withoutAptAndMicromamba() throws Exception {
     assertThat(run("/nowhere"))
-        .isEqualTo("no newer servers: apt-get is missing; Debian's apt has them\n");
+        .isEqualTo(
+            """
+            Continuing without redis-8.8: micromamba is missing
+            Continuing without valkey-9.1: micromamba is missing
+            Redis 8.0 and Valkey 8.1 are unavailable: apt-get is missing; Debian's apt has them
+            """);
     assertThat(directory).isEmptyDirectory();
   }
 
   /** Its words are passed on, and what it had put anywhere is gone. */
   @Test
-  void whereAptRefuses() throws Exception {
+  void whereAptAndMicromambaRefuse() throws Exception {
     assumeTrue(
         Files.exists(Path.of("/usr/share/keyrings/debian-archive-keyring.gpg")),
         "skipped: this is no Debian");
@@ -39,8 +44,17 @@ class NewerServersTest {
     Files.writeString(
         apt, "#!/bin/sh\necho Reading...\necho 'E: The lists are locked' >&2\nexit 100\n");
     assertThat(apt.toFile().setExecutable(true)).isTrue();
+    Path micromamba =
+        Files.writeString(
+            apt.resolveSibling("micromamba"), "#!/bin/sh\necho offline >&2\nexit 1\n");
+    assertThat(micromamba.toFile().setExecutable(true)).isTrue();
     assertThat(run(apt.getParent() + ":" + System.getenv("PATH")))
-        .isEqualTo("no newer servers: apt-get update says: E: The lists are locked\n");
+        .isEqualTo(
+            """
+            Continuing without redis-8.8: offline
+            Continuing without valkey-9.1: offline
+            Redis 8.0 and Valkey 8.1 are unavailable: apt-get update says: E: The lists are locked
+            """);
   }
 
   private String run(String path) throws IOException, InterruptedException {

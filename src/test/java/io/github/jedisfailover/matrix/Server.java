@@ -24,8 +24,10 @@ public record Server(String name, Optional<Path> program, String missing) {
     return List.of(
         carried(scratch),
         new Server("Redis 7.0", onPath(), "no redis-server on the PATH"),
-        unpacked("Redis 8.0", "redis-8.0/redis-server"),
-        unpacked("Valkey 8.1", "valkey-8.1/valkey-server"));
+        unpacked("Redis 8.0", "redis-8.0/redis-server", "complete"),
+        unpacked("Valkey 8.1", "valkey-8.1/valkey-server", "complete"),
+        unpacked("Redis 8.8", "redis-8.8/redis-server", "redis-8.8"),
+        unpacked("Valkey 9.1", "valkey-9.1/valkey-server", "valkey-9.1"));
   }
 
   private static Server carried(Path scratch) {
@@ -44,10 +46,10 @@ public record Server(String name, Optional<Path> program, String missing) {
         .findFirst();
   }
 
-  private static Server unpacked(String name, String program) {
+  /** The script creates {@code marker} after it has checked that the program starts. */
+  private static Server unpacked(String name, String program, String marker) {
     Optional<Path> there =
-        Optional.of(UNPACKED.resolve(program))
-            .filter(p -> Files.exists(UNPACKED.resolve("complete")));
+        Optional.of(UNPACKED.resolve(program)).filter(p -> Files.exists(UNPACKED.resolve(marker)));
     return new Server(name, there, ".ci/newer-servers did not get it");
   }
 }

@@ -16,11 +16,13 @@ final class IgnoredDirectives {
   private static final Set<String> NAMES =
       names(
           """
-          active-defrag-cycle-us aof-rewrite-cpulist array-slice-size array-sparse-kmax
+          active-defrag-cycle-us aof-load-corrupt-tail-max-size
+          aof-rewrite-cpulist array-slice-size array-sparse-kmax
           array-sparse-kmin availability-zone backupdirname bgsave-cpulist bio-cpulist
           client-default-resp cluster-announce-client-ipv4 cluster-announce-client-ipv6
           cluster-announce-client-port cluster-announce-client-tls-port
           cluster-announce-human-nodename cluster-blacklist-ttl cluster-compatibility-sample-ratio
+          cluster-config-save-behavior
           cluster-databases cluster-manual-failover-timeout cluster-ping-interval
           cluster-slot-migration-handoff-max-lag-bytes cluster-slot-migration-log-max-len
           cluster-slot-migration-max-archived-tasks cluster-slot-migration-sync-buffer-drain-timeout
@@ -31,7 +33,7 @@ final class IgnoredDirectives {
           config-rewrite-source-aware debug-context dual-channel-replication-enabled
           enable-debug-assert events-per-io-thread extended-redis-compatibility gopher-enabled
           hash-max-template-entries hash-min-template-entries hash-rdb-load-max-template-entries
-          hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold
+          hash-rdb-load-min-template-entries hash-rdb-load-template-disassembly-threshold hash-seed
           hide-user-data-from-log import-mode key-memory-histograms lazyexpire-nested-arbitrary-keys
           locale-collate log-format log-timestamp-format lookahead lua-enable-deprecated-api
           lua-enable-insecure-api max-new-connections-per-cycle max-new-tls-connections-per-cycle
@@ -41,7 +43,8 @@ final class IgnoredDirectives {
           rdma-rx-size repl-mptcp repl-rdb-channel replica-full-sync-buffer-limit req-res-logfile
           server-cpulist set-max-listpack-entries set-max-listpack-value slot-migration-max-failover-repl-bytes
           slowlog-entry-max-argc slowlog-entry-max-string-len stream-idmp-duration
-          stream-idmp-maxsize tls-auth-clients-user unixsocketgroup
+          stream-idmp-maxsize tls-auth-clients-user tls-auto-reload-interval unixsocketgroup
+          vset-force-single-threaded-execution
           """);
 
   /** New values of older options, each after its option's name. */
