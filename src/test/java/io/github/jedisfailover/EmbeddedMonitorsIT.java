@@ -36,8 +36,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Three monitors in one JVM, one master and two replicas as real servers. */
 class EmbeddedMonitorsIT {
-  private static final Duration LONG = Duration.ofSeconds(30);
-
   private final List<EmbeddedMonitor> monitors = new ArrayList<>();
   private final List<TopologyView> views = new ArrayList<>();
   private RedisServers servers;
@@ -84,7 +82,6 @@ class EmbeddedMonitorsIT {
   private void awaitAll(NodeAddress master, int fitReplicas) {
     for (TopologyView view : views) {
       await()
-          .atMost(LONG)
           .untilAsserted(
               () -> {
                 assertThat(masterOf(view.current())).isEqualTo(master);
@@ -103,7 +100,6 @@ class EmbeddedMonitorsIT {
     RedisNode old = first;
     old.kill();
     await()
-        .atMost(LONG)
         .untilAsserted(
             () ->
                 assertThat(views.stream().map(v -> masterOf(v.current())).distinct())
@@ -124,7 +120,6 @@ class EmbeddedMonitorsIT {
 
     old.start();
     await()
-        .atMost(LONG)
         .ignoreExceptionsInstanceOf(JedisException.class) // the change cuts all connections
         .ignoreExceptionsInstanceOf(JedisException.class) // a change of role resets connections
         .until(() -> old.role().equals("slave"));
@@ -136,7 +131,6 @@ class EmbeddedMonitorsIT {
     for (NodeAddress voter : voters) {
       try (Jedis jedis = new Jedis(voter.host(), voter.port())) {
         await()
-            .atMost(LONG)
             .ignoreExceptionsInstanceOf(JedisDataException.class)
             .until(() -> jedis.sendCommand(Protocol.Command.SENTINEL, "FLUSHCONFIG") != null);
       }
@@ -149,7 +143,6 @@ class EmbeddedMonitorsIT {
     awaitVotes();
     first.empty();
     await()
-        .atMost(LONG)
         .untilAsserted(
             () ->
                 assertThat(views.stream().map(v -> masterOf(v.current())).distinct())
@@ -167,7 +160,7 @@ class EmbeddedMonitorsIT {
     try (Jedis voter = new Jedis(voters[0].host(), voters[0].port())) {
       assertThat(voter.sentinelFailover("mymaster")).isEqualTo("OK");
     }
-    await().atMost(LONG).until(() -> !first.address().equals(masterOf(views.get(2).current())));
+    await().until(() -> !first.address().equals(masterOf(views.get(2).current())));
     awaitAll(masterOf(views.get(0).current()), 2);
     assertThat(first.role()).isEqualTo("slave");
   }
@@ -180,15 +173,12 @@ class EmbeddedMonitorsIT {
             SourceChoices.monitored(group, config().build(), events, FailoverMetrics.NONE)) {
       observer.start(heard::add);
       NodeAddress old = first.address();
-      await().atMost(LONG).until(() -> !heard.isEmpty() && old.equals(masterOf(last(heard))));
+      await().until(() -> !heard.isEmpty() && old.equals(masterOf(last(heard))));
 
       first.kill();
-      await()
-          .atMost(LONG)
-          .until(() -> masterOf(last(heard)) != null && !masterOf(last(heard)).equals(old));
+      await().until(() -> masterOf(last(heard)) != null && !masterOf(last(heard)).equals(old));
 
       await()
-          .atMost(LONG)
           .untilAsserted(
               () -> assertThat(masterOf(last(heard))).isEqualTo(masterOf(views.get(0).current())));
       assertThat(heard)

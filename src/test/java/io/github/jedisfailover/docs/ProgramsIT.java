@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -56,6 +57,7 @@ class ProgramsIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("tests")
+  @Tag("alone") // It asserts elapsed time.
   void aTestIsShortAndPasses(Block block) throws Exception {
     assertThat(block.text().lines().filter(l -> !l.isBlank())).hasSizeLessThanOrEqualTo(LINES);
     String name = compiled(block);

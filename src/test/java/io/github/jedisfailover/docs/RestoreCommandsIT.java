@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,7 +57,6 @@ class RestoreCommandsIT {
           Path log = files.resolve("server.log");
           restored = command.start(places, Map.of(), Redirect.to(log.toFile()));
           await("the restored server")
-              .atMost(Duration.ofSeconds(30))
               .until(() -> command.prints().matcher(Files.readString(log)).find());
         } else {
           saved().ifPresent(file -> places.put("FILE", file.toString()));

@@ -16,11 +16,11 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -39,7 +39,6 @@ import redis.clients.jedis.SslVerifyMode;
  * then print what stands there.
  */
 class RunbookIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String JAR = "jedis-failover ";
   private static final Map<String, String> ENVIRONMENT =
       Map.of("JEDIS_FAILOVER_TRUST_STORE_PASSWORD", TlsAccess.STORE_PASSWORD);
@@ -77,7 +76,6 @@ class RunbookIT {
     assertThat(night.shown()).isNotEmpty();
     for (Runbook.Shown shown : night.shown()) {
       await(night.title())
-          .atMost(PATIENCE)
           .untilAsserted(
               () -> {
                 check.beforeEachLook();
@@ -171,7 +169,7 @@ class RunbookIT {
     RedisFailoverClient.builder()
         .nodes(group.addresses())
         .election(ElectionMode.NODES)
-        .startTimeout(PATIENCE)
+        .startTimeout(Waits.DEFAULT)
         .build()
         .close();
   }
@@ -208,7 +206,6 @@ class RunbookIT {
     places.put("/var/backups", servers.scratch("backups").toString());
     group.replicas().forEach(r -> r.command("CONFIG", "SET", "replica-priority", "0"));
     await("the monitors know")
-        .atMost(PATIENCE)
         .until(
             () ->
                 monitors.voters().stream()
@@ -232,7 +229,6 @@ class RunbookIT {
     consumer.start();
     String page = Runbook.plain(night.text(), places);
     await("a full pool")
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThatThrownBy(() -> client.set("order", "paid"))

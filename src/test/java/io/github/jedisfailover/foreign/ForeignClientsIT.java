@@ -27,9 +27,6 @@ class ForeignClientsIT {
   private static final int FAILOVERS = Integer.getInteger("failovers", 1);
   private static final Duration DOWN_AFTER = Duration.ofSeconds(1);
 
-  /** Redisson looks for new replicas and masters at its own slow pace. */
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private static final int STEPS = 3;
 
   private static RedisServers servers;
@@ -92,7 +89,6 @@ class ForeignClientsIT {
       await("the client counts on at " + master)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(20))
-          .atMost(PATIENCE)
           .ignoreExceptionsInstanceOf(JedisException.class)
           .until(() -> count(master, key) >= before + STEPS);
     } catch (ConditionTimeoutException e) {

@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testing.junit.WithReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.URI;
@@ -19,7 +20,6 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +39,6 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @WithReplicatedRedis
 class PhpSampleIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SHOP = "samples/php/shop.php";
   private static final int VISITORS = 40;
   private static final int STOCK = 1000;
@@ -73,11 +72,11 @@ class PhpSampleIT {
     Process shop = php(redis, SHOP, "" + VISITORS);
     RedisNode next;
     try {
-      await("it sells")
-          .atMost(PATIENCE)
-          .until(() -> output().lines().count() >= VISITORS / 4 || !shop.isAlive());
+      await("it sells").until(() -> output().lines().count() >= VISITORS / 4 || !shop.isAlive());
       next = redis.awaitMasterOtherThan(fault.strike.apply(redis));
-      assertThat(shop.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(this::output).isTrue();
+      assertThat(shop.waitFor(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS))
+          .as(this::output)
+          .isTrue();
     } finally {
       shop.destroyForcibly();
     }
@@ -140,7 +139,6 @@ class PhpSampleIT {
     try {
       HttpRequest.Builder page = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port));
       await("it listens")
-          .atMost(PATIENCE)
           .ignoreExceptionsMatching(e -> server.isAlive())
           .untilAsserted(() -> assertThat(text(page.GET())).contains("You are visitor 1."));
       page.header("Content-Type", "application/x-www-form-urlencoded");

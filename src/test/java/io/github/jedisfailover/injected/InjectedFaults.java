@@ -54,7 +54,6 @@ public final class InjectedFaults {
   private static final List<String> OWN =
       List.of("listener", "meter", "observer", "mapper", "transaction");
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CALLERS = 6;
   private static final int CONNECTIONS = 8;
   private static final String LOG = "log";
@@ -202,9 +201,7 @@ public final class InjectedFaults {
     }
     switchOver();
     long turn = turns.get();
-    await("more of the same at the new master")
-        .atMost(PATIENCE)
-        .until(() -> turns.get() >= turn + 2 * CALLERS);
+    await("more of the same at the new master").until(() -> turns.get() >= turn + 2 * CALLERS);
     long hits = Fault.disarm();
     stop.set(1);
     for (Thread caller : callers) {
@@ -226,7 +223,6 @@ public final class InjectedFaults {
   /** Voters that had no time for it are asked again. */
   private void switchOver() {
     await("a switch")
-        .atMost(PATIENCE)
         .ignoreExceptionsInstanceOf(SwitchoverFailedException.class)
         .until(
             () -> {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.model;
 
 import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -52,7 +53,7 @@ final class ChildProcess implements AutoCloseable {
       process.getOutputStream().write((request + "\n").getBytes(StandardCharsets.UTF_8));
       process.getOutputStream().flush();
       while (!reply.contains(DONE)) {
-        String line = lines.poll(4 * Waiting.PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        String line = lines.poll(4 * Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS);
         if (line == null || line.startsWith(FAILED)) {
           throw new IllegalStateException(request + " in the child JVM: " + line + " " + reply);
         }

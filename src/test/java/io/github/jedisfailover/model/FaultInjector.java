@@ -6,6 +6,7 @@ import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -152,7 +153,7 @@ final class FaultInjector {
         .dontCatchUncaughtExceptions()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
-        .atMost(Waiting.PATIENCE)
+        .atMost(Waits.DEFAULT)
         .ignoreExceptionsInstanceOf(JedisException.class)
         .until(() -> node.command(name, arguments) != null);
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.model;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
@@ -25,7 +26,7 @@ final class Peer implements AutoCloseable {
             .masterName(endpoints.masterName())
             .nodes(endpoints.nodes().toArray(NodeAddress[]::new))
             .monitor(setup.election())
-            .startTimeout(Waiting.PATIENCE)
+            .startTimeout(Waits.DEFAULT)
             .build();
   }
 

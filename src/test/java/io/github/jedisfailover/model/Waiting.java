@@ -2,6 +2,7 @@ package io.github.jedisfailover.model;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -10,9 +11,6 @@ import org.awaitility.core.ConditionTimeoutException;
 
 /** Waits for conditions, and lets time pass where the duration itself is the input of the test. */
 final class Waiting {
-  /** How long a condition may take on a loaded machine. */
-  static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private Waiting() {}
 
   /** Returns whether the condition became true in time. */
@@ -23,7 +21,7 @@ final class Waiting {
           .pollInSameThread()
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(2))
-          .atMost(PATIENCE)
+          .atMost(Waits.DEFAULT)
           .until(condition::getAsBoolean);
       return true;
     } catch (ConditionTimeoutException e) {

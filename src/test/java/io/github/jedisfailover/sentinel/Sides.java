@@ -41,7 +41,6 @@ import redis.clients.jedis.exceptions.JedisAccessControlException;
 final class Sides implements AutoCloseable {
   private static final String NAME = "mymaster";
   private static final String MUTE = "mute";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final RedisServers servers;
   private final RedisNode master;
@@ -166,7 +165,7 @@ final class Sides implements AutoCloseable {
     places.put("master", Integer.toString(master.port()));
     places.put("replica", Integer.toString(replica.port()));
     Side fresh = new Side(address, places, new Normaliser(Map.of()));
-    await("ready: " + address).atMost(PATIENCE).ignoreExceptions().until(() -> isReady(fresh));
+    await("ready: " + address).ignoreExceptions().until(() -> isReady(fresh));
     String id = fresh.answer(Row.parse("exact | SENTINEL MYID")).substring(1);
     places.put("myid", id);
     Map<String, String> own = Map.of(places.get("port"), "<port>", id, "<myid>");

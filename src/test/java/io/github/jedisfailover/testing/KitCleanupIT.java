@@ -3,13 +3,13 @@ package io.github.jedisfailover.testing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -47,10 +47,10 @@ class KitCleanupIT {
 
       kit.destroy();
 
-      assertThat(kit.waitFor(20, TimeUnit.SECONDS)).as("ends at SIGTERM").isTrue();
-      await("servers end")
-          .atMost(Duration.ofSeconds(10))
-          .until(() -> servers.stream().noneMatch(KitCleanupIT::runs));
+      assertThat(kit.waitFor(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS))
+          .as("ends at SIGTERM")
+          .isTrue();
+      await("servers end").until(() -> servers.stream().noneMatch(KitCleanupIT::runs));
       assertThat(rules()).doesNotContain("JF" + kit.pid());
       try (Stream<Path> files = Files.list(temp)) {
         assertThat(files.filter(f -> !f.getFileName().toString().startsWith("hsperf"))).isEmpty();

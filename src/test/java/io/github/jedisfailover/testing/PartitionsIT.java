@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testing.junit.WithReplicatedRedis;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -37,8 +36,6 @@ class PartitionsIT {
     assertThat(replica.command("GET", "k")).isNotEqualTo("not copied");
 
     redis.heal();
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> "not copied".equals(replica.command("GET", "k")));
+    await().until(() -> "not copied".equals(replica.command("GET", "k")));
   }
 }

@@ -24,7 +24,6 @@ class RepeatedSwitchoverIT {
         RedisNode target = targets[round % 2];
         redis.client().incr("rounds");
         await()
-            .atMost(Duration.ofSeconds(60))
             .pollInterval(Duration.ofMillis(5))
             .ignoreExceptionsMatching(e -> String.valueOf(e.getMessage()).contains("INPROG"))
             .untilAsserted(() -> redis.client().switchover(target.address()));

@@ -156,7 +156,7 @@ public final class RealSentinel implements AutoCloseable {
       await("redis-sentinel with " + file)
           .pollDelay(Duration.ZERO)
           .pollInterval(Duration.ofMillis(10))
-          .atMost(LIMIT)
+          .atMost(Waits.DEFAULT)
           .until(sentinel::readyOrThrow);
       return sentinel;
     } catch (RuntimeException e) {

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +31,7 @@ public final class RealSentinels implements AutoCloseable {
         sentinels.all.add(one(servers, group.master().address(), line));
       }
       await("they know each other and the replicas")
-          .atMost(Duration.ofSeconds(60))
+          .atMost(Waits.DEFAULT)
           .until(
               () ->
                   sentinels.see("num-slaves", group.nodes().size() - 1)

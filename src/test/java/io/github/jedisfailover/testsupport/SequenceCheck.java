@@ -95,7 +95,7 @@ public final class SequenceCheck implements AutoCloseable {
 
   public void awaitMore(long writes) {
     long from = newest.get();
-    await("writes").atMost(Duration.ofSeconds(30)).until(() -> newest.get() >= from + writes);
+    await("writes").atMost(Waits.DEFAULT).until(() -> newest.get() >= from + writes);
   }
 
   /** When the value was first outdated for sure; {@code Long.MAX_VALUE} if it is not. */
@@ -167,7 +167,7 @@ public final class SequenceCheck implements AutoCloseable {
 
     public void awaitMore(long more) {
       long from = reads.sum();
-      await("reads").atMost(Duration.ofSeconds(30)).until(() -> reads.sum() >= from + more);
+      await("reads").atMost(Waits.DEFAULT).until(() -> reads.sum() >= from + more);
     }
 
     public void stop() throws InterruptedException {

@@ -55,7 +55,7 @@ public final class SharedCounts implements FailoverMetrics {
     await("a call that shares a connection")
         .pollInSameThread()
         .pollInterval(Duration.ofMillis(5))
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Waits.DEFAULT)
         .until(() -> shares(call));
   }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testing.RedisNode;
-import java.time.Duration;
 
 /** Saves the data of a monitored node. On a busy disk, a blocking SAVE would cause a failover. */
 public final class Snapshots {
@@ -16,7 +15,7 @@ public final class Snapshots {
     node.command("CONFIG", "SET", "rdb-del-sync-files", "no");
     node.command("BGSAVE");
     await()
-        .atMost(Duration.ofMinutes(1))
+        .atMost(Waits.DEFAULT)
         .until(() -> "0".equals(node.info("persistence").get("rdb_bgsave_in_progress")));
     assertThat(node.info("persistence")).containsEntry("rdb_last_bgsave_status", "ok");
   }

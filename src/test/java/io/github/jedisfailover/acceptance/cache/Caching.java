@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.FailoverBuilder;
 import io.github.jedisfailover.config.CacheLimits;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import org.awaitility.core.ThrowingRunnable;
 import redis.clients.jedis.UnifiedJedis;
@@ -38,7 +39,7 @@ final class Caching {
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(5))
-        .atMost(Duration.ofSeconds(30))
+        .atMost(Waits.DEFAULT)
         .untilAsserted(steps);
   }
 }

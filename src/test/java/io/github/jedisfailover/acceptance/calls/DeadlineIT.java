@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -25,6 +26,7 @@ class DeadlineIT {
 
   @ParameterizedTest(name = "{0} commands")
   @ValueSource(ints = {1, 3_000})
+  @Tag("alone") // It asserts elapsed time.
   void aDurablePipelineEndsAtItsDeadline(int commands) throws Exception {
     JedisClientConfig connections = DefaultJedisClientConfig.builder().timeoutMillis(4_000).build();
     try (FaultStage stage = new FaultStage();

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Pipeline;
@@ -47,7 +47,7 @@ class GenuinePipelineIT {
         Future<?> sync = stage.callers.submit(pipeline::sync);
         await().until(() -> !stage.source.hints.isEmpty() || sync.isDone());
         stage.source.say(stage.one, stage.two);
-        sync.get(10, TimeUnit.SECONDS);
+        Waits.resultOf(sync);
         assertThat(before.get()).isEqualTo(11);
         assertThat(after.get()).isEqualTo(12);
         assertThat(seen.get()).isEqualTo("12");
@@ -56,7 +56,7 @@ class GenuinePipelineIT {
     }
   }
 
-  /** The socket time-out is 20 s: nothing more will come on that connection. */
+  /** Nothing more arrives on that connection, and its socket timeout outlasts the wait. */
   @Test
   void withoutANextMasterItClosesAtOnce() {
     try (RedisFailover parts =
@@ -73,7 +73,7 @@ class GenuinePipelineIT {
       stage.master.replicaOf(stage.one);
       pipeline.incr("n");
       assertTimeoutPreemptively(
-          Duration.ofSeconds(10),
+          Waits.DEFAULT,
           () -> {
             assertThatThrownBy(pipeline::sync).isInstanceOf(JedisException.class);
             assertThatThrownBy(pipeline::close).isInstanceOf(JedisException.class);

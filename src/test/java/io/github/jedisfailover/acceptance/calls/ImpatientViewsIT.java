@@ -14,6 +14,7 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testsupport.SlowLink;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -21,10 +22,9 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Callers who would rather do without than wait. The socket time-out is 20 s. */
+/** Callers who would rather do without than wait. */
 class ImpatientViewsIT {
   private static final Duration SHORT = Duration.ofMillis(500);
-  private static final Duration SOON = Duration.ofSeconds(15);
 
   private final FaultStage stage = new FaultStage();
 
@@ -44,7 +44,7 @@ class ImpatientViewsIT {
       stage.one.freeze();
       stage.two.freeze();
       assertTimeoutPreemptively(
-          SOON,
+          Waits.DEFAULT,
           () -> {
             assertThatThrownBy(() -> brief.get("key"))
                 .isInstanceOf(ReplicaUnavailableException.class);
@@ -70,7 +70,7 @@ class ImpatientViewsIT {
       assertThat(eager.incr("n")).isEqualTo(1);
       stage.master.kill();
       assertTimeoutPreemptively(
-          SOON,
+          Waits.DEFAULT,
           () -> {
             for (int i = 0; i < 50; i++) {
               assertThatThrownBy(() -> eager.incr("n"))

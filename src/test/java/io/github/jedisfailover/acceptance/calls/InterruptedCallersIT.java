@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -36,7 +37,7 @@ class InterruptedCallersIT {
               }
             });
     thread.start();
-    thread.join(20_000);
+    thread.join(Waits.DEFAULT.toMillis());
     return answered.get();
   }
 

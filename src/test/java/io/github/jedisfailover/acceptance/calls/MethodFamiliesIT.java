@@ -10,10 +10,10 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testsupport.DefaultServer;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -135,7 +135,7 @@ class MethodFamiliesIT {
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.switchToOne();
       for (Future<?> call : calls) {
-        call.get(20, TimeUnit.SECONDS);
+        Waits.resultOf(call);
       }
       for (Family family : FAMILIES) {
         assertThat(stage.one.calls(family.writes())).as(family.writes()).isPositive();

@@ -9,10 +9,10 @@ import io.github.jedisfailover.internal.testkit.Signals;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.ChildJvm;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +46,7 @@ class PausedClientIT {
 
   private static void pauseWithWritesUnderWay(Process application, RedisNode master) {
     long before = master.calls("incr");
-    await().atMost(Duration.ofMinutes(1)).until(() -> master.calls("incr") > before + 2_000);
+    await().atMost(Waits.DEFAULT).until(() -> master.calls("incr") > before + 2_000);
     master.command("CLIENT", "PAUSE", "100", "WRITE");
     Signals.freeze(application);
     long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(SOCKET_TIMEOUT_MILLIS + 500);

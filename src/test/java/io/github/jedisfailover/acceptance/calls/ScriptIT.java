@@ -9,9 +9,9 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
@@ -59,10 +59,10 @@ class ScriptIT {
       stage.callers.stayBlocked(adding);
       stage.callers.stayBlocked(reading);
       stage.switchToOne();
-      assertThatThrownBy(() -> adding.get(5, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(adding))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("EVALSHA");
-      assertThat(reading.get(5, TimeUnit.SECONDS)).isEqualTo("5");
+      assertThat(Waits.resultOf(reading)).isEqualTo("5");
       assertThat(redis.evalsha(add, KEY, List.of("2"))).isEqualTo(7L);
     } finally {
       stage.master.thaw();

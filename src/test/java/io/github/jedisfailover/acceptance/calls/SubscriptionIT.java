@@ -11,12 +11,12 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Release;
+import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
@@ -127,7 +127,7 @@ class SubscriptionIT {
       stage.callers.stayBlocked(running);
       stage.switchToOne();
       await().until(() -> !heard.gaps.isEmpty());
-      assertThat(heard.gaps.get(0)).isBetween(Duration.ofMillis(250), Duration.ofSeconds(20));
+      assertThat(heard.gaps.get(0)).isBetween(Duration.ofMillis(250), Waits.DEFAULT);
       hear(heard, stage.one, "a", "1");
       hear(heard, stage.one, "later", "2");
       stage.one.command("PUBLISH", "b", "unheard");
@@ -138,7 +138,7 @@ class SubscriptionIT {
 
       heard.unsubscribe();
       heard.punsubscribe();
-      running.get(3, TimeUnit.SECONDS);
+      Waits.resultOf(running);
       assertThat(heard.isSubscribed()).isFalse();
     }
   }
@@ -216,7 +216,7 @@ class SubscriptionIT {
     try (RedisFailoverClient redis = stage.client()) {
       running = subscribed(redis, heard, "a", "b");
     }
-    running.get(3, TimeUnit.SECONDS);
+    Waits.resultOf(running);
     assertThat(heard.isSubscribed()).isFalse();
     assertThat(heard.left).containsExactlyInAnyOrder("a", "b");
   }
@@ -229,7 +229,7 @@ class SubscriptionIT {
       stage.source.say(List.of());
       stage.callers.stayBlocked(running);
       heard.unsubscribe();
-      running.get(3, TimeUnit.SECONDS);
+      Waits.resultOf(running);
       assertThat(heard.left).containsExactly("a");
       assertThat(heard.gaps).isEmpty();
     }
@@ -244,7 +244,7 @@ class SubscriptionIT {
       stage.source.say(List.of());
       stage.callers.stayBlocked(running);
     }
-    running.get(3, TimeUnit.SECONDS);
+    Waits.resultOf(running);
   }
 
   @Test

@@ -11,6 +11,7 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.DefaultServer;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -130,7 +132,7 @@ class WaitingIT {
       throws Exception {
     assertThat(waiting).as(wait.name()).isNotDone();
     wait.give().apply(redis, wait.key());
-    assertThat(waiting.get(5, TimeUnit.SECONDS).toString()).as(wait.name()).contains("x");
+    assertThat(Waits.resultOf(waiting).toString()).as(wait.name()).contains("x");
   }
 
   private void assertAllGoOn(RedisFailoverClient redis, Map<Wait, Future<?>> waiting)
@@ -166,7 +168,7 @@ class WaitingIT {
         if (wait.name().equals("XREAD")) {
           assertServed(redis, wait, waiting.get(wait));
         } else {
-          assertThatThrownBy(() -> waiting.get(wait).get(5, TimeUnit.SECONDS))
+          assertThatThrownBy(() -> Waits.resultOf(waiting.get(wait)))
               .as(wait.name())
               .hasCauseInstanceOf(OutcomeUnknownException.class)
               .hasMessageContaining(wait.name());
@@ -188,6 +190,7 @@ class WaitingIT {
   }
 
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void aFrozenMasterIsLeftAndTheWaitGoesOnForTheTimeThatIsLeft() throws Exception {
     try (RedisFailoverClient redis = impatient(WaitingIT::patientConsumers)) {
       redis.ping();
@@ -196,7 +199,7 @@ class WaitingIT {
       stage.callers.stayBlocked(waiting);
       stage.master.freeze();
       stage.switchToOne();
-      assertThat(waiting.get(10, TimeUnit.SECONDS)).isNull();
+      assertThat(Waits.resultOf(waiting)).isNull();
       assertThat(Duration.ofNanos(System.nanoTime() - start))
           .as("neither cut short nor begun anew")
           .isBetween(Duration.ofMillis(3_900), Duration.ofMillis(7_000));
@@ -207,6 +210,7 @@ class WaitingIT {
   }
 
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void aWaitThatEndsWhileThereIsNoMasterEndsWithNothing() throws Exception {
     try (RedisFailoverClient redis = impatient(WaitingIT::patientConsumers)) {
       Future<?> waiting = stage.callers.submit(() -> redis.blpop(1.5, "l"));
@@ -231,7 +235,7 @@ class WaitingIT {
           .until(() -> !waiting.isDone());
       stage.source.say(null, stage.one);
       stage.callers.stayBlocked(waiting);
-      assertThatThrownBy(() -> waiting.get(10, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(waiting))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
       assertThatThrownBy(() -> redis.blpop(0, "l")).isInstanceOf(MasterUnavailableException.class);
     }
@@ -261,7 +265,7 @@ class WaitingIT {
       stage.one.promote();
       stage.master.replicaOf(stage.one);
       stage.source.say(stage.one, stage.two, stage.master);
-      assertThatThrownBy(() -> waiting.get(5, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(waiting))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("WAIT");
     }

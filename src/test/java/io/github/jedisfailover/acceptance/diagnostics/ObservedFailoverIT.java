@@ -22,6 +22,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
@@ -52,7 +53,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 class ObservedFailoverIT {
   private static final String PASSWORD = "dump-must-not-show-it";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final MBeanServer beans = ManagementFactory.getPlatformMBeanServer();
   private final PrometheusMeterRegistry registry =
@@ -150,7 +150,6 @@ class ObservedFailoverIT {
   private static HealthReport awaitStatus(RedisFailoverClient redis, HealthStatus status) {
     return await("health " + status)
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE)
         .until(redis::health, h -> h.status() == status);
   }
 
@@ -200,7 +199,6 @@ class ObservedFailoverIT {
     assertThat(after.epoch()).isPositive();
     // Writes go on before the voters list the old master among the replicas.
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(redis.health().nodes())
@@ -210,12 +208,12 @@ class ObservedFailoverIT {
   }
 
   private void events(RedisNode old, RedisGroup group) {
-    await().atMost(PATIENCE).until(() -> !resumed().isEmpty());
+    await().until(() -> !resumed().isEmpty());
     FailoverEvent.WritesResumed resumed = resumed().get(0);
     assertThat(resumed.from()).isEqualTo(old.address());
     assertThat(resumed.to()).isEqualTo(group.awaitMasterOtherThan(old).address());
     assertThat(resumed.epoch()).isPositive();
-    assertThat(resumed.gap()).isPositive().isLessThan(PATIENCE);
+    assertThat(resumed.gap()).isPositive().isLessThan(Waits.DEFAULT);
     assertThat(events.get(0)).isInstanceOf(FailoverEvent.MasterFound.class);
   }
 
@@ -240,7 +238,6 @@ class ObservedFailoverIT {
     String replica = "seen-replica-" + left(old, group);
     assertThat(pool(replica, "used")).isZero();
     await("the lag is measured while somebody reads it")
-        .atMost(PATIENCE)
         .until(
             () ->
                 registry.get("jedis.failover.replica.lag.bytes").gauges().stream()

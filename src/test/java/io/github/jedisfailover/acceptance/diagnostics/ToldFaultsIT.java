@@ -39,7 +39,6 @@ class ToldFaultsIT {
   private void awaitLine(List<String> where, String text) {
     for (String app : where) {
       await(text + " in the log of " + app)
-          .atMost(ThreeApps.PATIENCE)
           .until(() -> lines(app).stream().anyMatch(l -> l.contains(text)));
     }
   }

@@ -7,7 +7,6 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -26,9 +25,7 @@ class TypedEventsIT {
       String promoted = node(master, old);
       String moved = node(other, old);
       LocalVoter leader =
-          await("the leader's end of the failover")
-              .atMost(Duration.ofSeconds(30))
-              .until(() -> ended(stage, was), l -> l != null);
+          await("the leader's end of the failover").until(() -> ended(stage, was), l -> l != null);
 
       assertThat(leader.events())
           .containsSubsequence(
@@ -53,7 +50,6 @@ class TypedEventsIT {
           stage.monitors().voters().stream().filter(v -> v != leader).toList();
       for (LocalVoter voter : others) {
         await("what followers are told")
-            .atMost(Duration.ofSeconds(30))
             .until(() -> voter.events().stream().anyMatch(e -> e.startsWith("+switch-master ")));
         assertThat(voter.events())
             .anyMatch(

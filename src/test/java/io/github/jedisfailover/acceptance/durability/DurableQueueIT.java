@@ -19,6 +19,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
@@ -75,6 +76,7 @@ class DurableQueueIT {
   }
 
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void rejectedMarkersShareOneTimeout() throws Exception {
     try (RedisFailoverClient worker = worker(Duration.ofSeconds(3))) {
       worker.set("large", "x".repeat(3_000_000));

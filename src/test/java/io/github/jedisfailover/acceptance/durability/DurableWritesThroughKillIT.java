@@ -11,13 +11,13 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -119,7 +119,7 @@ class DurableWritesThroughKillIT {
       done = true;
       int unknown = 0;
       for (Future<Known> writer : writers) {
-        Known known = writer.get(20, TimeUnit.SECONDS);
+        Known known = Waits.resultOf(writer);
         unknown += known.unknown().size();
         List<String> there = redis.lrange(known.list(), 0, -1);
         assertThat(there).as(known.list()).doesNotHaveDuplicates().containsAll(known.confirmed());
@@ -133,7 +133,7 @@ class DurableWritesThroughKillIT {
   private RedisFailoverClient counting() {
     stage.source.promise = new WritePromise(1, "");
     RedisFailoverClient redis =
-        stage.client(b -> b.durability(Durability.REPLICATED).copyTimeout(Duration.ofSeconds(20)));
+        stage.client(b -> b.durability(Durability.REPLICATED).copyTimeout(Waits.DEFAULT));
     assertThat(redis.incr(COUNTER)).isEqualTo(1);
     return redis;
   }
@@ -154,7 +154,7 @@ class DurableWritesThroughKillIT {
       stage.two.thaw();
       stage.source.promise = new WritePromise(1, "");
       stage.switchToOne();
-      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(Waits.resultOf(increment)).isEqualTo(2);
       assertThat(redis.get(COUNTER)).isEqualTo("2");
     }
   }
@@ -167,7 +167,7 @@ class DurableWritesThroughKillIT {
       assertThat(redis.durable(Durability.ASYNC).incr(COUNTER)).isEqualTo(2); // is lost
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();
-      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(Waits.resultOf(increment)).isEqualTo(2);
       assertThat(redis.get(COUNTER)).isEqualTo("2");
     }
   }
@@ -178,7 +178,7 @@ class DurableWritesThroughKillIT {
       stage.master.freeze();
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();
-      assertThat(increment.get(20, TimeUnit.SECONDS)).isEqualTo(2);
+      assertThat(Waits.resultOf(increment)).isEqualTo(2);
       assertThat(redis.get(COUNTER)).isEqualTo("2");
     }
   }
@@ -193,7 +193,7 @@ class DurableWritesThroughKillIT {
       stage.master.freeze();
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();
-      assertThatThrownBy(() -> increment.get(20, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(increment))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
       assertThat(redis.get(COUNTER)).isEqualTo("1");
     }

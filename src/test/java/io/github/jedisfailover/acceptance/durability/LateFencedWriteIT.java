@@ -11,6 +11,7 @@ import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SharedCounts;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -23,7 +24,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
  */
 class LateFencedWriteIT {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(3);
-  private static final Duration LIMIT = Duration.ofSeconds(30);
 
   private final SharedCounts counts = new SharedCounts();
   private final AtomicInteger leaseChecks = new AtomicInteger();
@@ -39,15 +39,12 @@ class LateFencedWriteIT {
         counts.repeatUntilShared(() -> redis.incr("ahead"));
         master.command("CLIENT", "PAUSE", "60000", "WRITE");
         new Thread(new FutureTask<>(() -> redis.incr("ahead"))).start();
-        await()
-            .atMost(LIMIT)
-            .until(() -> "1".equals(master.info("clients").get("blocked_clients")));
+        await().until(() -> "1".equals(master.info("clients").get("blocked_clients")));
 
         FutureTask<Long> late = new FutureTask<>(() -> redis.incr("late"));
         Thread caller = new Thread(late, "paused");
         caller.start();
         await()
-            .atMost(LIMIT)
             .pollInterval(Duration.ofMillis(5))
             .until(
                 () ->
@@ -56,7 +53,7 @@ class LateFencedWriteIT {
         master.command("CLIENT", "UNPAUSE");
 
         assertThat(late)
-            .failsWithin(LIMIT)
+            .failsWithin(Waits.DEFAULT)
             .withThrowableThat()
             .withCauseInstanceOf(PoolExhaustedException.class);
         assertThat(master.command("GET", "late")).isNull();
@@ -68,7 +65,7 @@ class LateFencedWriteIT {
   private long lease() {
     if (Thread.currentThread().getName().equals("paused") && leaseChecks.incrementAndGet() == 2) {
       long end = System.nanoTime() + CALL_TIMEOUT.plusMillis(300).toNanos();
-      await().atMost(LIMIT).until(() -> System.nanoTime() - end > 0);
+      await().until(() -> System.nanoTime() - end > 0);
       resumed.set(true);
     }
     return resumed.get() ? 0 : 1;

@@ -6,12 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -143,7 +143,7 @@ class ElectionHostNamesIT {
       RedisFailoverClient client =
           RedisFailoverClient.builder()
               .uri(uri.replace("P", args[0]))
-              .startTimeout(ElectionStage.PATIENCE)
+              .startTimeout(Waits.DEFAULT)
               .build();
       client.set("first", "kept");
       Workload.start(

@@ -37,7 +37,6 @@ class CrashAfterSwitchoverIT {
 
       switchOver(client, target);
       await()
-          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(JedisConnectionException.class)
           .untilAsserted(
               () ->
@@ -73,7 +72,6 @@ class CrashAfterSwitchoverIT {
 
       List<RedisNode> others = redis.nodes().stream().filter(RedisNode::isAlive).toList();
       await("a promotion, or the report that none is safe")
-          .atMost(TIMEOUT)
           .ignoreExceptionsInstanceOf(JedisConnectionException.class)
           .until(() -> !masters(others).isEmpty() || waitsFor(client, chained));
       assertThat(masters(others)).isSubsetOf(chained);
@@ -88,7 +86,6 @@ class CrashAfterSwitchoverIT {
   /** A switchover aborts if the target does not catch up within a second. */
   private static void switchOver(RedisFailoverClient client, RedisNode target) {
     await()
-        .atMost(TIMEOUT)
         .pollDelay(Duration.ZERO)
         .pollInSameThread()
         .ignoreExceptionsInstanceOf(SwitchoverFailedException.class)

@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.StaleVoter;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** Sentinels tell who was elected long before they tell whom that one has promoted. */
 class ElectedMasterIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   /** Longer than a client waits before it asks all voters. */
   private static final Duration ROUND = Duration.ofSeconds(4);
 
@@ -41,14 +40,13 @@ class ElectedMasterIT {
         RedisFailoverClient.builder()
             .masterName(LocalMonitors.NAME)
             .sentinels(voters.stream().map(StaleVoter::address).toArray(NodeAddress[]::new))
-            .callTimeout(PATIENCE)
+            .callTimeout(Waits.DEFAULT)
             .build();
 
     Scene() {
       assertThat(client.set("k", "before")).isEqualTo("OK");
       group.awaitReplicated();
       await("it listens to two")
-          .atMost(PATIENCE)
           .until(() -> voters.stream().mapToInt(StaleVoter::subscribers).sum() == 2);
     }
 
@@ -67,7 +65,6 @@ class ElectedMasterIT {
       RedisNode next = scene.group.replicas().get(0);
       next.promote();
       await("it is used")
-          .atMost(PATIENCE)
           .until(
               () -> {
                 scene.voters.forEach(voter -> voter.vote(LEADER, 5));

@@ -93,7 +93,6 @@ class EndedMasterIT {
     assertThat(client.incr("n")).isEqualTo(1);
     assertThat(client.sendCommand(Protocol.Command.CLIENT, "ID")).isEqualTo(connection);
     Awaitility.await()
-        .atMost(Duration.ofSeconds(20))
         .untilAsserted(
             () -> {
               client.incr("n");

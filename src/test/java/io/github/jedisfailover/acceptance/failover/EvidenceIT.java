@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
@@ -28,7 +29,6 @@ import redis.clients.jedis.util.SafeEncoder;
  */
 class EvidenceIT {
   private static final Duration DOWN_AFTER = Duration.ofMinutes(10);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Duration WATCHED = Duration.ofSeconds(3);
   private static final int TRIES = Integer.getInteger("tries", 2);
 
@@ -51,7 +51,6 @@ class EvidenceIT {
     group = servers.group(2);
     voters = VoterJvms.start(servers, group, true, List.of(), DOWN_AFTER);
     await("the voters have heard from the replicas, whose word is the evidence")
-        .atMost(LIMIT)
         .until(() -> voters.all().stream().allMatch(v -> replicasInSync(v.address()) == 2));
   }
 
@@ -72,9 +71,7 @@ class EvidenceIT {
   private void assertKilledOneIsReplaced() {
     RedisNode old = group.master();
     old.kill();
-    await("another master\n" + voters.transcript())
-        .atMost(LIMIT)
-        .until(() -> !group.masters().isEmpty());
+    await("another master\n" + voters.transcript()).until(() -> !group.masters().isEmpty());
     assertThat(group.master()).isNotSameAs(old);
   }
 
@@ -86,9 +83,7 @@ class EvidenceIT {
 
   /** What each voter says of the master. */
   private void awaitFlags(String flags) {
-    await(flags)
-        .atMost(LIMIT)
-        .until(() -> voters.all().stream().allMatch(v -> flags.equals(flags(v.address()))));
+    await(flags).until(() -> voters.all().stream().allMatch(v -> flags.equals(flags(v.address()))));
   }
 
   private static String flags(NodeAddress voter) {
@@ -131,9 +126,7 @@ class EvidenceIT {
             last.configResetStat();
             last.configSet("maxclients", "1");
             last.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal");
-            await()
-                .atMost(LIMIT)
-                .until(() -> !last.info("stats").contains("rejected_connections:0"));
+            await().until(() -> !last.info("stats").contains("rejected_connections:0"));
             assertNobodyCallsItDown(ALARM);
             last.configSet("maxclients", "1000");
           }
@@ -174,7 +167,7 @@ class EvidenceIT {
   }
 
   private static Jedis patient(RedisNode node) {
-    return new Jedis(node.address().host(), node.port(), (int) LIMIT.toMillis());
+    return new Jedis(node.address().host(), node.port(), (int) Waits.DEFAULT.toMillis());
   }
 
   /** Ends with a true one: these voters would have noticed. */

@@ -49,9 +49,7 @@ class FullDiskIT {
 
   private static void save(RedisNode node, String end) {
     node.command("BGSAVE");
-    await()
-        .atMost(LIMIT)
-        .until(() -> end.equals(node.info("persistence").get("rdb_last_bgsave_status")));
+    await().until(() -> end.equals(node.info("persistence").get("rdb_last_bgsave_status")));
   }
 
   private static long fitReplicas(Stage stage) {
@@ -116,7 +114,6 @@ class FullDiskIT {
         makeRoom(full); // A replica of Redis 7 would exit if it received a write before that.
         client.set("order", "paid");
         await()
-            .atMost(LIMIT)
             .ignoreException(SwitchoverFailedException.class)
             .untilAsserted(() -> client.switchover(full.address()));
 
@@ -144,7 +141,6 @@ class FullDiskIT {
 
         assertThat(group.awaitMasterOtherThan(old)).isEqualTo(other);
         await()
-            .atMost(LIMIT)
             .during(
                 Duration.ofSeconds(
                     8)) // A switchover to the preferred replica would begin after 5 s.
@@ -163,7 +159,6 @@ class FullDiskIT {
         fill(node);
       }
       await()
-          .atMost(LIMIT)
           .untilAsserted(
               () ->
                   assertThat(stage.client().health().reasons()).anyMatch(r -> r.contains("MISC")));
@@ -171,7 +166,6 @@ class FullDiskIT {
           .isInstanceOf(JedisDataException.class)
           .hasMessageContaining("MISCONF");
       await()
-          .atMost(LIMIT)
           .during(Stage.DOWN_AFTER.multipliedBy(3))
           .until(() -> fitReplicas(stage) == 2 && stage.monitors().switches().isEmpty());
       assertThat(stage.client().get("order")).isEqualTo("paid");

@@ -150,7 +150,6 @@ class HangingApplicationIT {
         letGo.countDown();
         assertThat(client.get("order")).isEqualTo("sent");
         await("what had to wait")
-            .atMost(LIMIT)
             .until(
                 () ->
                     lines.stream().anyMatch(l -> l.contains("since " + old + " does not answer")));

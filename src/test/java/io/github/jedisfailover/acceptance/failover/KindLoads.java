@@ -10,7 +10,6 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,7 +140,6 @@ final class KindLoads implements AutoCloseable {
   void awaitMore(int answers) {
     List<Long> before = loads.values().stream().map(Workload::answered).toList();
     await("progress of all kinds")
-        .atMost(Duration.ofSeconds(30))
         .until(
             () -> {
               List<Long> now = loads.values().stream().map(Workload::answered).toList();

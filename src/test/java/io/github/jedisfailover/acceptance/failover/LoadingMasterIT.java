@@ -67,7 +67,7 @@ class LoadingMasterIT {
     Snapshots.save(master);
     master.kill();
     CompletableFuture.runAsync(() -> master.start("--key-load-delay", MICROS_PER_KEY));
-    await().atMost(LIMIT).until(() -> loads(master));
+    await().until(() -> loads(master));
   }
 
   private static boolean loads(RedisNode node) {
@@ -104,7 +104,6 @@ class LoadingMasterIT {
         RedisFailoverClient voter = client(group).monitor(monitors.first()).build()) {
       restartWithMuchToLoad(group, observer);
       await()
-          .atMost(LIMIT)
           .during(Duration.ofSeconds(7)) // observers ask every 4 to 6 s
           .untilAsserted(
               () -> assertThat(List.of(observer, voter)).allSatisfy(LoadingMasterIT::hasReplicas));

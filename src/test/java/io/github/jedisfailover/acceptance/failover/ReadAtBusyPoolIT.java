@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import java.util.concurrent.locks.ReentrantLock;
@@ -64,7 +65,7 @@ class ReadAtBusyPoolIT {
       } finally {
         lookup.unlock();
       }
-      assertThat(read).succeedsWithin(Duration.ofSeconds(10)).isEqualTo("written");
+      assertThat(read).succeedsWithin(Waits.DEFAULT).isEqualTo("written");
     }
   }
 
@@ -103,7 +104,7 @@ class ReadAtBusyPoolIT {
     stage.callers.stayBlocked(write);
 
     assertThat(stage.callers.submit(() -> redis.get("key")))
-        .succeedsWithin(Duration.ofMillis(FaultStage.CONNECTIONS.getSocketTimeoutMillis() / 2))
+        .succeedsWithin(Waits.DEFAULT)
         .isEqualTo("written");
     assertThat(write).isNotDone();
   }

@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Test;
 
 /** Three voters in three JVMs, and cuts between them. */
 class SeparateJvmsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   @BeforeEach
   void partitionsArePossible() {
     String missing = Partition.missingForGroups();
@@ -35,9 +33,7 @@ class SeparateJvmsIT {
         MonitorProcess lone = voters.get(2);
         RedisNode old = group.master();
         partition.around(lone.groupId());
-        await("the lone voter notices")
-            .atMost(PATIENCE)
-            .until(() -> !lone.events("+sdown").isEmpty());
+        await("the lone voter notices").until(() -> !lone.events("+sdown").isEmpty());
         assertThat(Stage.holds(Duration.ofSeconds(3), () -> group.masters().equals(List.of(old))))
             .as("no failover of a healthy master by a lone voter\n%s", voters.transcript())
             .isTrue();
@@ -45,7 +41,6 @@ class SeparateJvmsIT {
         old.kill();
         RedisNode master = group.awaitMasterOtherThan(old);
         await("both others know it")
-            .atMost(PATIENCE)
             .until(() -> knows(voters.get(0), master) && knows(voters.get(1), master));
         assertThat(
                 Stage.holds(Duration.ofSeconds(5), () -> lone.events("+elected-leader").isEmpty()))
@@ -55,9 +50,7 @@ class SeparateJvmsIT {
         assertThat(group.masters()).containsExactly(master);
 
         partition.heal();
-        await("the lone voter learns the new master")
-            .atMost(PATIENCE)
-            .until(() -> knows(lone, master));
+        await("the lone voter learns the new master").until(() -> knows(lone, master));
         assertThat(lone.events("+elected-leader")).isEmpty();
         assertThat(group.masters()).containsExactly(master);
       }
@@ -75,7 +68,6 @@ class SeparateJvmsIT {
         old.kill();
         // First: a monitor that was starved of CPU judges nobody for a while.
         await("the one that is not cut off notices")
-            .atMost(PATIENCE)
             .until(() -> !voters.get(0).events("+sdown").isEmpty());
 
         boolean none =
@@ -87,7 +79,6 @@ class SeparateJvmsIT {
         partition.heal();
         RedisNode master = group.awaitMasterOtherThan(old);
         await("all agree in the end")
-            .atMost(PATIENCE)
             .until(() -> voters.all().stream().allMatch(v -> knows(v, master)));
       }
     }

@@ -8,6 +8,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,8 +16,6 @@ import redis.clients.jedis.ConnectionPoolConfig;
 
 /** A master that says nothing, while replicas have everything. */
 class SilentMasterIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final FaultStage stage = new FaultStage();
 
   @AfterEach
@@ -25,7 +24,7 @@ class SilentMasterIT {
     stage.close();
   }
 
-  /** Nothing is known yet of how long it takes to answer; its socket would wait for 20 seconds. */
+  /** Nothing is known yet of how long it takes to answer; its socket would wait for minutes. */
   @Test
   void theFirstReadThatWantsItIsServedByAReplica() {
     try (RedisFailoverClient redis = stage.client(b -> b.callTimeout(Duration.ofSeconds(10)))) {
@@ -46,7 +45,7 @@ class SilentMasterIT {
       stage.master.freeze();
       stage.callers.stayBlocked(stage.callers.submit(() -> redis.set("key", "late")));
       assertTimeoutPreemptively(
-          Duration.ofSeconds(15), () -> assertThat(redis.get("key")).isEqualTo("written"));
+          Waits.DEFAULT, () -> assertThat(redis.get("key")).isEqualTo("written"));
     }
   }
 
@@ -78,7 +77,6 @@ class SilentMasterIT {
 
   private static void awaitLine(LogLines lines, String text, Runnable use) {
     await(text)
-        .atMost(PATIENCE)
         .until(
             () -> {
               use.run();

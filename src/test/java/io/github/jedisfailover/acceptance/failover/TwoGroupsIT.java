@@ -10,14 +10,12 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Two master groups that the same three voters watch, each with a client of its own. */
 class TwoGroupsIT {
   private static final String ORDERS = "orders";
   private static final String CARTS = "carts";
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Test
   void theDeathOfOneMasterMovesItsOwnGroupOnly() {
@@ -75,9 +73,7 @@ class TwoGroupsIT {
   private static void kill(RedisNode old, RedisGroup group, RedisFailoverClient client) {
     old.kill();
     RedisNode master = group.awaitMasterOtherThan(old);
-    await("the client has moved to " + master)
-        .atMost(PATIENCE)
-        .until(() -> Stage.knows(client.topology(), master));
+    await("the client has moved to " + master).until(() -> Stage.knows(client.topology(), master));
     assertThat(client.set("moved", "yes")).isEqualTo("OK");
     assertThat(master.command("GET", "moved")).isEqualTo("yes");
   }

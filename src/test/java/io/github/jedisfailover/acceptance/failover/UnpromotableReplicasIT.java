@@ -21,7 +21,6 @@ class UnpromotableReplicasIT {
 
   private static void awaitReason(RedisFailoverClient client, String... words) {
     await()
-        .atMost(LIMIT)
         .untilAsserted(
             () ->
                 assertThat(client.health().reasons())
@@ -49,7 +48,6 @@ class UnpromotableReplicasIT {
       group.master().kill();
       awaitReason(client, "unless a problem below prevents it");
       await()
-          .atMost(LIMIT)
           .until(
               () ->
                   monitors.events().stream()

@@ -13,14 +13,12 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Votes;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** All voters lose their memory at once, which takes nothing from a client that only observes. */
 class ForgetfulVotersIT {
   private static final long MANY = 100;
   private static final String STRANGER = "f".repeat(40);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   @Test
   void anObserverKeepsTheMasterAndFollowsTheNextFailover() {
@@ -85,8 +83,6 @@ class ForgetfulVotersIT {
   }
 
   private static void awaitKnown(RedisFailoverClient client, RedisNode master) {
-    await("the client knows " + master)
-        .atMost(PATIENCE)
-        .until(() -> Stage.knows(client.topology(), master));
+    await("the client knows " + master).until(() -> Stage.knows(client.topology(), master));
   }
 }

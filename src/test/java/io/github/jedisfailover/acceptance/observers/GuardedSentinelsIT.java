@@ -36,7 +36,6 @@ import redis.clients.jedis.HostAndPort;
 
 /** Redis Sentinels with a password, behind TLS and known by names that lead nowhere from here. */
 class GuardedSentinelsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String PASSWORD = "sentinels' secret";
 
   @TempDir Path certificates;
@@ -65,7 +64,6 @@ class GuardedSentinelsIT {
           sentinels.add(start(servers, group.master(), tls));
         }
         await("they know each other and the replica")
-            .atMost(PATIENCE)
             .until(() -> sentinels.stream().allMatch(s -> knowsAll(s.process())));
         refusedWithoutThePassword(sentinels, tls);
         follow(group, sentinels, tls);
@@ -87,7 +85,7 @@ class GuardedSentinelsIT {
       old.kill();
       RedisNode master = group.awaitMasterOtherThan(old);
       for (RedisFailoverClient client : List.of(byName, byCode)) {
-        await("it follows").atMost(PATIENCE).until(() -> Stage.knows(client.topology(), master));
+        await("it follows").until(() -> Stage.knows(client.topology(), master));
         assertThat(client.set("k", "2")).isEqualTo("OK");
       }
       assertThat(master.command("GET", "k")).isEqualTo("2");
@@ -115,7 +113,6 @@ class GuardedSentinelsIT {
     RedisFailoverClient client = RedisFailoverClient.builder().settings(settings).build();
     try (client) {
       await()
-          .atMost(PATIENCE)
           .untilAsserted(
               () ->
                   assertThat(log.list)

@@ -19,7 +19,6 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -34,7 +33,6 @@ import redis.clients.jedis.RedisSentinelClient;
  * client back, and this one never.
  */
 class LyingSentinelIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int ANNOUNCEMENTS = 50;
 
   /** Once with the epoch of a Sentinel that lags behind, once with one that beats all others. */
@@ -48,7 +46,6 @@ class LyingSentinelIT {
       real.add(start(servers, old));
       real.add(start(servers, old));
       await("they know each other and the replicas")
-          .atMost(PATIENCE)
           .until(
               () ->
                   real.stream()
@@ -59,7 +56,6 @@ class LyingSentinelIT {
         real.get(0).command("SENTINEL", "FAILOVER", LocalMonitors.NAME);
         // For some more seconds the old one goes on as a master: the liar is right about that.
         await("the others tell the new master")
-            .atMost(PATIENCE)
             .until(() -> real.stream().noneMatch(s -> sees(s, "port", old.port())));
         RedisNode now =
             group.nodes().stream()
@@ -100,7 +96,6 @@ class LyingSentinelIT {
 
     void lieAbout(RedisNode now) {
       await("ours follows")
-          .atMost(PATIENCE)
           .until(() -> Stage.knows(ours.topology(), now) && ours.set("k", "after").equals("OK"));
       known = masters.size();
       for (int i = 0; i < ANNOUNCEMENTS; i++) {
@@ -109,7 +104,6 @@ class LyingSentinelIT {
       }
       HostAndPort liarsMaster = new HostAndPort(old.address().host(), old.address().port());
       await("Jedis' own client is moved back")
-          .atMost(PATIENCE)
           .until(
               () -> {
                 liar.announce();
@@ -120,7 +114,6 @@ class LyingSentinelIT {
 
     void assertStayedAt(RedisNode now) {
       await("ours has asked the liar again")
-          .atMost(PATIENCE)
           .until(
               () -> {
                 liar.announce();

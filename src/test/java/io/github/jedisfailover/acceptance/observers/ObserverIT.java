@@ -10,7 +10,6 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
@@ -29,11 +28,11 @@ class ObserverIT {
       old.kill();
       RedisNode master = stage.group().awaitMasterOtherThan(old);
       // A write on a connection that died while idle has, rightly or not, an unknown outcome.
-      await().atMost(Duration.ofSeconds(10)).until(() -> Stage.knows(observer.topology(), master));
+      await().until(() -> Stage.knows(observer.topology(), master));
 
       assertThat(observer.set("after", "2")).isEqualTo("OK");
       assertThat(master.command("GET", "after")).isEqualTo("2");
-      await().atMost(Duration.ofSeconds(10)).until(() -> Stage.knows(elsewhere.topology(), master));
+      await().until(() -> Stage.knows(elsewhere.topology(), master));
       assertThat(elsewhere.set("mapped", "2")).isEqualTo("OK");
       assertThat(stage.monitors().switches()).hasSize(1);
     }
@@ -82,9 +81,9 @@ class ObserverIT {
       redis.set("k", "1");
       old.kill();
       RedisNode master = stage.group().awaitMasterOtherThan(old);
-      await().atMost(Duration.ofSeconds(10)).until(() -> Stage.knows(failover.topology(), master));
+      await().until(() -> Stage.knows(failover.topology(), master));
       redis.set("k", "2");
-      await().atMost(Duration.ofSeconds(10)).until(() -> "2".equals(redis.get("k")));
+      await().until(() -> "2".equals(redis.get("k")));
     }
   }
 }

@@ -21,7 +21,6 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,8 +29,6 @@ import org.junit.jupiter.api.Test;
 
 /** The voters that an observer follows may all be Redis Sentinels. */
 class SentinelObserverIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   /** Channels that observers listen to are none of them. */
   private static final String NO_EVENTS =
       "user default on nopass ~* resetchannels &__sentinel__:hello +@all";
@@ -142,9 +139,7 @@ class SentinelObserverIT {
   }
 
   private static void awaitKnown(RedisFailoverClient observer, RedisNode master) {
-    await("the observer knows it")
-        .atMost(PATIENCE)
-        .until(() -> Stage.knows(observer.topology(), master));
+    await("the observer knows it").until(() -> Stage.knows(observer.topology(), master));
   }
 
   private static RedisFailoverClient observer(RedisGroup group, RealSentinels sentinels) {

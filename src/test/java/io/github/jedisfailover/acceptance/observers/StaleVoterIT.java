@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Test;
 class StaleVoterIT {
   private static final int OBSERVERS = 6;
   private static final int ROUNDS = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** The masters that a client has used, one after the other. */
   private static final class Masters implements FailoverListener {
@@ -52,21 +51,19 @@ class StaleVoterIT {
           observers.add(observer(stage, stale, masters.get(i)));
         }
         RedisNode old = stage.group().master();
-        await("some listen to it").atMost(PATIENCE).until(() -> stale.subscribers() > 0);
+        await("some listen to it").until(() -> stale.subscribers() > 0);
         announce(stale);
         assertUsed(masters, List.of(old.address()));
 
         old.kill();
         RedisNode master = stage.group().awaitMasterOtherThan(old);
         await("all follow the others")
-            .atMost(PATIENCE)
             .until(() -> observers.stream().allMatch(o -> Stage.knows(o.topology(), master)));
         announce(stale);
         assertUsed(masters, List.of(old.address(), master.address()));
 
         stage.monitors().voters().forEach(LocalVoter::stop);
         await("all listen to it, it is the last voter")
-            .atMost(PATIENCE)
             .until(() -> stale.subscribers() == OBSERVERS);
         announce(stale);
         assertUsed(masters, List.of(old.address(), master.address()));
@@ -94,7 +91,6 @@ class StaleVoterIT {
     int before = stale.questions();
     await("questions")
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE)
         .until(
             () -> {
               stale.announce();

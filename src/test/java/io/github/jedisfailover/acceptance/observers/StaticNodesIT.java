@@ -31,8 +31,6 @@ import redis.clients.jedis.util.SafeEncoder;
  * Nodes that nobody monitors: found by their roles, promoted by hand, settings changed meanwhile.
  */
 class StaticNodesIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   @Test
   void aDeadMasterIsReplacedByHandAndDemotedWhenItIsBack() {
     try (RedisServers servers = RedisServers.open()) {
@@ -44,7 +42,7 @@ class StaticNodesIT {
           RedisFailoverClient bystander = client(group, ReadFrom.MASTER)) {
         redis.set("k", "v");
         group.awaitReplicated();
-        await("replicas serve").atMost(PATIENCE).until(() -> "v".equals(redis.get("k")));
+        await("replicas serve").until(() -> "v".equals(redis.get("k")));
         old.kill();
         redis.settings().callTimeout(Duration.ofMillis(300));
         assertThatThrownBy(() -> redis.set("k", "w"))
@@ -52,19 +50,14 @@ class StaticNodesIT {
         redis.settings().callTimeout(Duration.ofSeconds(10));
         assertThat(redis.get("k")).as("reads go on").isEqualTo("v");
         refuses(redis, old, "NOGOODSLAVE " + old + " does not answer");
-        await("the replicas notice it too")
-            .atMost(PATIENCE)
-            .until(() -> promoted(redis, target.address()));
+        await("the replicas notice it too").until(() -> promoted(redis, target.address()));
 
         assertThat(redis.set("k", "w")).isEqualTo("OK");
         group.awaitInSync(target);
-        await("others follow")
-            .atMost(PATIENCE)
-            .until(() -> Stage.knows(bystander.topology(), target));
+        await("others follow").until(() -> Stage.knows(bystander.topology(), target));
         assertThat(bystander.set("k", "x")).isEqualTo("OK");
         old.start();
         await("it is demoted when it is back")
-            .atMost(PATIENCE)
             .ignoreExceptionsInstanceOf(JedisException.class) // a change of role resets connections
             .until(() -> old.isInSyncWith(target.address()));
         assertThat(other.isInSyncWith(target.address())).isTrue();
@@ -104,12 +97,11 @@ class StaticNodesIT {
         assertThat(old.isReplicaOf(target.address())).isTrue();
         redis.settings().nodes(target.address(), old.address(), stranger.address());
         await("a node that is no copy serves nothing and takes nothing over")
-            .atMost(PATIENCE)
             .until(() -> Stage.knows(redis.topology(), target));
         refuses(redis, stranger, "NOGOODSLAVE " + stranger + " is a master, not a replica");
         stranger.command("SET", "own", "data");
         redis.promote(old.address());
-        await("the copy follows").atMost(PATIENCE).until(() -> target.isInSyncWith(old.address()));
+        await("the copy follows").until(() -> target.isInSyncWith(old.address()));
         assertThat(stranger.command("GET", "own")).as("is no copy").isEqualTo("data");
       }
     }
@@ -148,7 +140,6 @@ class StaticNodesIT {
         assertThat(redis.set("k", "w")).isEqualTo("OK");
         old.thaw();
         await("it is demoted")
-            .atMost(PATIENCE)
             .ignoreExceptionsInstanceOf(JedisException.class) // a change of role resets connections
             .until(() -> old.isInSyncWith(target.address()));
         assertThat(redis.get("k")).isEqualTo("w");
@@ -196,7 +187,6 @@ class StaticNodesIT {
         assertThatThrownBy(() -> redis.settings().change("masterName", "m"))
             .hasMessageStartingWith("masterName must be set before the client starts");
         await("listeners hear")
-            .atMost(PATIENCE)
             .until(
                 () -> changes.stream().map(c -> c.setting() + " " + c.after()).toList(),
                 List.of(

@@ -12,13 +12,13 @@ import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
@@ -57,12 +57,12 @@ class BlockedCallersIT {
       stage.callers.stayBlocked(write, read, popped);
 
       stage.switchToOne();
-      // The socket time-out is 20 s: only the cut can end the calls this early.
-      assertThat(read.get(3, TimeUnit.SECONDS)).isEqualTo("v");
-      assertThatThrownBy(() -> write.get(3, TimeUnit.SECONDS))
+      // No timeout expires during the wait, so only the cut can end the calls.
+      assertThat(Waits.resultOf(read)).isEqualTo("v");
+      assertThatThrownBy(() -> Waits.resultOf(write))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("INCR on " + stage.master.address());
-      assertThatThrownBy(() -> popped.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(popped))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
       assertThat(redis.incr("n")).isEqualTo(1);
       await().until(() -> !cuts.isEmpty());
@@ -80,7 +80,7 @@ class BlockedCallersIT {
       Future<Long> write = stage.callers.submit(() -> redis.incr("n")); // the first: has to connect
       stage.callers.stayBlocked(write);
       stage.switchToOne();
-      assertThat(write.get(3, TimeUnit.SECONDS)).isEqualTo(1);
+      assertThat(Waits.resultOf(write)).isEqualTo(1);
     } finally {
       stage.master.thaw();
     }
@@ -103,9 +103,9 @@ class BlockedCallersIT {
       stage.callers.stayBlocked(waiters.toArray(Future<?>[]::new));
       stage.switchToOne();
       for (Future<Long> waiter : waiters) {
-        assertThat(waiter.get(3, TimeUnit.SECONDS)).isPositive();
+        assertThat(Waits.resultOf(waiter)).isPositive();
       }
-      assertThatThrownBy(() -> holder.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(holder))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
     } finally {
       stage.master.thaw();
@@ -155,7 +155,7 @@ class BlockedCallersIT {
   @Test
   void aMasterThatOnlyTheSourceCannotReachKeepsItsConnections() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      Future<?> held = stage.callers.submit(() -> redis.blpop(10, "list"));
+      Future<?> held = stage.callers.submit(() -> redis.blpop(600, "list"));
       stage.callers.stayBlocked(held);
       stage.source.say(
           List.of(
@@ -164,7 +164,7 @@ class BlockedCallersIT {
       assertThat(redis.incr("n")).isEqualTo(1);
       stage.callers.stayBlocked(held);
       stage.master.command("LPUSH", "list", "x");
-      held.get(3, TimeUnit.SECONDS);
+      Waits.resultOf(held);
     }
   }
 
@@ -183,9 +183,9 @@ class BlockedCallersIT {
 
     redis.close();
     redis.close();
-    assertThatThrownBy(() -> popping.get(3, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> Waits.resultOf(popping))
         .hasCauseInstanceOf(OutcomeUnknownException.class);
-    assertThatThrownBy(() -> waiting.get(3, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> Waits.resultOf(waiting))
         .hasCauseInstanceOf(JedisException.class)
         .hasMessageContaining("closed");
     assertThatThrownBy(() -> redis.get("k")).isInstanceOf(JedisException.class);

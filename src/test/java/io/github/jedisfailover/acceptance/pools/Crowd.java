@@ -74,7 +74,6 @@ final class Crowd implements AutoCloseable {
     }
     await("an answer for each of " + size + " callers")
         .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofSeconds(60))
         .until(this::allAnswered);
   }
 

@@ -6,11 +6,11 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -62,7 +62,7 @@ class IdleLimitIT {
                 }));
       }
       for (Future<?> reader : readers) {
-        reader.get(60, TimeUnit.SECONDS);
+        Waits.resultOf(reader);
       }
       assertThat(opened() - before).as("for 9,600 reads").isLessThan(300);
       await()

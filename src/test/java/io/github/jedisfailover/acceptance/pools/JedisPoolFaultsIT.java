@@ -12,13 +12,13 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
@@ -43,7 +43,7 @@ class JedisPoolFaultsIT {
       Future<Jedis> waiting = stage.callers.submit(() -> pool.getResource());
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.switchToOne();
-      try (Jedis jedis = waiting.get(5, TimeUnit.SECONDS)) {
+      try (Jedis jedis = Waits.resultOf(waiting)) {
         assertThat(port(jedis)).isEqualTo(stage.one.port());
         assertThat(jedis.set("k", "v")).isEqualTo("OK");
       }
@@ -80,7 +80,7 @@ class JedisPoolFaultsIT {
       }
       await().until(() -> pool.getNumWaiters() == 6);
       for (Future<Jedis> each : waiting) {
-        assertThatThrownBy(() -> each.get(5, TimeUnit.SECONDS))
+        assertThatThrownBy(() -> Waits.resultOf(each))
             .hasCauseInstanceOf(MasterUnavailableException.class)
             .hasMessageContaining(" of 2 in use");
       }
@@ -90,16 +90,17 @@ class JedisPoolFaultsIT {
 
   @Test
   void anInterruptEndsTheWaitForAMasterAndInTheLine() throws Exception {
-    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 20_000)))) {
+    try (JedisFailoverPool pool =
+        stage.pool(b -> b.poolConfig(size(1, (int) Waits.NEVER_EXPIRES.toMillis())))) {
       stage.source.say(List.of(NodeView.replica(stage.one.address())));
       Future<Boolean> seeking = stage.callers.submit(() -> isInterrupted(pool));
       await().until(() -> pool.getNumWaiters() == 1);
       Future<Boolean> inLine = stage.callers.submit(() -> isInterrupted(pool));
       await().until(() -> pool.getNumWaiters() == 2);
       stage.callers.interrupt(inLine);
-      assertThat(inLine.get(3, TimeUnit.SECONDS)).as("the flag is kept").isTrue();
+      assertThat(Waits.resultOf(inLine)).as("the flag is kept").isTrue();
       stage.callers.interrupt(seeking);
-      assertThat(seeking.get(3, TimeUnit.SECONDS)).as("the flag is kept").isTrue();
+      assertThat(Waits.resultOf(seeking)).as("the flag is kept").isTrue();
       assertThat(counts(pool)).isEqualTo("active 0, idle 0, waiting 0");
       stage.source.say(stage.master);
       pool.getResource().close();
@@ -131,7 +132,7 @@ class JedisPoolFaultsIT {
       Future<Jedis> waiting = stage.callers.submit(() -> pool.getResource());
       stage.callers.stayBlocked(waiting);
       stage.source.say(stage.one, stage.two);
-      try (Jedis jedis = waiting.get(3, TimeUnit.SECONDS)) {
+      try (Jedis jedis = Waits.resultOf(waiting)) {
         assertThat(jedis.incr("n")).isEqualTo(1);
       }
     }
@@ -139,7 +140,8 @@ class JedisPoolFaultsIT {
 
   @Test
   void objectsOnLoanAreCutLooseFromAFrozenMaster() throws Exception {
-    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(2, 10_000)))) {
+    try (JedisFailoverPool pool =
+        stage.pool(b -> b.poolConfig(size(2, (int) Waits.NEVER_EXPIRES.toMillis())))) {
       Jedis writer = pool.getResource();
       Jedis popper = pool.getResource();
       stage.syncReplicas();
@@ -149,15 +151,15 @@ class JedisPoolFaultsIT {
       Future<Jedis> waiter = stage.callers.submit(() -> pool.getResource());
       stage.callers.stayBlocked(write, pop, waiter);
       stage.switchToOne();
-      // The socket time-out is 20 s: only the cut can end the calls this early.
-      assertThatThrownBy(() -> write.get(3, TimeUnit.SECONDS))
+      // No timeout expires during the wait, so only the cut can end the calls.
+      assertThatThrownBy(() -> Waits.resultOf(write))
           .hasCauseInstanceOf(JedisConnectionException.class);
-      assertThatThrownBy(() -> pop.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(pop))
           .hasCauseInstanceOf(JedisConnectionException.class);
       assertThatThrownBy(() -> writer.get("k")).isInstanceOf(JedisConnectionException.class);
       writer.close();
       popper.close();
-      try (Jedis jedis = waiter.get(3, TimeUnit.SECONDS)) {
+      try (Jedis jedis = Waits.resultOf(waiter)) {
         assertThat(jedis.incr("n")).isEqualTo(1);
       }
     } finally {
@@ -167,17 +169,18 @@ class JedisPoolFaultsIT {
 
   @Test
   void givingBackABrokenObjectNeverConnectsInThatThread() throws Exception {
-    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 10_000)))) {
+    try (JedisFailoverPool pool =
+        stage.pool(b -> b.poolConfig(size(1, (int) Waits.NEVER_EXPIRES.toMillis())))) {
       Jedis only = pool.getResource();
       stage.syncReplicas();
       stage.master.freeze();
       Future<Jedis> waiter = stage.callers.submit(() -> pool.getResource());
       await().until(() -> pool.getNumWaiters() == 1);
       Future<?> back = stage.callers.submit(() -> pool.returnBrokenResource(only));
-      back.get(5, TimeUnit.SECONDS); // to connect takes the socket time-out of 20 s
+      Waits.resultOf(back); // An attempt to connect would outlast this wait.
       stage.callers.stayBlocked(waiter); // it connects for itself
       stage.switchToOne();
-      assertThat(port(waiter.get(3, TimeUnit.SECONDS))).isEqualTo(stage.one.port());
+      assertThat(port(Waits.resultOf(waiter))).isEqualTo(stage.one.port());
     } finally {
       stage.master.thaw();
     }
@@ -235,7 +238,9 @@ class JedisPoolFaultsIT {
   @Test
   void closingReleasesEveryCallerThreadAndSocket() throws Exception {
     String before = stage.master.info("clients").get("connected_clients");
-    JedisFailoverPool pool = stage.pool(b -> b.clientName("closing").poolConfig(size(1, 20_000)));
+    JedisFailoverPool pool =
+        stage.pool(
+            b -> b.clientName("closing").poolConfig(size(1, (int) Waits.NEVER_EXPIRES.toMillis())));
     Jedis held = pool.getResource();
     Future<?> popping = stage.callers.submit(() -> held.blpop(0, "list"));
     List<Future<Jedis>> waiting = new ArrayList<>();
@@ -247,10 +252,10 @@ class JedisPoolFaultsIT {
 
     pool.close();
     pool.close();
-    assertThatThrownBy(() -> popping.get(3, TimeUnit.SECONDS))
+    assertThatThrownBy(() -> Waits.resultOf(popping))
         .hasCauseInstanceOf(JedisConnectionException.class);
     for (Future<Jedis> each : waiting) {
-      assertThatThrownBy(() -> each.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> Waits.resultOf(each))
           .hasCauseInstanceOf(JedisException.class)
           .hasMessageContaining("Client 'closing' is closed");
     }

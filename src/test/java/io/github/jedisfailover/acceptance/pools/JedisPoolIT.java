@@ -7,13 +7,13 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -209,7 +209,8 @@ class JedisPoolIT {
 
   @Test
   void waitersGetTheObjectThatComesBackInTheirOrder() throws Exception {
-    try (JedisFailoverPool pool = stage.pool(b -> b.poolConfig(size(1, 10_000)))) {
+    try (JedisFailoverPool pool =
+        stage.pool(b -> b.poolConfig(size(1, (int) Waits.NEVER_EXPIRES.toMillis())))) {
       Jedis only = pool.getResource();
       List<Future<Jedis>> waiters = new ArrayList<>();
       for (int i = 1; i <= 5; i++) {
@@ -220,7 +221,7 @@ class JedisPoolIT {
       Jedis last = only;
       for (Future<Jedis> waiter : waiters) {
         last.close();
-        last = waiter.get(3, TimeUnit.SECONDS);
+        last = Waits.resultOf(waiter);
         assertThat(last).isSameAs(only);
       }
       last.close();

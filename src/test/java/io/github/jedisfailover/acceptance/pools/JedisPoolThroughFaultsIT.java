@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class JedisPoolThroughFaultsIT {
   private static final int CALLERS = 200;
   private static final int OBJECTS = 4;
-  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
+  private static final Duration MAX_WAIT = Waits.DEFAULT;
 
   /** Calls per caller after the fault, in the mean at least. */
   private static final int TURNS = 10;

@@ -8,11 +8,11 @@ import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
+import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
@@ -67,14 +67,14 @@ class LeftConnectionsIT {
       Future<?> subscription = stage.callers.submit(() -> subscribe.accept(listener));
       await().until(listener::isSubscribed);
       listener.unsubscribe();
-      subscription.get(5, TimeUnit.SECONDS);
+      Waits.resultOf(subscription);
       List<Future<String>> replies = new ArrayList<>();
       for (int caller = 0; caller < 4; caller++) {
         replies.add(stage.callers.submit(get::get));
         listener.unsubscribe();
       }
       for (Future<String> reply : replies) {
-        assertThat(reply.get(5, TimeUnit.SECONDS)).isEqualTo("v");
+        assertThat(Waits.resultOf(reply)).isEqualTo("v");
       }
     }
   }
@@ -122,7 +122,7 @@ class LeftConnectionsIT {
         await().until(connection::isSubscribed);
         await().until(() -> subscribers() == 1);
         connection.getSubscription().unsubscribe();
-        subscription.get(5, TimeUnit.SECONDS);
+        Waits.resultOf(subscription);
         connection.close();
         assertThat(redis.get("none")).isNull();
         assertThat(redis.ping()).isEqualTo("PONG");

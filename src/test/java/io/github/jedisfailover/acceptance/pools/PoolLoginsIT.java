@@ -10,7 +10,6 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -68,7 +67,7 @@ class PoolLoginsIT {
       assertThat(increment(pool)).isEqualTo(1);
       redis.group().awaitReplicated();
       redis.killMaster();
-      await().atMost(Duration.ofSeconds(30)).ignoreExceptions().until(() -> increment(pool) >= 2);
+      await().ignoreExceptions().until(() -> increment(pool) >= 2);
     }
   }
 

@@ -75,9 +75,7 @@ class SharedCallsThroughFaultsIT {
       } finally {
         callers.forEach(CheckedCaller::stop);
       }
-      await("all callers are back")
-          .atMost(Duration.ofSeconds(30))
-          .until(() -> threads.stream().noneMatch(Thread::isAlive));
+      await("all callers are back").until(() -> threads.stream().noneMatch(Thread::isAlive));
       callers.forEach(CheckedCaller::compareWithData);
     }
     double share = counts.shared() / (double) (counts.shared() + counts.bypassed());

@@ -18,6 +18,7 @@ import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.Leaks;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Threads;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
@@ -26,7 +27,6 @@ import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -68,7 +68,6 @@ class SharedConnectionsIT {
                 more.accept(
                     b.sharedConnections(SharedConnections.ON)
                         .readFrom(ReadFrom.MASTER)
-                        .callTimeout(Duration.ofSeconds(30))
                         .poolConfig(pool)
                         .metrics(counts)));
     share();
@@ -89,7 +88,6 @@ class SharedConnectionsIT {
     await()
         .pollInterval(Duration.ofMillis(20))
         .during(Duration.ofSeconds(2))
-        .atMost(Duration.ofSeconds(60))
         .until(() -> counts.shares(() -> redis.set("k", "v")));
   }
 
@@ -114,7 +112,7 @@ class SharedConnectionsIT {
     List<Throwable> failures = new ArrayList<>();
     for (Future<?> call : calls) {
       try {
-        call.get(15, TimeUnit.SECONDS);
+        Waits.resultOf(call);
       } catch (ExecutionException e) {
         failures.add(e.getCause());
       }
@@ -148,7 +146,7 @@ class SharedConnectionsIT {
     await().until(() -> stage.source.hints.contains(stage.master.address()));
     stage.switchToOne();
 
-    assertThat(call.get(15, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(Waits.resultOf(call)).isEqualTo(1);
   }
 
   /** The reset is for the later request alone. */
@@ -156,7 +154,7 @@ class SharedConnectionsIT {
   void oneThatItHadReadStaysInDoubt() throws Exception {
     start();
     shareForGood();
-    stage.master.command("CLIENT", "PAUSE", "60000", "WRITE");
+    stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
     Future<Long> write = stage.callers.submit(() -> redis.incr("n"));
     await().until(() -> stage.master.info("clients").get("blocked_clients").equals("1"));
     stage.master.freeze();
@@ -201,7 +199,7 @@ class SharedConnectionsIT {
             });
     stage.callers.stayBlocked(interrupted);
     stage.callers.interrupt(interrupted);
-    assertThat(interrupted.get(15, TimeUnit.SECONDS)).as("its flag").isTrue();
+    assertThat(Waits.resultOf(interrupted)).as("its flag").isTrue();
     stage.master.thaw();
 
     assertThat(failures(calls)).isEmpty();
@@ -219,7 +217,7 @@ class SharedConnectionsIT {
 
     stage.master.thaw();
 
-    assertThat(next.get(15, TimeUnit.SECONDS)).isEqualTo("v");
+    assertThat(Waits.resultOf(next)).isEqualTo("v");
     assertThat(redis.get("n")).isEqualTo("1");
   }
 
@@ -241,7 +239,7 @@ class SharedConnectionsIT {
         .singleElement()
         .isInstanceOf(OutcomeUnknownException.class);
     stage.master.thaw();
-    assertThat(other.get(15, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(Waits.resultOf(other)).isEqualTo(1);
     assertThat(stage.master.calls("strlen")).as("not repeated").isEqualTo(1);
   }
 
@@ -252,7 +250,7 @@ class SharedConnectionsIT {
     assumeTrue(Threads.virtual().isPresent(), "no virtual threads");
     shareForGood();
     FailoverSession session = redis.session();
-    stage.master.command("CLIENT", "PAUSE", "60000", "WRITE");
+    stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
     FutureTask<Long> write = new FutureTask<>(() -> session.rpush("list", "late"));
     Thread virtual = Threads.virtual().get().newThread(write);
     virtual.start();
@@ -348,9 +346,9 @@ class SharedConnectionsIT {
 
     stage.master.thaw();
 
-    assertThat(first.get(15, TimeUnit.SECONDS).equals(large)).isTrue();
-    assertThat(read.get(15, TimeUnit.SECONDS)).isEqualTo(1);
-    assertThat(last.get(15, TimeUnit.SECONDS)).isEqualTo(1);
+    assertThat(Waits.resultOf(first).equals(large)).isTrue();
+    assertThat(Waits.resultOf(read)).isEqualTo(1);
+    assertThat(Waits.resultOf(last)).isEqualTo(1);
     assertThat(stage.master.calls("strlen")).as("asked again, another way").isEqualTo(2);
     share();
     long gets = stage.master.calls("get");
@@ -376,7 +374,7 @@ class SharedConnectionsIT {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED));
     freezeMaster();
 
-    assertThat(stage.callers.submit(() -> redis.get("k")).get(15, TimeUnit.SECONDS)).isEqualTo("v");
+    assertThat(Waits.resultOf(stage.callers.submit(() -> redis.get("k")))).isEqualTo("v");
   }
 
   @Test

@@ -8,11 +8,11 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -93,7 +93,7 @@ class SlowAndFullIT {
         assertThat(redis.get("key")).isEqualTo("value");
       }
       for (Future<?> read : reads) {
-        read.get(60, TimeUnit.SECONDS);
+        Waits.resultOf(read);
       }
       assertThat(stage.master.calls("eval_ro")).isZero();
     }
@@ -150,7 +150,7 @@ class SlowAndFullIT {
       await("the end of the pool's wait").until(() -> !stage.source.hints.isEmpty());
       assertThat(write.isDone()).isFalse();
       stage.switchToOne();
-      assertThat(write.get(10, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(Waits.resultOf(write)).isEqualTo("OK");
       stage.master.thaw();
     }
   }

@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.SequenceCheck;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
@@ -55,7 +56,7 @@ class FreshReadsThroughKillIT {
     public void close() {
       stopping = true;
       try {
-        thread.join(10_000);
+        thread.join(Waits.DEFAULT.toMillis());
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }

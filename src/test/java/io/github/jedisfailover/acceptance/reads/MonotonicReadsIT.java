@@ -64,8 +64,8 @@ class MonotonicReadsIT {
             b -> b.consistency(Consistency.MONOTONIC).cacheConfig(CacheConfig.builder().build()))) {
       stage.master.command("SET", "n", "1");
       stage.syncReplicas();
-      stage.one.command("CLIENT", "PAUSE", "60000", "WRITE");
-      stage.two.command("CLIENT", "PAUSE", "60000", "WRITE");
+      stage.one.command("CLIENT", "PAUSE", "600000", "WRITE");
+      stage.two.command("CLIENT", "PAUSE", "600000", "WRITE");
       stage.master.command("SET", "n", "2");
       await().pollInSameThread().until(() -> redis.get("n"), "2"::equals);
 

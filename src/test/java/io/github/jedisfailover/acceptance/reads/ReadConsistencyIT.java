@@ -14,12 +14,12 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,14 +58,14 @@ class ReadConsistencyIT {
     for (int i = 0; i < 50; i++) {
       OptionalCache.bypass(redis).exists(key);
     }
-    stage.one.command("CLIENT", "PAUSE", "60000", "WRITE");
-    stage.two.command("CLIENT", "PAUSE", "60000", "WRITE");
+    stage.one.command("CLIENT", "PAUSE", "600000", "WRITE");
+    stage.two.command("CLIENT", "PAUSE", "600000", "WRITE");
   }
 
   private <T> T onAnotherThread(Callable<T> read) throws Exception {
     FutureTask<T> task = new FutureTask<>(read);
     new Thread(task).start();
-    return task.get(30, TimeUnit.SECONDS);
+    return Waits.resultOf(task);
   }
 
   @Test
@@ -163,8 +163,8 @@ class ReadConsistencyIT {
       stage.syncReplicas();
       stage.master.freeze();
 
-      // The socket timeout is twice as long.
-      assertThat(stage.callers.submit(() -> redis.hgetAll("user")).get(10, TimeUnit.SECONDS))
+      // The socket timeout outlasts this wait.
+      assertThat(Waits.resultOf(stage.callers.submit(() -> redis.hgetAll("user"))))
           .containsEntry("name", "old");
     }
   }

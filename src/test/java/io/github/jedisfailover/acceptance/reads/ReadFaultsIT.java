@@ -6,11 +6,10 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
-import java.time.Duration;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
@@ -50,7 +49,7 @@ class ReadFaultsIT {
       await().until(() -> done.get() > atKill + 2_000);
       stop.set(true);
       for (Future<?> reader : readers) {
-        reader.get(10, TimeUnit.SECONDS);
+        Waits.resultOf(reader);
       }
       assertThat(stage.source.hints).contains(stage.one.address());
     }
@@ -90,17 +89,21 @@ class ReadFaultsIT {
       for (int i = 0; i < 4; i++) {
         redis.get("k");
       }
+      long before = connectionsReceived();
       stage.one.freeze();
       try {
-        long start = System.nanoTime();
         for (int i = 0; i < 400; i++) {
           assertThat(redis.get("k")).isEqualTo("v");
         }
-        // One time-out, then a probe a second: far from 200 time-outs of 300 ms.
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(10));
       } finally {
         stage.one.thaw();
       }
+      // Each timeout costs a connection. One probe per second needs far fewer than 200 reads would.
+      assertThat(connectionsReceived() - before).isLessThan(50);
     }
+  }
+
+  private long connectionsReceived() {
+    return Long.parseLong(stage.one.info("stats").get("total_connections_received"));
   }
 }

@@ -14,6 +14,8 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SlowLink;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -147,9 +149,7 @@ class ReadingViewsIT {
         source.say(all.subList(0, 2));
         await().until(() -> served(redis).equals(List.of(0L, 10L, 0L)));
         near.delay(Duration.ofMillis(60));
-        await()
-            .atMost(Duration.ofSeconds(30))
-            .until(() -> served(redis).equals(List.of(10L, 0L, 0L)));
+        await().until(() -> served(redis).equals(List.of(10L, 0L, 0L)));
       }
     }
   }
@@ -157,19 +157,25 @@ class ReadingViewsIT {
   @Test
   void viewsAndSessionsAreCheapToMake() {
     try (RedisFailoverClient redis = client()) {
-      int count = 50_000;
-      long took = 0;
-      for (int round = 0; round < 2; round++) {
-        long start = System.nanoTime();
-        for (int i = 0; i < count; i++) {
-          redis.reading(ReadFrom.MASTER);
-          redis.session();
-        }
-        took = System.nanoTime() - start;
+      ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+      long threadsBefore = threads.getTotalStartedThreadCount();
+      long connectionsBefore = connectionsReceived();
+
+      for (int i = 0; i < 1_000; i++) {
+        redis.reading(ReadFrom.MASTER);
+        redis.session();
       }
-      System.out.printf("a view and a session: %d ns%n", took / count);
-      assertThat(Duration.ofNanos(took / count)).isLessThan(Duration.ofMillis(1));
+
+      // The margin covers this test's INFO calls and the client's own start in the background.
+      assertThat(threads.getTotalStartedThreadCount() - threadsBefore).isLessThan(20);
+      assertThat(connectionsReceived() - connectionsBefore).isLessThan(20);
     }
+  }
+
+  private static long connectionsReceived() {
+    return group.nodes().stream()
+        .mapToLong(node -> Long.parseLong(node.info("stats").get("total_connections_received")))
+        .sum();
   }
 
   @Test

@@ -9,7 +9,6 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
-import java.time.Duration;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -51,7 +50,7 @@ class ReadsThroughSwitchIT {
         redis.group().awaitInSync(next);
         reads.awaitMore(100);
         assertThat(reads.failures()).isEmpty();
-        await().atMost(Duration.ofSeconds(30)).until(() -> eager.get("changing"), "new"::equals);
+        await().until(() -> eager.get("changing"), "new"::equals);
         OptionalCache.assertUsed(client.getCache());
       }
     }

@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.testing.RedisNode;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** With the default {@code REPLICA_PREFERRED} the loss of a replica costs no read. */
@@ -35,7 +34,6 @@ class ReplicaLossIT {
         await().until(() -> other.calls("get") > before + 500);
         stage.returnAsReplica(replica, master);
         await("the replica serves reads again, the client was not restarted")
-            .atMost(Duration.ofSeconds(30))
             .until(() -> replica.calls("get") > 50);
       }
       assertThat(reads.failures()).isEmpty();

@@ -15,6 +15,7 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +23,6 @@ import java.util.Locale;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
@@ -154,7 +154,7 @@ class ViewKindsIT {
       assertThatThrownBy(open::exec).isInstanceOf(NotAppliedException.class);
       open.close();
       stage.switchToOne();
-      assertThat(made.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+      assertThat(Waits.resultOf(made)).isEqualTo(1);
       assertThat(session.get("n")).isEqualTo("1");
     }
   }
@@ -234,8 +234,8 @@ class ViewKindsIT {
       hear(ofSession, stage.one);
       ofView.unsubscribe();
       ofSession.unsubscribe();
-      one.get(10, TimeUnit.SECONDS);
-      two.get(10, TimeUnit.SECONDS);
+      Waits.resultOf(one);
+      Waits.resultOf(two);
     }
   }
 

@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,8 +24,6 @@ import org.junit.jupiter.api.Test;
 
 /** One machine image, or a snapshot of a volume, for all voters. */
 class CopiedStateIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   @Test
   void votersThatStartFromOneCopyAreStillThreeVoters() {
     try (RedisServers servers = RedisServers.open()) {
@@ -54,9 +51,7 @@ class CopiedStateIT {
                 .nodes(group.addresses())
                 .monitor(monitors.first())
                 .build()) {
-          await()
-              .atMost(PATIENCE)
-              .until(() -> client.health(), CopiedStateIT::namesTheSharedIdentity);
+          await().until(() -> client.health(), CopiedStateIT::namesTheSharedIdentity);
         }
         failOver(group, monitors);
       }

@@ -6,15 +6,12 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
-import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** To copy a master deletes what a node holds: an address alone is no reason to order it. */
 class ForeignDataIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   private Stage stage;
   private RedisNode master;
   private RedisNode replica;
@@ -44,13 +41,13 @@ class ForeignDataIT {
   void anotherRedisAtTheAddressOfAReplicaIsLeftAlone() {
     replica.kill();
     replica.start(); // empty, as somebody else's new server
-    await("a replica again").atMost(LIMIT).until(() -> replica.isInSyncWith(master.address()));
+    await("a replica again").until(() -> replica.isInSyncWith(master.address()));
     replica.kill();
 
     RedisNode stranger = stage.servers().start();
     stranger.command("DEBUG", "POPULATE", "1000", "payroll");
     stranger.command("CONFIG", "SET", "port", Integer.toString(replica.port()));
-    await("the monitors have looked at it").atMost(LIMIT).until(() -> told("+foreign-data"));
+    await("the monitors have looked at it").until(() -> told("+foreign-data"));
     assertThat(replica.role()).isEqualTo("master");
     assertThat(replica.command("DBSIZE")).isEqualTo(1000L);
     assertThat(stage.client().get("order:1")).isEqualTo("paid");
@@ -60,13 +57,11 @@ class ForeignDataIT {
   void anOldMasterOfTheGroupIsTakenBackWithItsData() {
     master.command("CONFIG", "SET", "appendonly", "yes");
     await("the file is written")
-        .atMost(LIMIT)
         .until(() -> master.info("persistence").get("aof_rewrite_in_progress").equals("0"));
     master.kill();
     RedisNode next = stage.awaitClientLeft(master);
     master.start("--appendonly", "yes");
     await("a replica")
-        .atMost(LIMIT)
         .untilAsserted(
             () ->
                 assertThat(master.isInSyncWith(next.address()))

@@ -19,6 +19,7 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.MonitorProcess;
 import io.github.jedisfailover.testsupport.RealSentinel;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
@@ -37,7 +38,6 @@ import redis.clients.jedis.Jedis;
 
 /** A client that is cut off with the old master has no lease any more when the next one leads. */
 class MasterLeaseIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int OUR_GROUP_ID = 0; // partitions need root
   private static final int SENTINEL_GROUP_ID = 41_101;
 
@@ -59,7 +59,7 @@ class MasterLeaseIT {
 
     MasterLease awaitLease() {
       MasterLease lease = source.lease();
-      await("a lease").atMost(PATIENCE).until(() -> lease.leftNanos() > 0);
+      await("a lease").until(() -> lease.leftNanos() > 0);
       return lease;
     }
 
@@ -75,7 +75,7 @@ class MasterLeaseIT {
     List<RedisNode> replicas = group.replicas();
     long end = Long.MIN_VALUE;
     boolean promoted = false;
-    long limit = System.nanoTime() + PATIENCE.toNanos();
+    long limit = System.nanoTime() + Waits.DEFAULT.toNanos();
     while (!promoted) {
       long now = System.nanoTime();
       assertThat(now).as("no failover: %s", group.describe()).isLessThan(limit);
@@ -160,7 +160,6 @@ class MasterLeaseIT {
         sentinels.add(sentinel(servers, group.master(), SENTINEL_GROUP_ID + i));
       }
       await("they know each other and the replicas")
-          .atMost(PATIENCE)
           .until(() -> sentinels.stream().allMatch(MasterLeaseIT::knowsAll));
       NodeAddress[] addresses =
           sentinels.stream().map(RealSentinel::address).toArray(NodeAddress[]::new);

@@ -22,8 +22,6 @@ import org.junit.jupiter.api.Test;
  * address. The master dies at each moment when one of the others is restarted with the new list.
  */
 class ReplacedVoterIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(2);
   private final List<MonitorProcess> all = new ArrayList<>();
@@ -57,7 +55,6 @@ class ReplacedVoterIT {
 
   private void awaitVotes(NodeAddress voter) {
     await("votes of " + voter)
-        .atMost(PATIENCE)
         .until(
             () -> Files.exists(servers.scratch("voter-" + voter.port()).resolve("monitor.state")));
   }
@@ -68,7 +65,6 @@ class ReplacedVoterIT {
     RedisNode next = group.awaitMasterOtherThan(old);
     for (MonitorProcess voter : left) {
       await(voter.address() + " follows")
-          .atMost(PATIENCE)
           .until(() -> voter.master().equals(Optional.of(next.address())));
     }
     old.startAsReplicaOf(next);
@@ -97,9 +93,7 @@ class ReplacedVoterIT {
     old.get(1).end();
     RedisNode master = failOver(first, next);
     MonitorProcess second = start(two, after).awaitMaster();
-    await("all agree")
-        .atMost(PATIENCE)
-        .until(() -> second.master().equals(Optional.of(master.address())));
+    await("all agree").until(() -> second.master().equals(Optional.of(master.address())));
     assertThat(second.epoch()).isEqualTo(next.epoch());
   }
 }

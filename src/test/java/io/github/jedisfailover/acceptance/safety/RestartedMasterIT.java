@@ -10,10 +10,10 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterProcess;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -75,7 +75,7 @@ class RestartedMasterIT {
       stage.callers.stayBlocked(waiting);
       assertThat(stage.master.calls("set")).isZero();
       stage.source.judge(processOf(stage.master));
-      waiting.get(3, TimeUnit.SECONDS);
+      Waits.resultOf(waiting);
       assertThat(stage.master.command("GET", "k")).isEqualTo("v");
       assertThat(stage.master.calls("set")).isEqualTo(1);
     }
@@ -94,7 +94,7 @@ class RestartedMasterIT {
       stage.callers.stayBlocked(waiting);
       stage.source.process = processOf(stage.one);
       stage.switchToOne();
-      waiting.get(3, TimeUnit.SECONDS);
+      Waits.resultOf(waiting);
       assertThat(stage.one.command("GET", "k")).isEqualTo("v");
       assertThat(stage.master.calls("set")).isZero();
     }
@@ -108,7 +108,7 @@ class RestartedMasterIT {
       Future<Jedis> waiting = stage.callers.submit(() -> pool.getResource());
       stage.callers.stayBlocked(waiting);
       stage.source.judge(processOf(stage.master));
-      try (Jedis jedis = waiting.get(3, TimeUnit.SECONDS)) {
+      try (Jedis jedis = Waits.resultOf(waiting)) {
         assertThat(jedis.set("k", "v")).isEqualTo("OK");
       }
     }
@@ -126,7 +126,7 @@ class RestartedMasterIT {
       assertThat(stage.master.calls("set")).isEqualTo(before);
       assertThat(redis.reading(ReadFrom.REPLICA_PREFERRED).get("k")).isEqualTo("old");
       stage.source.judge(processOf(stage.master));
-      assertThat(write.get(3, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(Waits.resultOf(write)).isEqualTo("OK");
     }
   }
 

@@ -90,7 +90,7 @@ class ReturningMasterIT {
     /** Once a write went through, and the group is whole again. */
     long left() {
       client.set("after", "x");
-      await("the group is whole again").atMost(LIMIT).until(this::isWhole);
+      await("the group is whole again").until(this::isWhole);
       return client.exists(KEYS);
     }
 

@@ -17,7 +17,6 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -30,7 +29,6 @@ import redis.clients.jedis.HostAndPort;
 /** The servers call each other otherwise than the application calls them. */
 class SeveralNamesIT {
   private static final String SECOND_NETWORK = "127.0.1.1";
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @TempDir Path directory;
 
@@ -80,9 +78,7 @@ class SeveralNamesIT {
         }
         LocalVoter first = monitors.voters().get(0);
         first.watch(config);
-        await()
-            .atMost(PATIENCE)
-            .until(() -> first.view(LocalMonitors.NAME).current().master().isPresent());
+        await().until(() -> first.view(LocalMonitors.NAME).current().master().isPresent());
         master.thaw();
         monitors.voters().stream().skip(1).forEach(voter -> voter.watch(config));
         failOverAndReturn(monitors, group, master, names);
@@ -124,7 +120,6 @@ class SeveralNamesIT {
 
   private static void awaitWell(LocalMonitors monitors, List<NodeAddress> names) {
     await()
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(monitors.voters())

@@ -12,7 +12,6 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Votes;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,7 +25,6 @@ import redis.clients.jedis.JedisPubSub;
 class VoterRestartIT {
   private static final String HELLO = "__sentinel__:hello";
   private static final String STRANGER = "f".repeat(40);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private RedisServers servers;
   private RedisGroup group;
@@ -56,7 +54,7 @@ class VoterRestartIT {
 
   @Test
   void itKnowsIdentityEpochsVoteAndMasterFromItsOwnFile() {
-    await("a vote is reported").atMost(PATIENCE).until(() -> whoVoted().isPresent());
+    await("a vote is reported").until(() -> whoVoted().isPresent());
     LocalVoter voter = whoVoted().orElseThrow();
     long votedIn = lastVote(voter);
     Object id = voter.ask("MYID");
@@ -70,7 +68,6 @@ class VoterRestartIT {
 
     Object known = List.of(master.address().host(), "" + master.port());
     await("the voter knows the master from its own file")
-        .atMost(PATIENCE)
         .until(() -> known.equals(voter.ask("GET-MASTER-ADDR-BY-NAME", NAME)));
     String[] hello = awaitMessage(master, HELLO).split(",");
     assertThat(voter.ask("MYID")).isEqualTo(id);
@@ -116,7 +113,7 @@ class VoterRestartIT {
     master.kill();
     RedisNode next = group.awaitMasterOtherThan(master);
     monitors.awaitAgreement(group, next);
-    await("its vote is reported").atMost(PATIENCE).until(() -> lastVote(restarted) > votedIn);
+    await("its vote is reported").until(() -> lastVote(restarted) > votedIn);
   }
 
   private static String awaitMessage(RedisNode node, String channel) {

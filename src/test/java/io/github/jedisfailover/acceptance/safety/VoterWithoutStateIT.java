@@ -10,7 +10,6 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** A voter without a state directory restarts while two nodes report the role master. */
@@ -42,6 +41,6 @@ class VoterWithoutStateIT {
   }
 
   private static void awaitMaster(LocalVoter voter, RedisNode master) {
-    await().atMost(Duration.ofSeconds(30)).until(() -> Stage.knows(voter.view(NAME), master));
+    await().until(() -> Stage.knows(voter.view(NAME), master));
   }
 }

@@ -90,7 +90,6 @@ final class Browser implements AutoCloseable {
   void await(String what, Callable<Boolean> condition) {
     Awaitility.await(what)
         .pollInterval(Duration.ofMillis(50))
-        .atMost(Duration.ofSeconds(60))
         .ignoreException(StaleElementReferenceException.class)
         .until(condition);
   }

@@ -58,7 +58,6 @@ class HardenedServersIT {
 
   private static void awaitReason(RedisFailoverClient client, String... words) {
     await()
-        .atMost(LIMIT)
         .untilAsserted(
             () ->
                 assertThat(client.health().reasons())

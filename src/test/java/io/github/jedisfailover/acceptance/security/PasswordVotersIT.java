@@ -58,10 +58,7 @@ class PasswordVotersIT {
         assertThat(client.set("k", "before")).isEqualTo("OK");
         RedisNode master = group.master();
         master.kill();
-        await()
-            .atMost(Duration.ofSeconds(30))
-            .ignoreExceptions()
-            .until(() -> client.set("k", "after").equals("OK"));
+        await().ignoreExceptions().until(() -> client.set("k", "after").equals("OK"));
       }
     } finally {
       monitors.forEach(EmbeddedMonitor::close);

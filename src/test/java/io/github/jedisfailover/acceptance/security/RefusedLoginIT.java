@@ -25,8 +25,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 
 /** A node that no longer takes the monitor's password. */
 class RefusedLoginIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   private final List<String> events = new CopyOnWriteArrayList<>();
   private final LogLines lines = LogLines.from(Level.WARN);
 
@@ -66,18 +64,18 @@ class RefusedLoginIT {
       try (EmbeddedMonitor monitor =
           EmbeddedMonitor.start(config, List.of(new Heard()), FailoverMetrics.NONE)) {
         TopologyView view = monitor.watch(group);
-        await().atMost(LIMIT).until(() -> view.current().master().isPresent());
+        await().until(() -> view.current().master().isPresent());
         String[] words = ("ACL SETUSER watch " + change).split(" ");
         redis.command(words[0], List.of(words).subList(1, words.length).toArray(String[]::new));
         redis.command("CLIENT", "KILL", "USER", "watch");
         String down = "+sdown master m 127.0.0.1 " + redis.port();
-        await().atMost(LIMIT).until(() -> events.contains(down));
+        await().until(() -> events.contains(down));
         assertThat(lines.with(redis + " rejects the monitor's credentials and counts as down"))
             .as("once, however often it is tried")
             .hasSize(1);
 
         redis.command("ACL", "SETUSER", "watch", "on", ">secret", "+ping");
-        await().atMost(LIMIT).until(() -> events.contains(down.replace("+sdown", "-sdown")));
+        await().until(() -> events.contains(down.replace("+sdown", "-sdown")));
       }
     }
   }

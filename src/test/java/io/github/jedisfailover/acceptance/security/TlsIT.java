@@ -1,6 +1,5 @@
 package io.github.jedisfailover.acceptance.security;
 
-import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -14,6 +13,7 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.nio.file.Path;
@@ -93,15 +93,15 @@ class TlsIT {
   @Test
   void aFrozenNodeHoldsUpNeitherTheClientsEndNorItsCallers() throws Exception {
     JedisClientConfig config =
-        servers.access().client().socketTimeoutMillis((int) SECONDS.toMillis(60)).build();
+        servers.access().client().socketTimeoutMillis((int) Waits.NEVER_EXPIRES.toMillis()).build();
     try (Callers callers = new Callers()) {
       RedisFailoverClient redis = client(node.address(), config);
       Future<?> popper = callers.submit(() -> redis.blpop(0, "jobs"));
       callers.stayBlocked(popper);
       redis.blpop(1, "none"); // and leaves an idle connection
       node.freeze();
-      assertTimeoutPreemptively(Duration.ofSeconds(5), redis::close);
-      assertThatThrownBy(() -> popper.get(5, SECONDS)).hasCauseInstanceOf(JedisException.class);
+      assertTimeoutPreemptively(Waits.DEFAULT, redis::close);
+      assertThatThrownBy(() -> Waits.resultOf(popper)).hasCauseInstanceOf(JedisException.class);
     } finally {
       node.thaw();
     }

@@ -67,9 +67,7 @@ class TlsVotersIT {
         old.kill();
 
         RedisNode master = group.awaitMasterOtherThan(old);
-        await()
-            .atMost(Duration.ofSeconds(10))
-            .until(() -> Stage.knows(observer.topology(), master));
+        await().until(() -> Stage.knows(observer.topology(), master));
         assertThat(observer.set("k", "v")).isEqualTo("OK");
         assertThat(monitors.switches()).hasSize(1);
       }

@@ -23,7 +23,6 @@ import redis.clients.jedis.exceptions.JedisDataException;
  */
 class FirstDeploymentIT {
   private static final Duration DOWN_AFTER = Duration.ofMinutes(5);
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final String POSSIBLE = "A failover is possible";
 
   private final LogLines log = LogLines.from(Level.INFO);
@@ -48,16 +47,14 @@ class FirstDeploymentIT {
 
       first.start();
       assertThat(watchAndCheckQuorum(first)).startsWith("NOFAILOVER 0 of 3 monitors");
-      await().atMost(LIMIT).until(() -> !log.with("no failover possible").isEmpty());
+      await().until(() -> !log.with("no failover possible").isEmpty());
 
       second.start();
       assertThat(watchAndCheckQuorum(second)).startsWith("NOFAILOVER ");
       assertThat(checkQuorum(first)).startsWith("NOFAILOVER ");
       assertThat(log.with(POSSIBLE)).isEmpty();
 
-      await()
-          .atMost(LIMIT)
-          .until(() -> checkQuorum(first).startsWith("OK") || !log.with(POSSIBLE).isEmpty());
+      await().until(() -> checkQuorum(first).startsWith("OK") || !log.with(POSSIBLE).isEmpty());
       assertThat(log.with("This monitor can vote now")).hasSize(2);
       try (RedisFailoverClient client =
           RedisFailoverClient.builder()
@@ -66,7 +63,7 @@ class FirstDeploymentIT {
               .monitor(first.monitor())
               .build()) {
         group.master().kill();
-        await().atMost(LIMIT).until(() -> !monitors.switches().isEmpty());
+        await().until(() -> !monitors.switches().isEmpty());
         assertThat(client.set("order", "paid")).isEqualTo("OK");
       }
     }
@@ -78,20 +75,20 @@ class FirstDeploymentIT {
       LocalVoter first = monitors.voters().get(0);
       watchAndCheckQuorum(first);
 
-      await().atMost(LIMIT).until(() -> !log.with("no failover possible").isEmpty());
+      await().until(() -> !log.with("no failover possible").isEmpty());
       assertThat(checkQuorum(first))
           .startsWith("NOFAILOVER 1 of 3 monitors")
           .contains("masterName");
 
       monitors.voters().get(1).watch(watched);
-      await().atMost(LIMIT).until(() -> checkQuorum(first).startsWith("OK"));
+      await().until(() -> checkQuorum(first).startsWith("OK"));
     }
   }
 
   /** The monitor's first reply after it has found the master. */
   private String watchAndCheckQuorum(LocalVoter monitor) {
     monitor.watch(watched);
-    return await().atMost(LIMIT).until(() -> checkQuorum(monitor), r -> !r.startsWith("ERR"));
+    return await().until(() -> checkQuorum(monitor), r -> !r.startsWith("ERR"));
   }
 
   private static String checkQuorum(LocalVoter monitor) {

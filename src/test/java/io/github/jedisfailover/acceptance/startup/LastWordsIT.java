@@ -13,9 +13,9 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +28,6 @@ import redis.clients.jedis.exceptions.JedisAccessControlException;
 /** Who cannot log in is told why, and at once if waiting would not help. */
 class LastWordsIT {
   private static final Duration LONG = Duration.ofMinutes(5);
-  private static final Duration SOON = Duration.ofSeconds(30);
 
   private final RedisServers servers = RedisServers.open(Access.password("right"));
   private final Callers callers = new Callers();
@@ -60,7 +59,7 @@ class LastWordsIT {
   @Test
   void aWrongPasswordIsNamedWhenTheClientStarts() {
     assertTimeoutPreemptively(
-        SOON,
+        Waits.DEFAULT,
         () ->
             assertThatThrownBy(() -> builder(password("wrong")).staticNodes().build())
                 .isInstanceOf(MasterUnavailableException.class)
@@ -74,7 +73,7 @@ class LastWordsIT {
     HandFedSource source = HandFedSource.of(node);
     try (RedisFailoverClient redis = builder(password("wrong")).source(source).build()) {
       assertTimeoutPreemptively(
-          SOON,
+          Waits.DEFAULT,
           () ->
               assertThatThrownBy(() -> redis.set("key", "value"))
                   .isInstanceOf(MasterUnavailableException.class)
@@ -94,7 +93,7 @@ class LastWordsIT {
             .source(HandFedSource.of(node))
             .build()) {
       assertTimeoutPreemptively(
-          SOON,
+          Waits.DEFAULT,
           () ->
               assertThatThrownBy(pool::getResource)
                   .isInstanceOf(MasterUnavailableException.class)
@@ -119,7 +118,7 @@ class LastWordsIT {
       await().until(() -> asked.get() > 3);
       assertThat(write.isDone()).isFalse();
       password.set("right");
-      assertThat(write.get(30, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(Waits.resultOf(write)).isEqualTo("OK");
     }
   }
 

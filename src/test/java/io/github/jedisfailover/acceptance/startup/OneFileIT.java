@@ -12,7 +12,6 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,8 +21,6 @@ import org.junit.jupiter.api.Test;
 
 /** Each voter finds itself, so all of them have the same configuration. */
 class OneFileIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   @Test
   void threeVotersWithTheSameUriFailOver() throws Exception {
     List<RedisFailoverClient> clients = new ArrayList<>();
@@ -41,7 +38,7 @@ class OneFileIT {
       try (var directories = Files.list(state)) {
         assertThat(directories).as("a memory for each").hasSize(3);
       }
-      await("all vote").atMost(PATIENCE).until(() -> clients.stream().allMatch(OneFileIT::allVote));
+      await("all vote").until(() -> clients.stream().allMatch(OneFileIT::allVote));
 
       RedisNode old = group.master();
       old.kill();

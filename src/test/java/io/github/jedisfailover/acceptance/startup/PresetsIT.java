@@ -9,7 +9,6 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** Each preset by its name through a real kill, with a voter of its own. */
 class PresetsIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   /** A group whose master dies, a client, and writes all the time. */
   private static final class Scene implements AutoCloseable {
     private final RedisGroup group;
@@ -48,7 +45,6 @@ class PresetsIT {
       client.set("k", "v");
       group.awaitReplicated();
       await("the monitor knows the replica")
-          .atMost(PATIENCE)
           .until(
               () -> client.topology().current().replicas().stream().anyMatch(r -> r.fitForReads()));
       writes = Workload.start("set", 2, (thread, turn) -> client.set("n" + thread, "" + turn));
@@ -56,9 +52,7 @@ class PresetsIT {
     }
 
     void awaitOver() {
-      await("the replica is the master")
-          .atMost(PATIENCE)
-          .until(() -> Stage.knows(client.topology(), replica()));
+      await("the replica is the master").until(() -> Stage.knows(client.topology(), replica()));
       writes.awaitMore(50);
       writes.close();
       // a voter that the machine starves may take longer than a call waits

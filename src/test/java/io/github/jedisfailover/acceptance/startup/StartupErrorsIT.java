@@ -24,14 +24,15 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,10 +45,9 @@ import redis.clients.jedis.Protocol;
 
 /** An ordinary configuration mistake names its cause, at once if waiting cannot help. */
 class StartupErrorsIT {
-  /** A client with this timeout can only fail within {@link #SOON} if it does not wait. */
+  /** A client with this timeout can only fail within the default wait if it does not wait. */
   private static final Duration LONG = Duration.ofMinutes(5);
 
-  private static final Duration SOON = Duration.ofSeconds(30);
   private static final Duration SHORT = Duration.ofSeconds(3);
 
   private final RedisServers servers = RedisServers.open();
@@ -104,7 +104,7 @@ class StartupErrorsIT {
       awaitMoreChecksOf(ours);
       assertThat(start).isNotDone();
       watch(monitor, "mymaster", ours);
-      try (RedisFailoverClient redis = start.get(SOON.toSeconds(), TimeUnit.SECONDS)) {
+      try (RedisFailoverClient redis = Waits.resultOf(start)) {
         assertThat(redis.set("k", "v")).isEqualTo("OK");
       }
     }
@@ -189,6 +189,7 @@ class StartupErrorsIT {
 
   @ParameterizedTest
   @EnumSource
+  @Tag("alone") // It asserts elapsed time.
   void tlsAgainstAPlaintextPort(Mode mode) {
     RedisGroup group = servers.group(1);
     Duration startTimeout = Duration.ofSeconds(6);
@@ -228,6 +229,7 @@ class StartupErrorsIT {
 
   /** The protocol negotiation and the wait for a master share the timeout. */
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void frozenNodesDoNotExtendTheStartTimeout() {
     RedisGroup group = servers.group(2);
     group.nodes().forEach(RedisNode::freeze);
@@ -376,7 +378,6 @@ class StartupErrorsIT {
       node.kill();
 
       await()
-          .atMost(SOON)
           .ignoreExceptions()
           .untilAsserted(
               () ->
@@ -398,13 +399,13 @@ class StartupErrorsIT {
   private static void awaitMoreChecksOf(RedisNode node) {
     long[] polls = {0};
     long before = node.calls("info");
-    await().atMost(SOON).until(() -> node.calls("info") - ++polls[0] >= before + 2);
+    await().until(() -> node.calls("info") - ++polls[0] >= before + 2);
   }
 
   /** The line of the component that looks for the master, not that of the failed start. */
   private void awaitWarning(Mode mode, String cause) {
     String line = mode == Mode.OWN_MONITOR ? "cannot find the master of" : "no master is known";
-    await().atMost(SOON).until(() -> log.with(line).stream().anyMatch(l -> l.contains(cause)));
+    await().until(() -> log.with(line).stream().anyMatch(l -> l.contains(cause)));
   }
 
   private NodeAddress freeAddress() {
@@ -437,7 +438,7 @@ class StartupErrorsIT {
   private static void watch(EmbeddedMonitor monitor, String name, RedisNode node) {
     TopologyView view =
         monitor.watch(FailoverConfig.builder().masterName(name).nodes(node.address()).build());
-    await().atMost(SOON).until(() -> view.current().master().isPresent());
+    await().until(() -> view.current().master().isPresent());
   }
 
   private static DefaultJedisClientConfig database(int number) {
@@ -456,7 +457,8 @@ class StartupErrorsIT {
   private static String failure(Runnable action) {
     MasterUnavailableException thrown =
         assertTimeoutPreemptively(
-            SOON, () -> catchThrowableOfType(MasterUnavailableException.class, action::run));
+            Waits.DEFAULT,
+            () -> catchThrowableOfType(MasterUnavailableException.class, action::run));
     assertThat(thrown).as("the exception").isNotNull();
 
     return thrown.getMessage();

@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Test;
  * under load.
  */
 class BootSampleIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String HEALTH = "/actuator/health";
 
   @Test
@@ -94,8 +94,8 @@ class BootSampleIT {
               assertThat(master.calls("get")).as("reads of the master").isEqualTo(readsOfMaster);
             });
     assertThat(group.replicas().stream().mapToLong(r -> r.calls("get")).sum()).isPositive();
-    assertThat(sample.post("/visits/me").get(30, TimeUnit.SECONDS)).as(sample::log).isEqualTo("1");
-    assertThat(sample.post("/visits/me").get(30, TimeUnit.SECONDS)).isEqualTo("2");
+    assertThat(Waits.resultOf(sample.post("/visits/me"))).as(sample::log).isEqualTo("1");
+    assertThat(Waits.resultOf(sample.post("/visits/me"))).isEqualTo("2");
     assertThat(sample.text("/master")).isEqualTo(master.address().toString());
   }
 
@@ -107,7 +107,6 @@ class BootSampleIT {
     new Thread(load, "test-load").start();
     await("the load is under way")
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE)
         .until(() -> old.calls("set") > before + 4_000);
     old.kill();
     RedisNode next = group.awaitMasterOtherThan(old);
@@ -147,12 +146,10 @@ class BootSampleIT {
     group.replicas().forEach(RedisNode::kill);
     await("degraded")
         .pollInterval(Duration.ofMillis(100))
-        .atMost(PATIENCE)
         .until(() -> sample.json(HEALTH).get("status").getAsString().equals("DEGRADED"));
     assertThat(sample.get(HEALTH).statusCode()).isEqualTo(200);
     // The monitors can report the lost replicas a moment before the client does.
     await("the client's reason")
-        .atMost(PATIENCE)
         .untilAsserted(
             () ->
                 assertThat(health(sample).getAsJsonObject("details").get("reasons").toString())

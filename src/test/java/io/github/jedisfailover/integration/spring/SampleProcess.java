@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import io.github.jedisfailover.docs.DocumentedCommand;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,8 +24,6 @@ import java.util.concurrent.TimeUnit;
 
 /** The sample's service in a process of its own. */
 final class SampleProcess implements AutoCloseable {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private final HttpClient http =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
   private final List<String> log = new CopyOnWriteArrayList<>();
@@ -63,7 +62,7 @@ final class SampleProcess implements AutoCloseable {
   void awaitStatus(String path, int status) {
     await(path + " answers " + status)
         .pollInterval(Duration.ofMillis(100))
-        .atMost(PATIENCE.multipliedBy(3)) // Boot may have to start, beside other tests
+        .atMost(Waits.DEFAULT.multipliedBy(3)) // Boot may have to start, beside other tests
         .untilAsserted(() -> assertThat(status(path)).as(this::log).isEqualTo(status));
   }
 
@@ -109,15 +108,16 @@ final class SampleProcess implements AutoCloseable {
   }
 
   private HttpRequest.Builder request(String path) {
-    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).timeout(PATIENCE);
+    return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+        .timeout(Waits.DEFAULT);
   }
 
   /** Asks it to stop, as a container's host does; its log. */
   List<String> stop() throws InterruptedException {
     // destroy() of the process itself would close its output first
     DocumentedCommand.programs(process).forEach(ProcessHandle::destroy);
-    assertThat(process.waitFor(PATIENCE.toSeconds(), TimeUnit.SECONDS)).as(this::log).isTrue();
-    reader.join(PATIENCE.toMillis());
+    assertThat(process.waitFor(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS)).as(this::log).isTrue();
+    reader.join(Waits.DEFAULT.toMillis());
     return List.copyOf(log);
   }
 

@@ -17,6 +17,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
@@ -27,12 +28,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -60,7 +61,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 /** Spring Data over the auto-configured client, on real servers. */
 class SpringDataIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int CALLERS = 200;
 
   private static RedisServers servers;
@@ -84,7 +84,6 @@ class SpringDataIT {
   @AfterEach
   void theClientIsGone() {
     await("no thread of a client is left")
-        .atMost(PATIENCE)
         .until(() -> Leaks.haThreads().stream().noneMatch(t -> t.startsWith("ha-shop-")));
   }
 
@@ -269,15 +268,13 @@ class SpringDataIT {
               List<Future<String>> calls =
                   Stream.generate(() -> callers.submit(() -> push(redis))).limit(CALLERS).toList();
               for (Future<String> call : calls) { // each waits for the next master
-                assertThat(call.get(60, TimeUnit.SECONDS)).startsWith(threads);
+                assertThat(Waits.resultOf(call)).startsWith(threads);
               }
 
               assertThat(redis.opsForList().size("spring:callers")).isEqualTo(CALLERS);
               hears(redis, news, "after");
               assertThat(news.heard.values()).allMatch(thread -> thread.startsWith(threads));
-              await("listeners are beans")
-                  .atMost(PATIENCE)
-                  .until(() -> !switches.masters.isEmpty());
+              await("listeners are beans").until(() -> !switches.masters.isEmpty());
               HealthIndicator health = context.getBean(HealthIndicator.class);
               assertThat(health.health().getStatus())
                   .isIn(Status.UP, JedisFailoverHealthIndicator.DEGRADED);
@@ -304,6 +301,7 @@ class SpringDataIT {
   }
 
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void anApplicationWithListenersEndsInAnOutageToo() {
     long begin = System.nanoTime();
     try (RedisServers lone = RedisServers.open()) {
@@ -321,7 +319,6 @@ class SpringDataIT {
     }
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(20));
     await("the listener's thread ends")
-        .atMost(PATIENCE)
         .until(
             () ->
                 Thread.getAllStackTraces().keySet().stream()
@@ -331,7 +328,6 @@ class SpringDataIT {
   private static void hears(StringRedisTemplate redis, News news, String message) {
     await("message " + message)
         .pollInterval(Duration.ofMillis(50))
-        .atMost(PATIENCE)
         .until(
             () -> {
               redis.convertAndSend("news", message);

@@ -14,12 +14,12 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.Periods;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -121,7 +121,7 @@ class CoreLoopTest {
   void ticksGoOnAndViewsAreAnswered() throws Exception {
     CoreLoop loop = loop(input -> List.of());
     await().until(() -> inputs.stream().filter(CoreInput.Tick.class::isInstance).count() > 3);
-    assertThat(loop.view().get(5, TimeUnit.SECONDS).currentEpoch()).isEqualTo(3);
+    assertThat(Waits.resultOf(loop.view()).currentEpoch()).isEqualTo(3);
     loop.close();
     assertThat(loop.view()).isCompletedExceptionally();
   }
@@ -140,7 +140,7 @@ class CoreLoopTest {
               return List.of();
             });
     loop.feed(new CoreInput.LinkUp(NODE));
-    assertThat(blocked.await(5, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.opens(blocked)).isTrue();
     CoreInput hint = new CoreInput.Hint("m", new NodeAddress("h", 1));
     for (int i = 0; i < 50_000; i++) {
       loop.feed(hint);
@@ -156,7 +156,7 @@ class CoreLoopTest {
 
   private static void waitFor(CountDownLatch latch) {
     try {
-      latch.await(5, TimeUnit.SECONDS);
+      Waits.opens(latch);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
@@ -31,7 +32,6 @@ class ManyConnectionsIT {
   private static final int IDLE = 1_000;
   private static final int SLOW = 100;
   private static final int QUESTIONS = 100;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final NodeAddress MASTER = new NodeAddress("127.0.0.1", 7000);
   private static final String ID = "a".repeat(40);
 
@@ -58,6 +58,7 @@ class ManyConnectionsIT {
   }
 
   @Test
+  @Tag("alone") // It asserts elapsed time.
   void aPeerWorksOnBesideThem() throws IOException {
     long before = residentKilobytes();
     for (int i = 0; i < IDLE; i++) {
@@ -77,7 +78,7 @@ class ManyConnectionsIT {
                 LinkAccess.ofApplication(DefaultJedisClientConfig.builder().build()),
                 LinkTiming.forPeer(1_000),
                 heard::add)) {
-      await().atMost(PATIENCE).until(() -> heard.contains(new CoreInput.LinkUp(peer)));
+      await().until(() -> heard.contains(new CoreInput.LinkUp(peer)));
       for (int i = 1; i <= QUESTIONS; i++) {
         int asked = i;
         slow.forEach(s -> s.send("x")); // one more byte of a request that never ends

@@ -17,7 +17,6 @@ import org.testcontainers.images.builder.Transferable;
 /** Groups in containers, killed, frozen and started again under load. */
 class ReplicationContainersIT {
   private static final int THREADS = 4;
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   @BeforeAll
   static void engine() {
@@ -85,7 +84,7 @@ class ReplicationContainersIT {
       ContainerNode replica = group.replicas().get(0);
       try (RedisFailoverClient redis = group.clientBuilder().readFrom(ReadFrom.REPLICA).build()) {
         redis.set("k", "v");
-        await("copied").atMost(PATIENCE).until(() -> "v".equals(redis.get("k")));
+        await("copied").until(() -> "v".equals(redis.get("k")));
         replica.restart();
         awaitComplete(redis, first, 1);
         assertThat(redis.get("k")).isEqualTo("v");
@@ -111,7 +110,7 @@ class ReplicationContainersIT {
           Transferable.of("port 6379\nprotected-mode no\nloadmodule /loaded/at/each/start.so\n");
       node.container().copyFileToContainer(rewritten, ServerFiles.NODE);
       node.restart();
-      await("it runs").atMost(PATIENCE).until(() -> group.master() == node);
+      await("it runs").until(() -> group.master() == node);
     }
   }
 
@@ -124,7 +123,6 @@ class ReplicationContainersIT {
       RedisReplicationContainers group, RedisFailoverClient redis, ContainerNode old) {
     return await("another master than " + old)
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE)
         .until(
             () -> master(redis).filter(m -> !m.equals(old.address())).map(group::node).orElse(null),
             node -> node != null);
@@ -133,7 +131,6 @@ class ReplicationContainersIT {
   private static void awaitComplete(RedisFailoverClient redis, ContainerNode master, int replicas) {
     await(replicas + " fit replicas of " + master)
         .pollInterval(Duration.ofMillis(20))
-        .atMost(PATIENCE)
         .until(() -> complete(redis, master, replicas));
   }
 

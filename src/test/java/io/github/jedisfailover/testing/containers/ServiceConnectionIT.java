@@ -8,7 +8,6 @@ import io.github.jedisfailover.integration.spring.JedisFailoverAutoConfiguration
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologyView;
-import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
@@ -65,7 +64,6 @@ class ServiceConnectionIT {
       first.kill();
       TopologyView topology = context.getBean(RedisFailoverClient.class).topology();
       await("another master")
-          .atMost(Duration.ofSeconds(30))
           .until(() -> topology.current().master().map(NodeView::address), isNot(first));
       assertThat(template.opsForValue().get("k")).isEqualTo("v");
       template.opsForValue().set("k", "w");

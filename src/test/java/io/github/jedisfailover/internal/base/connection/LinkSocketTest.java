@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
@@ -41,7 +41,7 @@ class LinkSocketTest {
       link.cut();
 
       assertThat(attempt)
-          .failsWithin(Duration.ofSeconds(10))
+          .failsWithin(Waits.DEFAULT)
           .withThrowableOfType(ExecutionException.class)
           .withCauseInstanceOf(JedisConnectionException.class);
     } finally {

@@ -8,12 +8,12 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Connection;
@@ -21,8 +21,6 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.Transaction;
 
 class JedisOverClientIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final ReplicatedRedis redis = ReplicatedRedis.start();
   private final RedisFailoverClient client = redis.client();
   private final JedisOverClient jedis = new JedisOverClient(client);
@@ -69,10 +67,9 @@ class JedisOverClientIT {
     Thread caller = started(read);
     await("it waits for its reply")
         .pollInterval(Duration.ofMillis(10))
-        .atMost(PATIENCE)
         .until(() -> Arrays.toString(caller.getStackTrace()).contains("SocketInputStream.read"));
     master.kill();
-    assertThat(read.get(PATIENCE.toSeconds(), TimeUnit.SECONDS)).contains("role:master");
+    assertThat(Waits.resultOf(read)).contains("role:master");
   }
 
   @Test
@@ -83,10 +80,9 @@ class JedisOverClientIT {
     started(write);
     await("the server has it")
         .pollInterval(Duration.ofMillis(10))
-        .atMost(PATIENCE)
         .until(() -> master.command("CLIENT", "LIST").toString().contains("cmd=incr"));
     master.kill();
-    assertThatThrownBy(() -> write.get(PATIENCE.toSeconds(), TimeUnit.SECONDS))
+    assertThatThrownBy(() -> Waits.resultOf(write))
         .hasCauseInstanceOf(OutcomeUnknownException.class);
   }
 

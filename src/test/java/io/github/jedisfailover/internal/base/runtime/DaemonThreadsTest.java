@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.base.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
@@ -19,12 +20,12 @@ class DaemonThreadsTest {
                 if (begun.incrementAndGet() < 3) {
                   throw new OutOfMemoryError("unable to create native thread");
                 }
-                DaemonThreads.pause(60_000);
+                DaemonThreads.pause(Waits.NEVER_EXPIRES.toMillis());
               });
       await().until(() -> begun.get() == 3);
       assertThat(thread.isAlive()).isTrue();
     }
-    thread.join(5_000);
+    thread.join(Waits.DEFAULT.toMillis());
     assertThat(thread.isAlive()).as("its owner is closed").isFalse();
   }
 
@@ -39,7 +40,7 @@ class DaemonThreadsTest {
               "loop",
               () -> {
                 begun.incrementAndGet();
-                DaemonThreads.pause(60_000);
+                DaemonThreads.pause(Waits.NEVER_EXPIRES.toMillis());
               });
       for (int i = 1; i <= 3; i++) {
         int times = i;
@@ -48,7 +49,7 @@ class DaemonThreadsTest {
       }
       await().until(() -> begun.get() == 4);
     }
-    thread.join(5_000);
+    thread.join(Waits.DEFAULT.toMillis());
     assertThat(thread.isAlive()).as("its owner is closed").isFalse();
   }
 }

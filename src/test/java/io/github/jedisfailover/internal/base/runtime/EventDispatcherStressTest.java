@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,7 +56,7 @@ class EventDispatcherStressTest {
             }
           });
     }
-    assertThat(heard.await(20, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.opens(heard)).isTrue();
     assertThat(violations).hasValue(0);
   }
 
@@ -107,7 +108,7 @@ class EventDispatcherStressTest {
     events.start(threads);
     events.publish(event("a", 1));
     events.publish(event("b", 2));
-    assertThat(both.await(10, TimeUnit.SECONDS)).isTrue();
+    assertThat(Waits.opens(both)).isTrue();
     assertThat(heard).containsExactly("a", "b");
   }
 

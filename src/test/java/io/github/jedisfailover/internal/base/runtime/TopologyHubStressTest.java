@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -14,7 +15,6 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
@@ -59,7 +59,7 @@ class TopologyHubStressTest {
     }
     go.countDown();
     for (Future<?> offerer : offering) {
-      offerer.get(30, TimeUnit.SECONDS);
+      Waits.resultOf(offerer);
     }
     assertThat(violations).hasValue(0);
     assertThat(hub.current().version()).isEqualTo(new Version(6, OFFERS - OFFERS % 7 - 1));
@@ -91,7 +91,7 @@ class TopologyHubStressTest {
       hub.offer(snapshot(0, i));
     }
     for (Future<Long> waiter : waiting) {
-      assertThat(waiter.get(30, TimeUnit.SECONDS)).isEqualTo(OFFERS);
+      assertThat(Waits.resultOf(waiter)).isEqualTo(OFFERS);
     }
   }
 
@@ -106,7 +106,7 @@ class TopologyHubStressTest {
     }
     hub.close();
     for (Future<Optional<TopologySnapshot>> waiter : waiting) {
-      assertThat(waiter.get(10, TimeUnit.SECONDS)).isEmpty();
+      assertThat(Waits.resultOf(waiter)).isEmpty();
     }
     assertThat(hub.offer(snapshot(1, 1))).isFalse();
   }

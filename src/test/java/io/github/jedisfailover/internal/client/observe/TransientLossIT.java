@@ -10,6 +10,7 @@ import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.internal.testkit.Signals;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,6 @@ import org.junit.jupiter.api.Test;
 
 /** Health is not {@code DOWN} while the master is healthy, however often it is sampled. */
 class TransientLossIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(0);
   private final Path output = servers.scratch("sampler").resolve("output.txt");
@@ -69,7 +68,7 @@ class TransientLossIT {
             .redirectErrorStream(true)
             .redirectOutput(output.toFile())
             .start();
-    await("the first sample").atMost(PATIENCE).until(() -> !lines("health ").isEmpty());
+    await("the first sample").atMost(Waits.DEFAULT).until(() -> !lines("health ").isEmpty());
   }
 
   @AfterEach
@@ -88,7 +87,7 @@ class TransientLossIT {
       Thread.sleep(1_300); // The pause itself, which is longer than downAfter.
       Signals.thaw(sampler);
       await("the monitor has noticed the pause")
-          .atMost(PATIENCE)
+          .atMost(Waits.DEFAULT)
           .until(() -> lines(" ms late").size() > before);
     }
     assertDownOnlyAfterACrash();
@@ -97,7 +96,7 @@ class TransientLossIT {
   @Test
   void whileTheMonitorReconnects() throws IOException {
     await("a sample without a connection")
-        .atMost(PATIENCE)
+        .atMost(Waits.DEFAULT)
         .until(
             () -> {
               group.master().command("CLIENT", "KILL", "TYPE", "normal");
@@ -110,7 +109,7 @@ class TransientLossIT {
     String down = "health " + HealthStatus.DOWN;
     assertThat(lines(down)).as(Files.readString(output)).isEmpty();
     group.master().kill();
-    await(down).atMost(PATIENCE).until(() -> !lines(down).isEmpty());
+    await(down).atMost(Waits.DEFAULT).until(() -> !lines(down).isEmpty());
   }
 
   private List<String> lines(String text) throws IOException {

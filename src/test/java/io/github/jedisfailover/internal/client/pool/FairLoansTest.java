@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchException;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import org.apache.commons.pool2.BasePooledObjectFactory;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FairLoansTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = Waits.NEVER_EXPIRES;
 
   private boolean valid = true;
   private GenericObjectPool<Object> pool;

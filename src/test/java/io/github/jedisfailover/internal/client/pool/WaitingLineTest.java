@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,7 +102,7 @@ class WaitingLineTest {
             });
     await().until(() -> line.length() == 1);
     waiter.interrupt();
-    waiter.join(5_000);
+    waiter.join(Waits.DEFAULT.toMillis());
     assertThat(interrupted).isTrue();
     line.leave();
     assertThat(line.enter(Duration.ZERO)).isZero();
@@ -143,7 +144,7 @@ class WaitingLineTest {
       line.leave();
     }
     stop.set(true);
-    greedy.join(5_000);
+    greedy.join(Waits.DEFAULT.toMillis());
     assertThat(greedy.isAlive()).isFalse();
   }
 
@@ -167,7 +168,7 @@ class WaitingLineTest {
               }));
     }
     for (Thread thread : all) {
-      thread.join(20_000);
+      thread.join(Waits.DEFAULT.toMillis());
     }
     assertThat(seen).hasSize(12 * 500).allMatch(n -> n <= 3);
   }

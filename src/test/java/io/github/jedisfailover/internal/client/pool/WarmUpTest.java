@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -11,12 +12,14 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ClientSetInfoConfig;
 import redis.clients.jedis.Connection;
@@ -30,7 +33,7 @@ class WarmUpTest {
           .clientSetInfoConfig(ClientSetInfoConfig.DISABLED)
           .build();
 
-  private static final Duration CALL = Duration.ofSeconds(20);
+  private static final Duration CALL = Waits.NEVER_EXPIRES;
 
   private final DaemonThreads threads = new DaemonThreads("warm-up-test");
   private final TcpServer one = new TcpServer(client -> {});
@@ -104,14 +107,14 @@ class WarmUpTest {
 
   /** The callers find out for themselves: they are not held back for the time-out. */
   @Test
+  @Tag("slow") // It asserts elapsed time, because warmTimeout cannot exceed the default wait.
   void aNodeThatRefusesHoldsNobodyBack() {
     open(FailoverConfig.builder().warmTimeout(Duration.ofMinutes(1)));
     use(master(one), 5);
     two.close();
     NodePool next = master(two);
-    long start = System.nanoTime();
-    assertThat(reason(next)).isEqualTo(LeaseFailedException.Reason.CONNECT);
-    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(CALL);
+    assertThat(assertTimeoutPreemptively(Duration.ofSeconds(30), () -> reason(next)))
+        .isEqualTo(LeaseFailedException.Reason.CONNECT);
   }
 
   /** Logging in takes until the socket time-out, which is longer than a test lasts. */
@@ -121,7 +124,9 @@ class WarmUpTest {
     use(master(one), 5);
     pools.configure(
         FailoverConfig.builder().nodes(one.address()).warmTimeout(Duration.ofMillis(100)).build(),
-        DefaultJedisClientConfig.builder().socketTimeoutMillis(60_000).build());
+        DefaultJedisClientConfig.builder()
+            .socketTimeoutMillis((int) Waits.NEVER_EXPIRES.toMillis())
+            .build());
     NodePool next = master(two);
     threads.start("caller", () -> reason(next));
     int ahead = 4;

@@ -40,9 +40,7 @@ class ProbesIT {
       probes.apply(new TopologySnapshot(version, List.of(master)));
       assertThat(turns).hasValue(0);
       probes.demand(Duration.ofMillis(20));
-      await()
-          .atMost(Duration.ofSeconds(30))
-          .until(() -> probes.latencies().order(), List.of(node.address())::equals);
+      await().until(() -> probes.latencies().order(), List.of(node.address())::equals);
       assertThat(turns).hasValueGreaterThan(2);
     }
   }

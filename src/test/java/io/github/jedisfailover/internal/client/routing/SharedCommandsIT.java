@@ -10,7 +10,6 @@ import io.github.jedisfailover.testsupport.SharedCounts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -144,7 +143,6 @@ class SharedCommandsIT {
 
       await("a round in which all share")
           .pollInSameThread()
-          .atMost(Duration.ofSeconds(60))
           .until(
               () -> {
                 long before = counts.shared();

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 import io.github.jedisfailover.testsupport.ReportedEvents;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,7 +40,8 @@ class EventReportsTest {
       for (Map.Entry<String, String> event : levels.entrySet()) {
         Level level = Level.valueOf(event.getValue().toUpperCase(Locale.ROOT));
         reports.report(new CoreAction.Report(level, event.getKey(), "of " + event.getKey()));
-        FailoverEvent.MonitorReported told = heard.poll(10, TimeUnit.SECONDS);
+        FailoverEvent.MonitorReported told =
+            heard.poll(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS);
         assertThat(told).as(event.getKey()).isNotNull();
         assertThat(told.name()).isEqualTo(event.getKey());
         assertThat(told.payload()).isEqualTo("of " + event.getKey());

@@ -88,9 +88,7 @@ class NodeLinkIT {
   }
 
   private void awaitInfo(Predicate<InfoReport> expected) {
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> lastInfo() != null && expected.test(lastInfo()));
+    await().until(() -> lastInfo() != null && expected.test(lastInfo()));
   }
 
   @Test
@@ -135,13 +133,11 @@ class NodeLinkIT {
     await().until(() -> subscribed());
     redis.kill();
     // nothing was asked of the link: its subscription felt it
-    await().atMost(Duration.ofSeconds(5)).until(() -> signs().size() > 2);
+    await().until(() -> signs().size() > 2);
     assertThat(signs()).startsWith(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
     inputs.clear();
     redis.start();
-    await()
-        .atMost(Duration.ofSeconds(10))
-        .until(() -> inputs.contains(new CoreInput.LinkUp(target)));
+    await().until(() -> inputs.contains(new CoreInput.LinkUp(target)));
   }
 
   private List<Sign> signs() {

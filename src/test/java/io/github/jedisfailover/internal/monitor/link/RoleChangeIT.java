@@ -13,12 +13,11 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Release;
-import java.time.Duration;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +29,6 @@ import redis.clients.jedis.HostAndPort;
 /** Servers on which something was taken away from the monitors. */
 class RoleChangeIT {
   private static final String WITHOUT = "rules without a subcommand";
-  private static final Duration LIMIT = Duration.ofSeconds(10);
 
   private final List<CoreInput> inputs = new CopyOnWriteArrayList<>();
   private final DaemonThreads threads = new DaemonThreads("role-change-test");
@@ -57,7 +55,7 @@ class RoleChangeIT {
                     : login.user(user).password("secret").build()),
             LinkTiming.forNode(1_000),
             inputs::add);
-    await().atMost(LIMIT).until(() -> inputs.contains(new CoreInput.LinkUp(target)));
+    await().until(() -> inputs.contains(new CoreInput.LinkUp(target)));
   }
 
   @AfterEach
@@ -70,7 +68,7 @@ class RoleChangeIT {
   private Map<RequiredCommand, Refusal> tried() {
     inputs.clear();
     link.offer(new CoreAction.TryOrders(target));
-    await().atMost(LIMIT).until(() -> !inputs.isEmpty());
+    await().until(() -> !inputs.isEmpty());
     return ((CoreInput.OrdersTried) inputs.get(0)).refusals();
   }
 
@@ -80,11 +78,11 @@ class RoleChangeIT {
     open("default", "--rename-command", command, "");
     RedisNode other = servers.start();
     link.offer(new CoreAction.MakeReplicaOf(target, other.address(), true));
-    await().atMost(LIMIT).until(() -> redis.isReplicaOf(other.address()));
+    await().until(() -> redis.isReplicaOf(other.address()));
     link.offer(new CoreAction.MakeMaster(target, true));
-    await().atMost(LIMIT).until(() -> redis.role().equals("master"));
+    await().until(() -> redis.role().equals("master"));
     link.offer(new CoreAction.Ping(target));
-    await().atMost(LIMIT).until(() -> inputs.contains(new CoreInput.Pong(target, "PONG")));
+    await().until(() -> inputs.contains(new CoreInput.Pong(target, "PONG")));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -97,7 +95,7 @@ class RoleChangeIT {
     redis.command("ACL", "SETUSER", "watch", "-" + right);
     RedisNode other = servers.start();
     link.offer(new CoreAction.MakeReplicaOf(target, other.address(), true));
-    await().atMost(LIMIT).until(() -> redis.isReplicaOf(other.address()));
+    await().until(() -> redis.isReplicaOf(other.address()));
   }
 
   @Test
@@ -107,7 +105,7 @@ class RoleChangeIT {
     link.offer(new CoreAction.MakeMaster(target, true));
     CoreInput told =
         new CoreInput.OrdersTried(target, Map.of(RequiredCommand.ROLE, Refusal.FORBIDDEN));
-    await().atMost(LIMIT).until(() -> inputs.contains(told));
+    await().until(() -> inputs.contains(told));
     assertThat(redis.command("INFO", "commandstats").toString()).doesNotContain("client|kill");
   }
 
@@ -121,9 +119,9 @@ class RoleChangeIT {
     try (Connection reader = new Connection(address)) {
       assertThat(reader.ping()).isTrue();
       link.offer(new CoreAction.MakeReplicaOf(target, other.address(), dismisses));
-      await().atMost(LIMIT).until(() -> redis.isReplicaOf(other.address()));
+      await().until(() -> redis.isReplicaOf(other.address()));
       link.offer(new CoreAction.MakeMaster(target, dismisses));
-      await().atMost(LIMIT).until(() -> redis.role().equals("master"));
+      await().until(() -> redis.role().equals("master"));
       Throwable end = catchThrowable(reader::ping);
       assertThat(end == null).as("ended by %s", end).isEqualTo(!dismisses);
     }
@@ -132,13 +130,13 @@ class RoleChangeIT {
   /** The node steps down while a write waits in its pause; returns how that one ended. */
   private Throwable fateOfALateWrite() {
     RedisNode next = servers.start();
-    link.offer(new CoreAction.PauseWrites(target, 20_000));
-    await().atMost(LIMIT).until(() -> inputs.contains(new CoreInput.WritesPaused(target, "")));
+    link.offer(new CoreAction.PauseWrites(target, (int) Waits.NEVER_EXPIRES.toMillis()));
+    await().until(() -> inputs.contains(new CoreInput.WritesPaused(target, "")));
     CompletableFuture<Object> late =
         CompletableFuture.supplyAsync(() -> redis.command("SET", "order", "late"));
-    await().atMost(LIMIT).until(() -> redis.command("CLIENT", "LIST").toString().contains("=set"));
+    await().until(() -> redis.command("CLIENT", "LIST").toString().contains("=set"));
     link.offer(new CoreAction.StepDown(target, next.address()));
-    return catchThrowable(() -> late.get(LIMIT.toSeconds(), TimeUnit.SECONDS));
+    return catchThrowable(() -> Waits.resultOf(late));
   }
 
   @Test
@@ -146,7 +144,7 @@ class RoleChangeIT {
     open("watch", "--replica-read-only", "no");
     assertThat(fateOfALateWrite()).hasMessageContaining("READONLY");
     link.offer(new CoreAction.DismissClients(target));
-    await().atMost(LIMIT).until(() -> !readOnly());
+    await().until(() -> !readOnly());
   }
 
   @Test
@@ -164,7 +162,7 @@ class RoleChangeIT {
     assertThat(fateOfALateWrite()).hasMessageContaining("READONLY");
     assertThat(readOnly()).isTrue();
     link.close();
-    await().atMost(LIMIT).until(() -> !readOnly());
+    await().until(() -> !readOnly());
   }
 
   private boolean readOnly() {
@@ -184,7 +182,7 @@ class RoleChangeIT {
     assertThat(tried()).containsOnlyKeys(RequiredCommand.ROLE, RequiredCommand.PAUSE);
 
     link.offer(new CoreAction.Ping(target));
-    await().atMost(LIMIT).until(() -> inputs.contains(new CoreInput.Pong(target, "PONG")));
+    await().until(() -> inputs.contains(new CoreInput.Pong(target, "PONG")));
     assertThat(redis.role()).isEqualTo("master");
     assertThat(redis.command("INFO", "commandstats").toString())
         .doesNotContainPattern("config\\|rewrite:calls=[1-9]");

@@ -14,6 +14,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -28,7 +29,6 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** The packaged jar on real servers. */
 class CommandLineIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String SECRET = "s3cret";
   private static final Map<String, String> PASSWORD = Map.of(ConnectionOptions.PASSWORD, SECRET);
 
@@ -83,7 +83,7 @@ class CommandLineIT {
         assertThat(lines.readLine()).startsWith("{\"command\":\"status\"");
         assertThat(lines.readLine()).startsWith("{\"command\":\"status\"");
       }
-      await("its end").atMost(PATIENCE).until(() -> !process.isAlive());
+      await("its end").until(() -> !process.isAlive());
     } finally {
       process.destroy();
     }
@@ -115,7 +115,7 @@ class CommandLineIT {
             .json();
     assertThat(json.get("from").getAsString()).isEqualTo(old.toString());
     assertThat(json.get("to").getAsString()).isEqualTo(next.toString());
-    assertThat(json.get("gapMillis").getAsLong()).isBetween(0L, PATIENCE.toMillis());
+    assertThat(json.get("gapMillis").getAsLong()).isBetween(0L, Waits.DEFAULT.toMillis());
     assertThat(next.role()).isEqualTo("master");
     group.awaitInSync(next);
     monitors.awaitAgreement(group, next);
@@ -150,7 +150,6 @@ class CommandLineIT {
           CompletableFuture.supplyAsync(
               () -> Printed.here(PASSWORD, "promote", "" + next, "-n", "" + old, "--json"));
       await()
-          .atMost(PATIENCE)
           .ignoreExceptions()
           .during(Duration.ofSeconds(2))
           .until(() -> old.isInSyncWith(next.address()));
@@ -178,14 +177,13 @@ class CommandLineIT {
               .ends(Exit.FINE)
               .json();
       assertThat(planned.get("from").getAsString()).isEqualTo(first.toString());
-      assertThat(planned.get("gapMillis").getAsLong()).isBetween(0L, PATIENCE.toMillis());
+      assertThat(planned.get("gapMillis").getAsLong()).isBetween(0L, Waits.DEFAULT.toMillis());
       assertThat(planned.getAsJsonArray("notFollowing")).isEmpty();
       assertThat(first.isInSyncWith(second.address())).isTrue();
       assertThat(third.isInSyncWith(second.address())).isTrue();
 
       second.kill();
       await("the replicas have noticed too")
-          .atMost(PATIENCE)
           .until(
               () -> !first.isInSyncWith(second.address()) && !third.isInSyncWith(second.address()));
       Printed.here(PASSWORD, "status", "-n", first + "," + third).ends(Exit.FINDINGS);
@@ -213,14 +211,13 @@ class CommandLineIT {
       Process process = Printed.start(Map.of(), "promote", "" + next, "-n", "" + old);
       try {
         await("the new master")
-            .atMost(PATIENCE)
             .pollInterval(Duration.ofMillis(1))
             .ignoreExceptionsInstanceOf(JedisException.class) // a change of role resets connections
             .until(() -> next.role().equals("master"));
       } finally {
         process.destroy(); // SIGTERM, which the JVM treats as SIGINT
       }
-      await("its end").atMost(PATIENCE).until(() -> !process.isAlive());
+      await("its end").until(() -> !process.isAlive());
       old.slow(Duration.ZERO);
       assertThat(old.isReplicaOf(next.address())).isTrue();
     }

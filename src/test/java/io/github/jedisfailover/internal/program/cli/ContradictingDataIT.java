@@ -14,6 +14,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.SearchPath;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * it is empty. Then {@code settle} chooses, and saves the data that it overwrites.
  */
 class ContradictingDataIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String[] FIRST = keys("first");
   private static final String[] SECOND = keys("second");
 
@@ -65,7 +65,7 @@ class ContradictingDataIT {
         .nodes(group.addresses())
         .monitor(monitors.first())
         .readFrom(ReadFrom.MASTER)
-        .callTimeout(PATIENCE)
+        .callTimeout(Waits.DEFAULT)
         .startTimeout(Duration.ZERO)
         .build();
   }
@@ -113,14 +113,12 @@ class ContradictingDataIT {
     String voter = monitors.addresses().get(0).toString();
     replica.command("CONFIG", "SET", "replica-priority", "0");
     await("the monitors know the priority")
-        .atMost(PATIENCE)
         .until(
             () -> isReported("CONFIG SET replica-priority 100 and CONFIG REWRITE on " + replica));
     master.empty();
 
     try (RedisFailoverClient client = client()) {
       await("the monitors wait")
-          .atMost(PATIENCE)
           .until(() -> isReported("has restarted without data") && isReported("data-undecided"));
       assertThat(client.topology().current().master().filter(NodeView::reachable))
           .as("clients wait")

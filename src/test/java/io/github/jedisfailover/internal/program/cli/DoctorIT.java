@@ -17,6 +17,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -24,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -38,7 +38,6 @@ import redis.clients.jedis.Protocol.Command;
 
 /** Real servers and monitors, set up well and then spoilt in one way after the other. */
 class DoctorIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final String NAME = "mymaster";
 
   private static RedisServers servers;
@@ -59,9 +58,7 @@ class DoctorIT {
     RedisNode one = group.replicas().get(0);
     try (Monitors monitors = Monitors.start(group)) {
       monitors.awaitVotes();
-      await("nothing wrong")
-          .atMost(PATIENCE)
-          .untilAsserted(() -> assertThat(findings(monitors.first())).isEmpty());
+      await("nothing wrong").untilAsserted(() -> assertThat(findings(monitors.first())).isEmpty());
 
       spoil(group, monitors, Rule.NO_PERSISTENCE, "appendonly", "no", "yes");
       spoil(group, monitors, Rule.MIN_REPLICAS_UNSET, "min-replicas-to-write", "0", "1");
@@ -99,12 +96,10 @@ class DoctorIT {
       assertThat(rules(confused)).as("a monitor as a node").containsExactly(Rule.ANSWER_REFUSED);
       monitors.closeLast();
       await("a monitor is missed")
-          .atMost(PATIENCE)
           .untilAsserted(
               () -> assertThat(rules(monitors.first())).containsExactly(Rule.MONITOR_SILENT));
       one.kill();
       await("a node is missed")
-          .atMost(PATIENCE)
           .untilAsserted(() -> assertThat(rules(monitors.first())).contains(Rule.NODE_SILENT));
     }
   }
@@ -174,7 +169,7 @@ class DoctorIT {
           .satisfies(f -> assertThat(f.what()).contains(replica.toString()));
     } finally {
       watched.set(true);
-      reader.get(10, TimeUnit.SECONDS);
+      Waits.resultOf(reader);
     }
   }
 
@@ -195,7 +190,7 @@ class DoctorIT {
 
     two.replicaOf(one);
     group.awaitReplicated();
-    await("its master").atMost(PATIENCE).until(() -> two.isInSyncWith(one.address()));
+    await("its master").until(() -> two.isInSyncWith(one.address()));
     assertThat(rules(nodes)).contains(Rule.REPLICA_OF_OTHER);
     two.command("REPLICAOF", "127.0.0.1", "1");
     nodes.nodes = master + "," + two;
@@ -204,7 +199,6 @@ class DoctorIT {
     two.command("CONFIG", "SET", "replica-announce-port", "1");
     two.replicaOf(master);
     await("the announced address")
-        .atMost(PATIENCE)
         .untilAsserted(() -> assertThat(rules(nodes)).contains(Rule.ADDRESS_UNREACHABLE));
 
     RedisNode stranger = servers.group(0).master();
@@ -301,7 +295,6 @@ class DoctorIT {
     /** Before that they have no state that a changed setting could be written to. */
     void awaitVotes() {
       await("monitors that vote")
-          .atMost(PATIENCE)
           .until(
               () ->
                   addresses.stream()

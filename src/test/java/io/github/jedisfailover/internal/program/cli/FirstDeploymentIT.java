@@ -116,9 +116,6 @@ class FirstDeploymentIT {
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .pollInterval(Duration.ofMillis(250))
-        .atMost(Duration.ofSeconds(60))
-        .untilAsserted(assertion);
+    await().pollInterval(Duration.ofMillis(250)).untilAsserted(assertion);
   }
 }

@@ -15,7 +15,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -90,8 +89,6 @@ public record Printed(int status, String out, String err) {
    * peers' next replies that they can vote.
    */
   public static void awaitFineStatus(String monitor, String group) {
-    await()
-        .atMost(Duration.ofSeconds(30))
-        .untilAsserted(() -> here("status", "-s", monitor, "-m", group).ends(Exit.FINE));
+    await().untilAsserted(() -> here("status", "-s", monitor, "-m", group).ends(Exit.FINE));
   }
 }

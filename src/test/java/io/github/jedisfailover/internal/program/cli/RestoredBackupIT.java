@@ -10,6 +10,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The recipe of the page Operations: an older state is wanted back, on a server of its own. */
 class RestoredBackupIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
-
   @ParameterizedTest(name = "on 6.2: {0}")
   @ValueSource(booleans = {false, true})
   void anOlderSnapshotWinsAndTheNewerDataAreSaved(boolean older) throws IOException {
@@ -75,7 +74,7 @@ class RestoredBackupIT {
         .nodes(group.addresses())
         .monitor(monitors.observer())
         .readFrom(ReadFrom.MASTER)
-        .callTimeout(PATIENCE)
+        .callTimeout(Waits.DEFAULT)
         .build();
   }
 

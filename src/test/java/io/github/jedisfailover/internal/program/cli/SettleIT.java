@@ -11,6 +11,7 @@ import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
@@ -18,8 +19,6 @@ import org.junit.jupiter.api.Test;
 
 /** People decide what the monitors cannot, and everybody follows. */
 class SettleIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(2);
   private final LocalMonitors monitors =
@@ -36,7 +35,7 @@ class SettleIT {
         .masterName(LocalMonitors.NAME)
         .nodes(group.addresses())
         .monitor(observer)
-        .callTimeout(PATIENCE)
+        .callTimeout(Waits.DEFAULT)
         .build();
   }
 
@@ -45,7 +44,7 @@ class SettleIT {
         .masterName(LocalMonitors.NAME)
         .nodes(group.addresses())
         .monitor(voter.monitor())
-        .callTimeout(PATIENCE)
+        .callTimeout(Waits.DEFAULT)
         .build();
   }
 
@@ -62,7 +61,6 @@ class SettleIT {
       old.kill();
       String one = left.toString();
       await("the voter has noticed")
-          .atMost(PATIENCE)
           .until(() -> Printed.here("status", "-s", one).out().contains("s_down"));
       Printed.here("switchover", "-s", one).ends(Exit.UNREACHABLE);
 

@@ -294,9 +294,6 @@ class StatusAgreementIT {
   }
 
   private static void eventually(ThrowingRunnable assertion) {
-    await()
-        .pollInterval(Duration.ofMillis(250))
-        .atMost(Duration.ofSeconds(45))
-        .untilAsserted(assertion);
+    await().pollInterval(Duration.ofMillis(250)).untilAsserted(assertion);
   }
 }

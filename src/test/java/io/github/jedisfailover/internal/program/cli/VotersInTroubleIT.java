@@ -16,8 +16,6 @@ import org.junit.jupiter.api.Test;
 
 /** What is wrong with the voters is told while the master is well. */
 class VotersInTroubleIT {
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
-
   private final LogLines lines = LogLines.from(Level.WARN);
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(1);
@@ -41,7 +39,6 @@ class VotersInTroubleIT {
 
   private void awaitToldByLogAndHealth(RedisFailoverClient client, String line, String reason) {
     await(line)
-        .atMost(PATIENCE)
         .until(
             () ->
                 !lines.with(line).isEmpty()

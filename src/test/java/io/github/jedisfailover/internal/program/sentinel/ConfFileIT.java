@@ -185,11 +185,7 @@ class ConfFileIT {
   }
 
   private static void soon(Check check) {
-    await()
-        .pollDelay(Duration.ZERO)
-        .pollInterval(Duration.ofMillis(20))
-        .atMost(Duration.ofSeconds(40))
-        .until(check::holds);
+    await().pollDelay(Duration.ZERO).pollInterval(Duration.ofMillis(20)).until(check::holds);
   }
 
   @ParameterizedTest

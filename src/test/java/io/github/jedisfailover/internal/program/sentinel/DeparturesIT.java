@@ -31,8 +31,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * the writes.
  */
 class DeparturesIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   @TempDir private Path directory;
 
   private static List<String> without(String names) {
@@ -51,7 +49,7 @@ class DeparturesIT {
       int port = servers.ports().any("127.0.0.1");
       try (SentinelMember member = new SentinelMember(port, directory, old, List.of())) {
         member.start(without(names)).awaitPong();
-        await("a replica that can be promoted").atMost(LIMIT).until(() -> member.told().fit() == 1);
+        await("a replica that can be promoted").until(() -> member.told().fit() == 1);
         assertThat(SentinelProgram.ask(port, "SENTINEL FAILOVER m")).isEqualTo("+OK\r\n");
         group.awaitMasterOtherThan(old);
         assertThat(old.calls("client|pause") > 0).isEqualTo(names.isEmpty());
@@ -93,7 +91,6 @@ class DeparturesIT {
             monitor.watch(
                 FailoverConfig.builder().masterName("m").nodes(group.addresses()).build());
         await("a replica that can be promoted")
-            .atMost(LIMIT)
             .until(() -> view.current().replicas().stream().anyMatch(r -> r.fitForReads()));
         assertThatThrownBy(() -> monitor.switchover("m"))
             .hasMessageEndingWith("could lose writes, because the handover is disabled");

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 class KilledVoterIT {
   private static final int KILLS = Integer.getInteger("kills", 8);
   private static final int ASKERS = 3;
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   private final int port = new FreePorts().any(RedisServers.LOOPBACK);
 
@@ -84,7 +83,7 @@ class KilledVoterIT {
     for (int kill = 1; kill <= KILLS; kill++) {
       long before = ballots.newest();
       try (Life life = start.get()) {
-        await("answers after kill " + (kill - 1)).atMost(PATIENCE).until(ballots::isAnswered);
+        await("answers after kill " + (kill - 1)).until(ballots::isAnswered);
         String now = ballots.identity();
         assertThat(now).as("identity after kill %d", kill - 1).isEqualTo(identityOr(identity, now));
         identity = now;
@@ -93,7 +92,7 @@ class KilledVoterIT {
         for (int i = 0; i < ASKERS; i++) {
           askers.add(ballots.askOnFrom(before));
         }
-        await("votes").atMost(PATIENCE).until(() -> ballots.newest() > before);
+        await("votes").until(() -> ballots.newest() > before);
         LockSupport.parkNanos(dice.nextInt(30_000_000)); // any moment will do
         life.close();
         ballots.awaitEnd(askers);

@@ -8,7 +8,6 @@ import io.github.jedisfailover.internal.program.sentinel.MixedGroup.Favour;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -71,7 +70,6 @@ class MixedGroupsIT {
       dead.kill();
       for (SentinelMember member : group.others(dead)) {
         await("death seen by " + member)
-            .atMost(Duration.ofSeconds(30))
             .until(
                 () -> member.sentinels().stream().anyMatch(s -> s.get("flags").contains("s_down")));
         assertThat(member.quorumCheck()).startsWith("+OK 2 usable");

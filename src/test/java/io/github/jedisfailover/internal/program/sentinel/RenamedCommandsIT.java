@@ -9,7 +9,6 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,8 +24,6 @@ import redis.clients.jedis.DefaultJedisClientConfig;
  * Sentinels that want a login of each other.
  */
 class RenamedCommandsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   /** Not PING and INFO: replicas and the tests themselves ask for them by these names. */
   private static final List<String> RENAMED =
       List.of("CONFIG", "SLAVEOF", "PUBLISH", "MULTI", "EXEC", "CLIENT", "SCRIPT");
@@ -92,7 +89,6 @@ class RenamedCommandsIT {
   /** Two connections of each of the three members, none of which was there before. */
   private static void awaitNewConnections(RedisNode node, List<String> before) {
     await("six other connections at " + node)
-        .atMost(LIMIT)
         .until(
             () -> {
               List<String> now = connections(node, "sentinel");
@@ -111,7 +107,6 @@ class RenamedCommandsIT {
       awaitNewConnections(master, List.of());
       for (SentinelMember member : group.members()) {
         await("both peers are logged in at " + member)
-            .atMost(LIMIT)
             .until(
                 () ->
                     SentinelProgram.ask(member.port(), "CLIENT LIST")
@@ -132,7 +127,6 @@ class RenamedCommandsIT {
       assertThat(failover.real()).as("led by a real one").isFalse();
       RedisNode replica = group.nodes().replicas().get(0);
       await("the replica's file")
-          .atMost(LIMIT)
           .until(() -> replica.configuration().contains("replicaof 127.0.0.1 "));
       assertThat(replica.configuration())
           .contains("replicaof 127.0.0.1 " + failover.master().port());

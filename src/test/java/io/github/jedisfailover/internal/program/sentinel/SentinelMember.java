@@ -26,7 +26,6 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 final class SentinelMember implements AutoCloseable {
   static final String NAME = "m";
-  private static final Duration LIMIT = Duration.ofSeconds(60);
 
   /**
    * Two periods of PING. With one period a busy Sentinel takes the master it has just switched to
@@ -147,7 +146,6 @@ final class SentinelMember implements AutoCloseable {
 
   void awaitUsable(int count) {
     await("usable members as " + this + " sees them")
-        .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(50))
         .until(() -> quorumCheck().startsWith("+OK " + count + " usable"));
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -17,7 +18,6 @@ import java.util.function.BooleanSupplier;
 
 /** The installed redis-sentinel, or the built launcher, started in a directory. */
 final class SentinelProgram implements AutoCloseable {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
   private static final Path LAUNCHER = Path.of("target", "jedis-failover-sentinel");
 
   private final Process process;
@@ -62,7 +62,7 @@ final class SentinelProgram implements AutoCloseable {
 
   Ended ended() {
     try {
-      if (!process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)) {
+      if (!process.waitFor(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS)) {
         throw new IllegalStateException("does not end: " + lines("stdout"));
       }
     } catch (InterruptedException e) {
@@ -103,7 +103,6 @@ final class SentinelProgram implements AutoCloseable {
    */
   static void awaitPong(int port, String ping, BooleanSupplier alive) {
     await("PONG at " + port)
-        .atMost(LIMIT)
         .pollInterval(Duration.ofMillis(20))
         .until(() -> ask(port, ping).equals("+PONG\r\n") || !alive.getAsBoolean());
   }

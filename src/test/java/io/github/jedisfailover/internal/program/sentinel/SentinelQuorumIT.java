@@ -17,7 +17,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,8 +31,6 @@ import redis.clients.jedis.UnifiedJedis;
 
 /** Our process in one quorum with real Sentinels, in front of real Redis. */
 class SentinelQuorumIT {
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-
   @TempDir private Path directory;
   private final RedisServers servers = RedisServers.open();
   private final List<SentinelProgram> running = new ArrayList<>();
@@ -87,7 +84,6 @@ class SentinelQuorumIT {
   private void awaitUsable(List<Integer> ports, int count) {
     for (int port : ports) {
       await("voters of " + port)
-          .atMost(LIMIT)
           .until(
               () ->
                   SentinelProgram.ask(port, "SENTINEL CKQUORUM m")
@@ -119,10 +115,10 @@ class SentinelQuorumIT {
     old.kill();
     RedisNode next = group.awaitMasterOtherThan(old);
     for (int port : ports) {
-      await("new master at " + port).atMost(LIMIT).until(() -> master(port).equals(told(next)));
+      await("new master at " + port).until(() -> master(port).equals(told(next)));
     }
     Path moved = where(moving).resolve("moved");
-    await("the script has run").atMost(LIMIT).until(() -> Files.exists(moved));
+    await("the script has run").until(() -> Files.exists(moved));
     await().until(() -> !Files.readAllLines(moved).isEmpty());
     assertThat(Files.readAllLines(moved).get(0))
         .matches("m (leader|observer) start 127.0.0.1 " + old.port() + " 127.0.0.1 " + next.port());
@@ -224,13 +220,11 @@ class SentinelQuorumIT {
     int port = written(group.master(), 1);
     SentinelProgram ours = start(SentinelProgram.ours(), port);
     await("knows the replica")
-        .atMost(LIMIT)
         .until(
             () -> SentinelProgram.ask(port, "SENTINEL REPLICAS m").contains("master-link-status"));
     assertThat(SentinelProgram.ask(port, "SENTINEL SIMULATE-FAILURE crash-after-election"))
         .isEqualTo("+OK\r\n");
     await("accepted")
-        .atMost(LIMIT)
         .until(
             () -> {
               SentinelProgram.ask(port, "SENTINEL FAILOVER m");
@@ -241,7 +235,6 @@ class SentinelQuorumIT {
 
     start(SentinelProgram.ours(), port);
     await("the nodes agree with the file")
-        .atMost(LIMIT)
         .untilAsserted(() -> assertThat(master(port)).isEqualTo(told(group.master())));
   }
 }

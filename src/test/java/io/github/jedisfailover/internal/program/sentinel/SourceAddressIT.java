@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,7 +22,6 @@ class SourceAddressIT {
       try (SentinelMember member = new SentinelMember(port, directory, redis, lines)) {
         member.start(SentinelProgram.ours()).awaitPong();
         await("both connections")
-            .atMost(Duration.ofSeconds(30))
             .until(
                 () ->
                     redis

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
@@ -24,8 +23,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The {@code tls-} options, with real servers and real Sentinels on the other side. */
 class TlsSentinelsIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   @TempDir private static Path certificates;
   private static TlsAccess own;
   private static TlsAccess stranger;
@@ -67,7 +64,6 @@ class TlsSentinelsIT {
       for (SentinelMember member : group.members()) {
         assertThat(member.sentinels()).hasSize(2).noneMatch(s -> plain.contains(s.get("port")));
         await("both peers are connected to " + member)
-            .atMost(LIMIT)
             .until(
                 () ->
                     SentinelProgram.ask(member.port(), "CLIENT LIST")
@@ -123,7 +119,6 @@ class TlsSentinelsIT {
     List<String> program = ours ? SentinelProgram.ours() : SentinelProgram.real();
     try (SentinelProgram run = SentinelProgram.start(program, directory, "s.conf")) {
       await("PONG with a certificate")
-          .atMost(LIMIT)
           .until(() -> ping(port, own).equals("PONG") || !run.isAlive());
       assertThat(ping(port, own)).isEqualTo("PONG");
       assertThat(ping(port, null).equals("PONG")).as("without").isEqualTo(none);

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,8 +12,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What tools read while a monitor has the wrong password of its nodes; the same of a Sentinel. */
 class WrongLoginIT {
-  private static final Duration LIMIT = Duration.ofSeconds(30);
-
   @TempDir private Path directory;
 
   @Test
@@ -25,11 +22,9 @@ class WrongLoginIT {
       for (SentinelMember member : group.members()) {
         member.set(Map.of("auth-pass", "wrong"));
         await(member + " is locked out")
-            .atMost(LIMIT)
             .until(() -> flags(member).allMatch(f -> f.contains("disconnected")));
         member.set(Map.of("auth-pass", "secret"));
         await(member + " is back")
-            .atMost(LIMIT)
             .until(() -> flags(member).allMatch(f -> f.equals("master") || f.equals("slave")));
       }
     }

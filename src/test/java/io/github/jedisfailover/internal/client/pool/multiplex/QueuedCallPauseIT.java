@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +25,6 @@ import redis.clients.jedis.Protocol;
 /** A write is queued behind another one when the JVM resumes after both of its deadlines. */
 class QueuedCallPauseIT {
   private static final long RESUMED_MILLIS = 10_000;
-  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
   private final AtomicLong millis = new AtomicLong(RESUMED_MILLIS);
   private final RedisServers servers = RedisServers.open();
@@ -89,14 +89,14 @@ class QueuedCallPauseIT {
 
     millis.set(RESUMED_MILLIS + 200);
 
-    assertThat(queued.outcome()).succeedsWithin(TIMEOUT).isEqualTo(State.WITHDRAWN);
+    assertThat(queued.outcome()).succeedsWithin(Waits.DEFAULT).isEqualTo(State.WITHDRAWN);
   }
 
   @Test
   void isWithdrawnByAnInterruptDuringTheExtension() {
     queued.call().caller.interrupt();
 
-    assertThat(queued.outcome()).succeedsWithin(TIMEOUT).isEqualTo(State.WITHDRAWN);
+    assertThat(queued.outcome()).succeedsWithin(Waits.DEFAULT).isEqualTo(State.WITHDRAWN);
     assertThat(queued.call().wasInterrupted()).isTrue();
   }
 
@@ -104,7 +104,7 @@ class QueuedCallPauseIT {
   void aCallWithoutTimeForItsReplyGetsNoExtension() {
     Caller limited = pop("limited", call -> call.limit(1, 1, false));
 
-    assertThat(limited.outcome()).succeedsWithin(TIMEOUT).isEqualTo(State.WITHDRAWN);
+    assertThat(limited.outcome()).succeedsWithin(Waits.DEFAULT).isEqualTo(State.WITHDRAWN);
   }
 
   /** Starts a call that must be sent by second 1 and answered by second 3. */

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -61,6 +62,7 @@ class WatchedSocketTest {
   }
 
   @Test
+  @Tag("slow") // It asserts elapsed time.
   void silenceEndsWithATimeoutAndClosesTheSocket() throws IOException {
     Socket socket = connected(50);
 
@@ -71,6 +73,7 @@ class WatchedSocketTest {
   }
 
   @Test
+  @Tag("slow") // It asserts elapsed time.
   void remembersThatAReadTimedOut() throws IOException {
     WatchedSocket socket = (WatchedSocket) connected(50);
     assertThat(socket.hasTimedOut()).isFalse();
@@ -81,6 +84,7 @@ class WatchedSocketTest {
   }
 
   @Test
+  @Tag("slow") // It asserts elapsed time.
   void aShorterTimeoutDoesNotWaitForALongerOne() throws Exception {
     Socket patient = connected(NEVER);
     threads.start("patient", () -> assertThatThrownBy(() -> patient.getInputStream().read()));
@@ -92,6 +96,7 @@ class WatchedSocketTest {
   }
 
   @Test
+  @Tag("slow") // It asserts elapsed time.
   void anAnswerInTimeEndsTheWait() throws Exception {
     Socket socket = connected(300);
     Socket peer = server.accept();
@@ -175,6 +180,7 @@ class WatchedSocketTest {
   }
 
   @Test
+  @Tag("slow") // It asserts elapsed time.
   void withoutItsThreadTheSystemKeepsTheTime() throws IOException {
     TimeoutWatch none = new TimeoutWatch();
     try (Socket socket = new WatchedSocket(none)) {
