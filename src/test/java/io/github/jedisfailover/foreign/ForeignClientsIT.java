@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -38,7 +39,7 @@ class ForeignClientsIT {
     servers = RedisServers.open();
     group = servers.group(2);
     monitors = LocalMonitors.start(servers, group, DOWN_AFTER);
-    monitors.awaitAgreement(group, group.master()).awaitVotes();
+    Readiness.await(group, monitors);
   }
 
   @AfterAll

@@ -8,10 +8,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code .ci/newer-servers} says what is wrong where it cannot get them. */
+@Tag("slow") // It needs bash and apt.
 class NewerServersTest {
   private static final Path BASH = Path.of("/bin/bash");
 

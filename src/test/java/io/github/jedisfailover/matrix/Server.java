@@ -50,6 +50,6 @@ public record Server(String name, Optional<Path> program, String missing) {
   private static Server unpacked(String name, String program, String marker) {
     Optional<Path> there =
         Optional.of(UNPACKED.resolve(program)).filter(p -> Files.exists(UNPACKED.resolve(marker)));
-    return new Server(name, there, ".ci/newer-servers did not get it");
+    return new Server(name, there, ".ci/newer-servers did not get " + name);
   }
 }

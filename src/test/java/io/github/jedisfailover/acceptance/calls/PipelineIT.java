@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.calls;
 
+import static io.github.jedisfailover.testsupport.Waits.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -16,7 +17,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -136,7 +136,7 @@ class PipelineIT {
       Future<?> sync = stage.callers.submit(pipeline::sync);
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.switchToOne();
-      sync.get(5, TimeUnit.SECONDS);
+      resultOf(sync);
       for (int i = 0; i < 100; i++) {
         assertThat(pushes.get(i).get()).isEqualTo(i + 1);
       }
@@ -155,7 +155,7 @@ class PipelineIT {
       Future<List<Object>> sync = stage.callers.submit(pipeline::syncAndReturnAll);
       stage.callers.stayBlocked(sync);
       stage.switchToOne();
-      assertThatThrownBy(() -> sync.get(5, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> resultOf(sync))
           .hasCauseInstanceOf(OutcomeUnknownException.class)
           .hasMessageContaining("2 with unknown outcome");
       assertThatThrownBy(set::get).isInstanceOf(OutcomeUnknownException.class);
@@ -184,7 +184,7 @@ class PipelineIT {
       Future<?> sync = stage.callers.submit(pipeline::sync);
       stage.callers.stayBlocked(sync);
       stage.switchToOne();
-      sync.get(5, TimeUnit.SECONDS);
+      resultOf(sync);
       assertThat(value.get()).isEqualTo("2");
     } finally {
       stage.master.thaw();
@@ -203,7 +203,7 @@ class PipelineIT {
       Future<?> reads = stage.callers.submit(() -> readPipelines(redis, 1));
       stage.callers.stayBlocked(reads);
       stage.source.say(stage.master);
-      reads.get(5, TimeUnit.SECONDS);
+      resultOf(reads);
     } finally {
       stage.two.thaw();
     }
@@ -306,7 +306,7 @@ class PipelineIT {
       long before = writer.done();
       await().until(() -> writer.done() > before + 100);
       writer.stop();
-      writing.get(10, TimeUnit.SECONDS);
+      resultOf(writing);
 
       List<Long> list =
           ((List<?>) old.command("LRANGE", "list", "0", "-1"))

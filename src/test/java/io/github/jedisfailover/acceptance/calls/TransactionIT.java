@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.calls;
 
+import static io.github.jedisfailover.testsupport.Waits.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,11 +12,11 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Protocol;
@@ -23,6 +24,7 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Transactions on a healthy group, and with the master killed, frozen or demoted in the middle. */
+@Tag("quick")
 class TransactionIT {
   private final FaultStage stage = new FaultStage();
 
@@ -119,7 +121,7 @@ class TransactionIT {
                       "n"));
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.switchToOne();
-      assertThat(transaction.get(5, TimeUnit.SECONDS)).isEqualTo("21");
+      assertThat(resultOf(transaction)).isEqualTo("21");
       assertThat(runs).hasValue(2);
       assertThat(stage.one.command("GET", "n")).isEqualTo("21");
     }
@@ -145,7 +147,7 @@ class TransactionIT {
                 });
       }
       for (Future<?> thread : threads) {
-        thread.get(20, TimeUnit.SECONDS);
+        resultOf(thread);
       }
       assertThat(stage.master.command("GET", "n")).isEqualTo("100");
     }
@@ -181,8 +183,7 @@ class TransactionIT {
       Future<List<Object>> exec = stage.callers.submit(t::exec);
       stage.callers.stayBlocked(exec);
       stage.switchToOne();
-      assertThatThrownBy(() -> exec.get(5, TimeUnit.SECONDS))
-          .hasCauseInstanceOf(NotAppliedException.class);
+      assertThatThrownBy(() -> resultOf(exec)).hasCauseInstanceOf(NotAppliedException.class);
       t.close();
     } finally {
       stage.master.thaw();
@@ -205,7 +206,7 @@ class TransactionIT {
                       }));
       stage.callers.stayBlocked(transaction);
       stage.master.kill();
-      assertThatThrownBy(() -> transaction.get(5, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> resultOf(transaction))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
       assertThat(runs).hasValue(1);
     }
@@ -279,7 +280,7 @@ class TransactionIT {
       await().until(() -> acknowledged.get() > atSwitch + 300);
       stop.set(true);
       for (Future<?> writer : writers) {
-        writer.get(10, TimeUnit.SECONDS); // nothing else was thrown
+        resultOf(writer); // nothing else was thrown
       }
       long counter = Long.parseLong(stage.one.command("GET", "n").toString());
       System.out.printf(

@@ -19,6 +19,7 @@ import io.github.jedisfailover.integration.micrometer.ScrapedNames;
 import io.github.jedisfailover.integration.opentelemetry.OpenTelemetryCalls;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -107,7 +108,7 @@ class ObservedFailoverIT {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER);
           RedisFailoverClient redis = client(servers, group, monitors.observer())) {
-        monitors.awaitAgreement(group, group.master()).awaitVotes();
+        Readiness.await(group, monitors);
         awaitStatus(redis, HealthStatus.UP);
         assertThat(redis.health().voters()).hasSize(3);
         calls(redis);

@@ -153,7 +153,6 @@ class ConfirmedWritesIT {
       case REPLACED_WHILE_IT_LIVES -> {
         DurableStage.lockVotersOut(master);
         await("a replica leads beside it")
-            .atMost(DurableStage.PATIENCE)
             .ignoreExceptionsInstanceOf(JedisException.class)
             .until(() -> replicas.stream().anyMatch(r -> "master".equals(r.role())));
         TimeUnit.MILLISECONDS.sleep(500); // so long both are written to

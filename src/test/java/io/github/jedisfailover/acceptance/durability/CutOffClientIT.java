@@ -9,6 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.DurableStage;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,6 @@ class CutOffClientIT {
     writer.forget();
     for (Durability durability : WriterProcess.PROMISES) {
       await("writes that are " + durability)
-          .atMost(DurableStage.PATIENCE)
           .until(() -> writer.confirmed().stream().anyMatch(c -> c.durability() == durability));
     }
   }
@@ -71,7 +71,7 @@ class CutOffClientIT {
 
   /** Returns the moment when it was seen. */
   private static long awaitAnother(List<RedisNode> replicas) {
-    long limit = System.nanoTime() + DurableStage.PATIENCE.toNanos();
+    long limit = System.nanoTime() + Waits.DEFAULT.toNanos();
     while (replicas.stream().noneMatch(r -> "master".equals(r.role()))) {
       assertThat(System.nanoTime()).as("no failover").isLessThan(limit);
     }

@@ -49,7 +49,6 @@ class DurableWithoutMonitorsIT {
       stage.monitors().voters().subList(1, 3).forEach(LocalVoter::stop);
 
       await()
-          .atMost(DurableStage.PATIENCE)
           .untilAsserted(
               () ->
                   assertThatThrownBy(() -> redis.failingFast().incr("n"))
@@ -89,7 +88,6 @@ class DurableWithoutMonitorsIT {
     await()
         .pollInterval(Duration.ofMillis(10))
         .during(time)
-        .atMost(DurableStage.PATIENCE)
         .until(() -> redis.incr("n") == count.incrementAndGet());
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.durability;
 
+import static io.github.jedisfailover.testsupport.Waits.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
@@ -13,16 +14,17 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.BuilderFactory;
 import redis.clients.jedis.CommandArguments;
@@ -52,7 +54,13 @@ class DurableWritesIT {
   }
 
   private RedisFailoverClient client(Durability durability) {
-    return stage.client(b -> b.durability(durability).copyTimeout(Duration.ofMillis(200)));
+    return stage.client(b -> b.durability(durability).copyTimeout(Waits.DEFAULT));
+  }
+
+  /** The timeout is short only while the test expects it to expire. */
+  private void freezeReplicasOf(RedisFailoverClient redis) {
+    freezeReplicas();
+    redis.settings().change("copyTimeout", "200ms");
   }
 
   private void freezeReplicas() {
@@ -92,10 +100,11 @@ class DurableWritesIT {
   }
 
   @Test
+  @Tag("quick")
   void withoutCopiesNothingIsConfirmed() {
     try (RedisFailoverClient redis = client(Durability.REPLICATED)) {
       fill(redis);
-      freezeReplicas();
+      freezeReplicasOf(redis);
       try (RedisFailoverClient other = stage.client()) {
         other.set("lock", "somebody else"); // is on the master alone, as what is said of it
         WRITES.forEach(
@@ -112,15 +121,17 @@ class DurableWritesIT {
         assertThat(redis.durable(Durability.ASYNC).incr("n")).isEqualTo(2);
       }
       thawReplicas();
+      redis.settings().change("copyTimeout", "1m");
       assertThat(redis.incr("n")).isEqualTo(3);
     }
   }
 
   @Test
+  @Tag("quick")
   void whatWasPoppedIsNotLostWithTheException() {
     try (RedisFailoverClient redis = client(Durability.REPLICATED)) {
       fill(redis);
-      freezeReplicas();
+      freezeReplicasOf(redis);
       assertThat(
               catchThrowableOfType(NotReplicatedException.class, () -> redis.blpop(1, "jobs"))
                   .reply())
@@ -133,10 +144,10 @@ class DurableWritesIT {
 
   /** The reply of one is late because of its copies, and nobody else's is. */
   @Test
+  @Tag("quick")
   void aDurableWriteHoldsUpNobody() throws Exception {
     try (RedisFailoverClient redis =
-        stage.client(
-            b -> b.copyTimeout(Duration.ofSeconds(30)).callTimeout(Duration.ofSeconds(60)))) {
+        stage.client(b -> b.copyTimeout(Waits.DEFAULT).callTimeout(Waits.NEVER_EXPIRES))) {
       redis.durable().set("k", "1");
       freezeReplicas();
       Future<?> waiting = stage.callers.submit(() -> redis.durable().set("k", "2"));
@@ -144,7 +155,7 @@ class DurableWritesIT {
       assertThat(redis.set("other", "x")).isEqualTo("OK");
       assertThat(waiting).isNotDone();
       thawReplicas();
-      assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(resultOf(waiting)).isEqualTo("OK");
     }
   }
 
@@ -152,7 +163,7 @@ class DurableWritesIT {
   void whatIsChangedCountsForTheNextWrite() {
     try (RedisFailoverClient redis = client(Durability.ASYNC)) {
       redis.set("k", "1");
-      freezeReplicas();
+      freezeReplicasOf(redis);
       assertThat(redis.set("k", "2")).isEqualTo("OK");
       redis.settings().durability(Durability.REPLICATED);
       assertThatThrownBy(() -> redis.set("k", "3")).isInstanceOf(NotReplicatedException.class);
@@ -194,7 +205,7 @@ class DurableWritesIT {
 
   @Test
   void itWaitsNoLongerThanTheCallMay() {
-    try (RedisFailoverClient redis = stage.client(b -> b.copyTimeout(Duration.ofSeconds(30)))) {
+    try (RedisFailoverClient redis = stage.client(b -> b.copyTimeout(Waits.DEFAULT))) {
       redis.durable().set("k", "1");
       freezeReplicas();
       assertThatThrownBy(() -> redis.durable().within(Duration.ofMillis(200)).set("k", "2"))
@@ -220,7 +231,7 @@ class DurableWritesIT {
           stage.callers.submit(() -> redis.within(Duration.ofSeconds(20)).incr("n"));
       stage.callers.stayBlocked(waiting);
       stage.source.promise = ONE_COPY;
-      assertThat(waiting.get(10, TimeUnit.SECONDS)).isEqualTo(1);
+      assertThat(resultOf(waiting)).isEqualTo(1);
     }
   }
 
@@ -246,7 +257,7 @@ class DurableWritesIT {
       stage.callers.stayBlocked(pop);
       stage.source.leaseNanos = 0;
       stage.master.command("RPUSH", "jobs", "a");
-      assertThatThrownBy(() -> pop.get(10, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> resultOf(pop))
           .cause()
           .isInstanceOfSatisfying(
               OutcomeUnknownException.class,
@@ -273,7 +284,7 @@ class DurableWritesIT {
 
       stage.source.leaseNanos = Long.MAX_VALUE;
 
-      assertThat(pop.get(10, TimeUnit.SECONDS)).containsExactly("jobs", "a");
+      assertThat(resultOf(pop)).containsExactly("jobs", "a");
     }
   }
 

@@ -27,15 +27,14 @@ class RemovedReplicaIT {
       client.set("order", "17");
 
       goes.kill();
-      await().atMost(DurableStage.PATIENCE).until(() -> !warnings(client).isEmpty());
+      await().until(() -> !warnings(client).isEmpty());
       List<String> told = warnings(client);
       stage.monitors().voters().forEach(voter -> voter.ask("RESET", LocalMonitors.NAME));
       await("whichever voter leads next has let go of it")
-          .atMost(DurableStage.PATIENCE)
           .until(() -> stage.monitors().voters().stream().noneMatch(RemovedReplicaIT::warns));
       master.kill();
 
-      await().atMost(DurableStage.PATIENCE).until(() -> stays.role().equals("master"));
+      await().until(() -> stays.role().equals("master"));
       assertThat(stays.command("GET", "order")).isEqualTo("17");
       assertThat(told).singleElement().asString().contains("" + goes.address(), "SENTINEL RESET");
     }

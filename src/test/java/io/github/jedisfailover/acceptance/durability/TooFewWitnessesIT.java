@@ -68,7 +68,6 @@ class TooFewWitnessesIT {
               stage,
               left -> {
                 await()
-                    .atMost(DurableStage.PATIENCE)
                     .until(
                         () -> !log.with("because acknowledged writes may exist only on").isEmpty());
                 assertThat(
@@ -92,7 +91,6 @@ class TooFewWitnessesIT {
               stage,
               left ->
                   await()
-                      .atMost(DurableStage.PATIENCE)
                       .ignoreExceptionsInstanceOf(JedisException.class)
                       .until(() -> left.role().equals("master")));
 
@@ -138,6 +136,6 @@ class TooFewWitnessesIT {
 
   private void awaitConfirmations() {
     int before = confirmed.size();
-    await().atMost(DurableStage.PATIENCE).until(() -> confirmed.size() > before + 50);
+    await().until(() -> confirmed.size() > before + 50);
   }
 }

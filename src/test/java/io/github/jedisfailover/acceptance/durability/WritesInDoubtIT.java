@@ -3,10 +3,10 @@ package io.github.jedisfailover.acceptance.durability;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
-import io.github.jedisfailover.acceptance.fixture.DurableStage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +34,7 @@ class WritesInDoubtIT {
                 .clientBuilder()
                 .poolConfig(pool)
                 .sharedConnections(sharing)
-                .callTimeout(DurableStage.PATIENCE)
+                .callTimeout(Waits.DEFAULT)
                 .build()) {
       for (int kill = 0; kill < KILLS; kill++) {
         String key = "list-" + kill;

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.failover;
 
+import static io.github.jedisfailover.testsupport.Waits.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -7,17 +8,18 @@ import static org.awaitility.Awaitility.await;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.UniqueWrites;
+import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +45,7 @@ class FailoverIT {
       Future<String> write = stage.callers.submit(() -> redis.set("k", "new"));
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.switchToOne();
-      assertThat(write.get(5, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(resultOf(write)).isEqualTo("OK");
       assertThat(stage.one.command("GET", "k")).isEqualTo("new");
     }
   }
@@ -84,8 +86,7 @@ class FailoverIT {
     await().until(() -> stage.master.info("clients").get("blocked_clients").equals("4"));
     stage.master.kill();
     for (Future<?> call : calls) {
-      assertThatThrownBy(() -> call.get(5, TimeUnit.SECONDS))
-          .hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThatThrownBy(() -> resultOf(call)).hasCauseInstanceOf(OutcomeUnknownException.class);
     }
   }
 
@@ -142,46 +143,24 @@ class FailoverIT {
   }
 
   @Test
-  void noIncrementIsAppliedTwiceThroughKillsUnderLoad() throws Exception {
-    AtomicLong acknowledged = new AtomicLong();
-    AtomicLong uncertain = new AtomicLong();
-    AtomicLong other = new AtomicLong();
-    AtomicBoolean stop = new AtomicBoolean();
+  void noWriteIsAppliedTwiceThroughAFailoverUnderLoad() {
     try (RedisFailoverClient redis = stage.client()) {
-      List<Future<?>> writers = new ArrayList<>();
-      for (int i = 0; i < 4; i++) {
-        writers.add(
-            stage.callers.submit(
-                () -> {
-                  while (!stop.get()) {
-                    try {
-                      redis.incr("n");
-                      acknowledged.incrementAndGet();
-                    } catch (OutcomeUnknownException e) {
-                      uncertain.incrementAndGet();
-                    } catch (JedisException e) {
-                      other.incrementAndGet();
-                    }
-                  }
-                }));
+      UniqueWrites writes = new UniqueWrites(redis);
+      Workload load = Workload.start("push", 4, writes);
+      try (load) {
+        load.awaitMore(500);
+        stage.master.freeze();
+        load.awaitBlocked();
+        stage.switchToOne();
+        load.awaitMore(500);
       }
-      await().until(() -> acknowledged.get() > 500);
-      stage.master.freeze(); // nothing acknowledged can get lost behind our back
-      stage.callers.stayBlocked(writers.toArray(Future<?>[]::new));
-      stage.switchToOne();
-      long atSwitch = acknowledged.get();
-      await().until(() -> acknowledged.get() > atSwitch + 500);
-      stop.set(true);
-      for (Future<?> writer : writers) {
-        writer.get(10, TimeUnit.SECONDS);
-      }
+
+      assertThat(load.failures()).isEmpty();
+      assertThat(load.unknown()).isBetween(1L, 4L);
+      writes.assertNoDuplicate(stage.one);
     } finally {
       stage.master.kill();
     }
-    long applied = Long.parseLong(stage.one.command("GET", "n").toString());
-    assertThat(other).hasValue(0);
-    assertThat(uncertain.get()).isBetween(1L, 4L);
-    assertThat(applied).isLessThanOrEqualTo(acknowledged.get() + uncertain.get());
   }
 
   @Test
@@ -196,9 +175,9 @@ class FailoverIT {
       Future<Long> increment = stage.callers.submit(() -> redis.incr("n"));
       stage.callers.stayBlocked(set, increment);
       stage.switchToOne();
-      assertThat(set.get(3, TimeUnit.SECONDS)).isEqualTo("OK");
+      assertThat(resultOf(set)).isEqualTo("OK");
       assertThat(stage.one.command("GET", "k")).isEqualTo("w");
-      assertThatThrownBy(() -> increment.get(3, TimeUnit.SECONDS))
+      assertThatThrownBy(() -> resultOf(increment))
           .hasCauseInstanceOf(OutcomeUnknownException.class);
     } finally {
       stage.master.thaw();
@@ -222,7 +201,7 @@ class FailoverIT {
       caller.start();
       await().until(() -> caller.getState() == Thread.State.TIMED_WAITING);
       caller.interrupt();
-      caller.join(3_000);
+      caller.join(Waits.DEFAULT.toMillis());
       assertThat(flag).isTrue();
     }
   }

@@ -21,7 +21,7 @@ class FrozenMasterIT {
 
   @Test
   void callersAreCutLooseAndTheOldMasterTakesNoWriteWhenItWakesUp() {
-    try (Stage stage = Stage.open(2)) {
+    try (Stage stage = Stage.withShortDownAfter(2)) {
       RedisNode old = stage.group().master();
       Set<String> afterSwitch = ConcurrentHashMap.newKeySet();
       Workload load =

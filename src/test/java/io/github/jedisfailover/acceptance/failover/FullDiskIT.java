@@ -152,7 +152,7 @@ class FullDiskIT {
 
   @Test
   void aMasterWithoutADiskIsReplacedOnlyIfAReplicaTakesItsWrites() throws IOException {
-    try (Stage stage = Stage.open(2)) {
+    try (Stage stage = Stage.withShortDownAfter(2)) {
       stage.client().set("order", "paid");
       stage.group().awaitReplicated();
       for (RedisNode node : stage.group().nodes()) {

@@ -13,6 +13,7 @@ import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -139,7 +140,7 @@ class HangingApplicationIT {
                   .watch(LocalMonitors.NAME, group);
           RedisFailoverClient client = client(group, monitors)) {
         RedisNode old = group.master();
-        monitors.awaitAgreement(group, old).awaitVotes();
+        Readiness.await(group, monitors);
         client.set("order", "paid");
 
         hanging = part;

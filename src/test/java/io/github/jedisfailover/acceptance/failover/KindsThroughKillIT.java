@@ -45,7 +45,7 @@ class KindsThroughKillIT {
 
   @BeforeAll
   static void open() {
-    stage = Stage.open(2);
+    stage = Stage.withShortDownAfter(2);
     stage.client().functionLoad(LIBRARY);
     stage.client().xgroupCreate("s", "g", new StreamEntryID(), true);
     stage.client().geoadd("geo", 13.36, 38.11, "Palermo");

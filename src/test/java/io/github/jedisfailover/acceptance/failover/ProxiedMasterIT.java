@@ -3,7 +3,6 @@ package io.github.jedisfailover.acceptance.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.github.jedisfailover.acceptance.fixture.DurableStage;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
@@ -43,22 +42,19 @@ class ProxiedMasterIT {
           LocalMonitors monitors = LocalMonitors.builder(servers).downAfter(DOWN_AFTER).start()) {
         NodeAddress door = proxy.address();
         RedisNode replica = servers.start("--replicaof", door.host(), "" + door.port());
-        await().atMost(DurableStage.PATIENCE).until(() -> replica.isInSyncWith(door));
+        await().until(() -> replica.isInSyncWith(door));
         FailoverConfig group =
             FailoverConfig.builder()
                 .masterName(LocalMonitors.NAME)
                 .nodes(door, replica.address())
                 .build();
         monitors.voters().forEach(v -> v.watch(group));
-        await()
-            .atMost(DurableStage.PATIENCE)
-            .until(() -> monitors.voters().stream().allMatch(ProxiedMasterIT::knowsReplica));
+        await().until(() -> monitors.voters().stream().allMatch(ProxiedMasterIT::knowsReplica));
         monitors.awaitVotes();
 
         long killed = System.nanoTime();
         master.kill();
         await()
-            .atMost(DurableStage.PATIENCE)
             .pollInterval(Duration.ofMillis(20))
             .ignoreExceptionsInstanceOf(JedisException.class)
             .until(() -> replica.role().equals("master"));

@@ -16,7 +16,7 @@ class RepeatedKillsIT {
 
   @Test
   void noSecondFailoverFollowsTheFirst() {
-    try (Stage stage = Stage.open(2)) {
+    try (Stage stage = Stage.withShortDownAfter(2)) {
       Workload writes =
           Workload.start("set", 8, (thread, turn) -> stage.client().set("k" + thread, "" + turn));
       Workload reads = Workload.start("get", 8, (thread, turn) -> stage.client().get("k" + thread));

@@ -50,7 +50,7 @@ class JedisPoolThroughFaultsIT {
     sizes.setMaxWait(MAX_WAIT);
     AtomicInteger cut = new AtomicInteger();
     AtomicInteger refused = new AtomicInteger();
-    try (Stage stage = Stage.open(2);
+    try (Stage stage = Stage.withShortDownAfter(2);
         JedisFailoverPool pool =
             JedisFailoverPool.builder()
                 .masterName(LocalMonitors.NAME)

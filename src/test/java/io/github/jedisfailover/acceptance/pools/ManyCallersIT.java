@@ -76,7 +76,7 @@ class ManyCallersIT {
       Consumer<RedisNode> fault) {
     Duration timeout = TIMEOUT_PER_CALLER.multipliedBy(callers);
     Duration limit = timeout.plus(OVERRUN);
-    try (Stage stage = Stage.open(2);
+    try (Stage stage = Stage.withShortDownAfter(2);
         RedisFailoverClient client = client(stage, sharing, timeout)) {
       RedisNode old = stage.group().master();
       List<ConnectRate> looks =

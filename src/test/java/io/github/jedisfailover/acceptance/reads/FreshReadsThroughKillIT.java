@@ -81,7 +81,7 @@ class FreshReadsThroughKillIT {
 
   @Test
   void noReplicaBeyondTheBoundServesAReadThroughAKill() throws Exception {
-    try (Stage stage = Stage.open(2);
+    try (Stage stage = Stage.withShortDownAfter(2);
         SequenceCheck writes = SequenceCheck.writingIf(n -> confirmedWrite(stage.client(), n))) {
       UnifiedJedis bounded = stage.client().reading(ReadFrom.REPLICA_PREFERRED.within(BOUND));
       SequenceCheck.Reading reading = writes.reading(BOUND, 2, () -> bounded.get("n"));
@@ -116,7 +116,7 @@ class FreshReadsThroughKillIT {
   void noReadMissesAWriteThatSurvived(boolean session) {
     LongAdder stale = new LongAdder();
     LongAdder lost = new LongAdder();
-    try (Stage stage = Stage.open(2)) {
+    try (Stage stage = Stage.withShortDownAfter(2)) {
       UnifiedJedis atMaster = stage.client().reading(ReadFrom.MASTER);
       ThreadLocal<UnifiedJedis> own =
           ThreadLocal.withInitial(() -> session ? stage.client().session() : stage.client());

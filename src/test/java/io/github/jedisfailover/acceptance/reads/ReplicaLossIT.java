@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class ReplicaLossIT {
   @Test
   void readsMoveToTheOtherNodesAndComeBack() {
-    try (Stage stage = Stage.open(2)) {
+    try (Stage stage = Stage.withShortDownAfter(2)) {
       stage.client().set("k", "v");
       stage.group().awaitReplicated();
       RedisNode master = stage.group().master();
@@ -42,7 +42,7 @@ class ReplicaLossIT {
 
   @Test
   void withoutAnyReplicaTheMasterServesReads() {
-    try (Stage stage = Stage.open(1)) {
+    try (Stage stage = Stage.withShortDownAfter(1)) {
       stage.client().set("k", "v");
       stage.group().awaitReplicated();
       RedisNode master = stage.group().master();

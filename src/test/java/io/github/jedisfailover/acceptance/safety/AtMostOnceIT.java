@@ -1,5 +1,6 @@
 package io.github.jedisfailover.acceptance.safety;
 
+import static io.github.jedisfailover.testsupport.Waits.resultOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -15,6 +16,7 @@ import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.DefaultServer;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,11 +56,12 @@ class AtMostOnceIT {
     return stage.client(
         b ->
             b.durability(Durability.REPLICATED)
-                .copyTimeout(Duration.ofSeconds(30))
-                .callTimeout(Duration.ofSeconds(60)));
+                .copyTimeout(Waits.DEFAULT)
+                .callTimeout(Waits.NEVER_EXPIRES));
   }
 
   @Test
+  @Tag("quick")
   void aMasterWithANewReplicationIdDoesNotProveALoss() {
     try (RedisFailoverClient redis = replicated()) {
       redis.set("warm", "up");
@@ -112,7 +116,7 @@ class AtMostOnceIT {
       stage.master.kill();
       stage.source.say(stage.one, stage.two);
 
-      assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+      assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
       assertThat(stage.one.command("EXISTS", "order")).isEqualTo(0L);
     }
   }
@@ -146,7 +150,7 @@ class AtMostOnceIT {
       stage.source.say(stage.one, stage.master);
       source.say(stage.one, stage.master);
 
-      assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+      assertThat(resultOf(call)).isNull();
       assertThat(stage.one.command("GET", "order")).isEqualTo("paid");
       assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
     }
@@ -174,10 +178,10 @@ class AtMostOnceIT {
       source.say(stage.one, stage.master);
 
       if (command.equals("GET")) {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(resultOf(call)).isNull();
         assertThat(reply.get()).isEqualTo("paid");
       } else {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
         assertThat(stage.one.calls("eval")).isZero();
       }
     }
@@ -206,6 +210,7 @@ class AtMostOnceIT {
   }
 
   @Test
+  @Tag("quick")
   void anInterruptDoesNotHideThatAWriteMayHaveBeenApplied() {
     RetryPolicy atLeastOnce = RetryPolicy.DEFAULT.repeating(SideEffect.ACCUMULATES);
     try (RedisFailoverClient redis =
@@ -243,7 +248,7 @@ class AtMostOnceIT {
       stage.source.say(stage.one, stage.two, stage.master);
       stage.one.command("RPUSH", "jobs", "first");
 
-      assertThat(pop.get(30, TimeUnit.SECONDS)).containsExactly("jobs", "first");
+      assertThat(resultOf(pop)).containsExactly("jobs", "first");
     }
   }
 
@@ -273,10 +278,10 @@ class AtMostOnceIT {
       stage.source.say(stage.one, stage.master);
 
       if (publishes) {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
         assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
       } else {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(resultOf(call)).isNull();
         assertThat(stage.one.command("GET", "paid")).isEqualTo("1");
       }
     }
@@ -310,10 +315,10 @@ class AtMostOnceIT {
       stage.source.say(stage.one, stage.master);
 
       if (publishesFirst) {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isInstanceOf(OutcomeUnknownException.class);
+        assertThat(resultOf(call)).isInstanceOf(OutcomeUnknownException.class);
         assertThat(stage.master.calls("publish") + stage.one.calls("publish")).isEqualTo(1);
       } else {
-        assertThat(call.get(30, TimeUnit.SECONDS)).isNull();
+        assertThat(resultOf(call)).isNull();
         assertThat(stage.one.calls("publish")).isEqualTo(1);
       }
     }
@@ -333,6 +338,7 @@ class AtMostOnceIT {
   }
 
   @Test
+  @Tag("quick")
   void aStoredErrorTextDoesNotMakeATransactionRunAgain() {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("error", "READONLY You can't write against a read only replica.");

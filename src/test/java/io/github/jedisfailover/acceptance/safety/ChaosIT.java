@@ -12,6 +12,7 @@ import io.github.jedisfailover.exceptions.SwitchoverFailedException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -76,7 +77,7 @@ class ChaosIT {
     try (RedisServers servers = RedisServers.open()) {
       group = group(servers);
       monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER);
-      monitors.awaitAgreement(group, group.master()).awaitVotes();
+      Readiness.await(group, monitors);
       client =
           RedisFailoverClient.builder()
               .masterName(LocalMonitors.NAME)

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -37,7 +38,7 @@ class EmptiedMasterIT {
     try (RedisServers servers = release.get()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(1))) {
-        monitors.awaitAgreement(group, group.master()).awaitVotes();
+        Readiness.await(group, monitors);
         try (RedisFailoverClient voter = client(group).monitor(monitors.first()).build();
             RedisFailoverClient observer = client(group).monitor(monitors.observer()).build()) {
           writeThroughARestart(group, monitors, voter, observer);

@@ -18,7 +18,7 @@ class ForeignDataIT {
 
   @BeforeEach
   void open() {
-    stage = Stage.open(2);
+    stage = Stage.withShortDownAfter(2);
     master = stage.group().master();
     replica = stage.group().replicas().get(0);
     for (int i = 0; i < 100; i++) {

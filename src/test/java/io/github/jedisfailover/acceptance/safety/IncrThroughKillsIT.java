@@ -3,18 +3,20 @@ package io.github.jedisfailover.acceptance.safety;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.acceptance.fixture.UniqueWrites;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.testing.RedisNode;
 import org.junit.jupiter.api.Test;
 
-/** INCR is never applied more often than it was asked for; {@code -Dkills=10} for more. */
+/** No write is applied twice through repeated kills. {@code -Dkills=10} runs more of them. */
 class IncrThroughKillsIT {
   private static final int KILLS = Integer.getInteger("kills", 3);
 
   @Test
-  void theCounterNeverExceedsAcknowledgedPlusUnknown() {
+  void noWriteIsAppliedTwice() {
     try (Stage stage = Stage.open(2)) {
-      Workload load = Workload.start("incr", 8, (thread, turn) -> stage.client().incr("counter"));
+      UniqueWrites writes = new UniqueWrites(stage.client());
+      Workload load = Workload.start("push", 8, writes);
       try (load) {
         for (int kill = 0; kill < KILLS; kill++) {
           RedisNode old = stage.group().master();
@@ -26,12 +28,11 @@ class IncrThroughKillsIT {
         }
       }
 
-      long counter = Long.parseLong(stage.client().get("counter"));
-      long lost = Math.max(0, load.answered() - counter);
+      RedisNode master = stage.group().master();
       System.out.printf(
-          "kills %d: counter %d, acknowledged %d, unknown %d, lost at least %d, longest %d ms%n",
-          KILLS, counter, load.answered(), load.unknown(), lost, load.longestMillis());
-      assertThat(counter).isLessThanOrEqualTo(load.answered() + load.unknown());
+          "kills %d: acknowledged %d, unknown %d, lost %d, longest %d ms%n",
+          KILLS, load.answered(), load.unknown(), writes.lost(master).size(), load.longestMillis());
+      writes.assertNoDuplicate(master);
       assertThat(load.failures()).as("writes that threw otherwise").isEmpty();
     }
   }

@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -69,7 +70,7 @@ class ReturningMasterIT {
               .settings((config, voter) -> config.restartGrace(restartGrace))
               .start()
               .watch(LocalMonitors.NAME, group);
-      monitors.awaitAgreement(group, master).awaitVotes();
+      Readiness.await(group, monitors);
       client =
           RedisFailoverClient.builder()
               .masterName(LocalMonitors.NAME)

@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -38,7 +39,7 @@ class VoterRestartIT {
     group = servers.group(2);
     monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER);
     old = group.master();
-    monitors.awaitAgreement(group, old).awaitVotes();
+    Readiness.await(group, monitors);
     old.command("SET", "written", "before");
     group.awaitReplicated();
     old.kill();

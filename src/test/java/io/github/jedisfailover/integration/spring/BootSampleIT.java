@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.google.gson.JsonObject;
 import io.github.jedisfailover.docs.DocumentedCommand;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -34,7 +35,7 @@ class BootSampleIT {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors =
-          LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes()) {
+          Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)))) {
         monitors.awaitAgreement(group, group.master());
         survives(group, monitors, jar, servers.ports().any(RedisServers.LOOPBACK));
       }

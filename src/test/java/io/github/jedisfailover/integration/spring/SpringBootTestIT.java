@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.springframework.util.StringUtils.collectionToCommaDelimitedString;
 
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -18,8 +20,10 @@ import org.springframework.test.context.DynamicPropertySource;
 /** The test kit under an application's own test, as the page on Spring Boot shows it. */
 @SpringBootTest
 @DirtiesContext // the tests that follow in this JVM count what is left
+@Tag("quick")
 class SpringBootTestIT {
-  static final ReplicatedRedis REDIS = ReplicatedRedis.start();
+  static final ReplicatedRedis REDIS =
+      ReplicatedRedis.builder().downAfter(Waits.NEVER_EXPIRES).start();
 
   @DynamicPropertySource
   static void redis(DynamicPropertyRegistry properties) {

@@ -13,6 +13,7 @@ import io.github.jedisfailover.event.FailoverListener;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.Leaks;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -71,7 +72,7 @@ class SpringDataIT {
   static void start() {
     servers = RedisServers.open();
     group = servers.group(2);
-    monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+    monitors = Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)));
     monitors.awaitAgreement(group, group.master());
   }
 

@@ -7,10 +7,12 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.testing.Leaks;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LoopDelays;
+import io.github.jedisfailover.testsupport.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
@@ -29,7 +31,6 @@ class ListenerFuzzIT {
   private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final int CLIENTS = Integer.getInteger("fuzz.clients", 4);
   private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
   private static final int LATE_MILLIS = 1_000;
   private static final long HEAP_GROWTH = 64L << 20;
 
@@ -47,9 +48,8 @@ class ListenerFuzzIT {
               .start()
               .watch(LocalMonitors.NAME, group)) {
         RedisNode master = group.master();
-        monitors.awaitAgreement(group, master).awaitVotes();
         LocalVoter victim = monitors.voters().get(0);
-        awaitQuorum(monitors);
+        Readiness.await(group, monitors);
         measure(delays, Duration.ofSeconds(1));
         report("idle", delays);
         int threads = Leaks.haThreads().size();
@@ -59,29 +59,18 @@ class ListenerFuzzIT {
 
         report(sent + " hostile inputs", delays);
         assertThat(delays.longest()).as("longest delay, ms").isLessThan(LATE_MILLIS);
-        awaitQuorum(monitors);
+        Readiness.await(group, monitors);
         assertThat(monitors.events())
             .noneMatch(e -> e.startsWith("+sdown") || e.startsWith("+switch-master"));
-        await("threads as before")
-            .atMost(PATIENCE)
-            .until(() -> Leaks.haThreads().size() <= threads);
-        await("heap as before").atMost(PATIENCE).until(() -> heap() < heap + HEAP_GROWTH);
+        await("threads as before").until(() -> Leaks.haThreads().size() <= threads);
+
+        await("heap as before").until(() -> heap() < heap + HEAP_GROWTH);
         // Monitors that never fail over would pass so far.
         master.kill();
         RedisNode next = group.awaitMasterOtherThan(master);
         monitors.awaitAgreement(group, next);
       }
     }
-  }
-
-  private static void awaitQuorum(LocalMonitors monitors) {
-    await("all voters count all voters")
-        .atMost(PATIENCE)
-        .until(
-            () ->
-                monitors.voters().stream()
-                    .map(v -> v.ask("CKQUORUM", LocalMonitors.NAME).toString())
-                    .allMatch(answer -> answer.startsWith("OK 3 usable")));
   }
 
   private void underFire(LocalVoter victim, LoopDelays delays) {
@@ -99,7 +88,7 @@ class ListenerFuzzIT {
   private static void measure(LoopDelays delays, Duration time) {
     long until = System.nanoTime() + time.toNanos();
     delays.reset();
-    await().atMost(time.plus(PATIENCE)).until(() -> System.nanoTime() - until >= 0);
+    await().atMost(time.plus(Waits.DEFAULT)).until(() -> System.nanoTime() - until >= 0);
   }
 
   private static void report(String what, LoopDelays delays) {

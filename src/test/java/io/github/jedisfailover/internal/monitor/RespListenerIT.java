@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.monitor.link.LinkTiming;
 import io.github.jedisfailover.internal.monitor.link.PeerLink;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.testing.FreePorts;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -63,7 +64,7 @@ class RespListenerIT {
 
   private Socket client(String bytes) throws IOException {
     Socket socket = new Socket("127.0.0.1", monitor.address.port());
-    socket.setSoTimeout(5_000);
+    socket.setSoTimeout((int) Waits.DEFAULT.toMillis());
     sockets.add(socket);
     socket.getOutputStream().write(bytes.getBytes(ISO_8859_1));
     return socket;
@@ -206,13 +207,14 @@ class RespListenerIT {
       await().pollInterval(Duration.ofMillis(5)).until(() -> monitor.ticks() > before + 1);
     }
     monitor.doNext(report("+end", "of it"));
-    await().atMost(Duration.ofSeconds(20)).until(() -> heard.contains("+end"));
-    await().atMost(Duration.ofSeconds(20)).until(() -> closed(lazy));
+    await().until(() -> heard.contains("+end"));
+    await().until(() -> closed(lazy));
     stillServes();
   }
 
   /** As long as patterns may be, and each looks at every letter of its class: it takes long. */
   @Test
+  @Tag("alone") // It measures how fast the loop runs.
   void expensivePatternsDelayTheirOwnerOnly() throws IOException {
     String slow = "*[" + "x".repeat(15_000) + "]";
     Socket greedy = client("");

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -38,7 +39,7 @@ class CommandLineIT {
       RedisGroup group = servers.group(2);
       RedisNode old = group.master();
       try (LocalMonitors monitors =
-          LocalMonitors.start(servers, group, Duration.ofSeconds(2)).awaitVotes()) {
+          Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(2)))) {
         monitors.awaitAgreement(group, old);
         String sentinel = monitors.addresses().get(0).toString();
         looks(sentinel, old);

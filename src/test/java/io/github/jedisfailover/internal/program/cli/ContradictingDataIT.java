@@ -10,6 +10,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -54,7 +55,7 @@ class ContradictingDataIT {
     replica.replicaOf(master);
     group = new RedisGroup(List.of(master, replica));
     group.awaitInSync(master);
-    monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+    monitors = Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)));
     monitors.awaitAgreement(group, master);
     write(FIRST);
   }

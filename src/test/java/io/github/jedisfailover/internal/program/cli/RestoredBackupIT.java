@@ -7,6 +7,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.testing.LocalMonitors;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -31,7 +32,7 @@ class RestoredBackupIT {
       RedisNode old = group.master();
       Path files = servers.scratch("saved");
       try (LocalMonitors monitors =
-              LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+              Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)));
           RedisFailoverClient client = client(monitors, group)) {
         monitors.awaitAgreement(group, old);
         client.set("price", "10");

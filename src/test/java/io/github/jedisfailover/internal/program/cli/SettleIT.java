@@ -8,6 +8,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -22,7 +23,7 @@ class SettleIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(2);
   private final LocalMonitors monitors =
-      LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+      Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)));
 
   @AfterEach
   void end() {

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
@@ -20,7 +21,7 @@ class VotersInTroubleIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(1);
   private final LocalMonitors monitors =
-      LocalMonitors.start(servers, group, Duration.ofSeconds(1)).awaitVotes();
+      Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)));
 
   @AfterEach
   void end() {

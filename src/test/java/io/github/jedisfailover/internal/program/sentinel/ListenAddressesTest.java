@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ListenAddressesTest {
@@ -39,6 +40,7 @@ class ListenAddressesTest {
   }
 
   @Test
+  @Tag("slow") // The default tier has only 127.0.0.1.
   void eachAddressHasASocketAndAnOptionalOneMayBeMissing() throws ListenException {
     assertThat(bind("127.0.0.1", "-1.2.3.4", "127.0.0.2"))
         .containsExactly("127.0.0.1", "127.0.0.2");
