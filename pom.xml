@@ -41,8 +41,8 @@
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <jmh.version>1.37</jmh.version>
     <!-- Clients of others, in tests only: they must find the master through our monitors. -->
-    <lettuce.version>7.7.0.RELEASE</lettuce.version>
-    <redisson.version>4.7.0</redisson.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
+    <redisson.version>4.8.0</redisson.version>
     <netty.version>4.2.13.Final</netty.version>
     <reactor.version>3.8.5</reactor.version>
     <byte-buddy.version>1.18.3</byte-buddy.version>
@@ -50,18 +50,34 @@
     <!-- Runs beside a client in a test: it must make no span that the client makes too. -->
     <opentelemetry-javaagent.version>2.34.0</opentelemetry-javaagent.version>
 
-    <!-- Seeds of the deterministic simulation in the normal test run; a night run raises it. -->
-    <simulation.seeds>2000</simulation.seeds>
-    <simulation.first>1</simulation.first>
     <!-- A test JVM runs most code only a few times: the optimizing compiler would cost more than it saves. -->
     <test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jvm>
+
+    <!-- The default tier. The profile "full" overrides these values. A step whose phase is "none" does not run. -->
     <unit.jvm>${test.jvm}</unit.jvm>
-    <!-- Integration test classes that run at the same time, for two processors. -->
-    <it.forks>4</it.forks>
+    <unit.excluded>slow</unit.excluded>
+    <unit.listed>false</unit.listed>
+    <simulation.seeds>50</simulation.seeds>
+    <simulation.first>1</simulation.first>
+    <it.groups>quick</it.groups>
+    <it.excluded>alone</it.excluded>
+    <it.forks>2</it.forks>
+    <test.timeout>3m</test.timeout>
+    <!-- These limits, in seconds, end a test JVM whose test ignores the interrupt of test.timeout. -->
+    <surefire.timeout>1200</surefire.timeout>
+    <failsafe.timeout>1200</failsafe.timeout>
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <unit.phase>test</unit.phase>
+    <lint.phase>none</lint.phase>
+    <javadoc.phase>none</javadoc.phase>
+    <site.phase>none</site.phase>
+    <downloads.phase>none</downloads.phase>
+    <archive.phase>none</archive.phase>
+    <alone.phase>none</alone.phase>
+    <slowest.phase>none</slowest.phase>
+    <archive.used/>
+
     <child.jvm>${project.build.directory}/child-jvm</child.jvm>
-    <simulations>${project.build.directory}/simulations</simulations>
-    <it.apart>alone</it.apart>
-    <it.named>false</it.named>
     <lint.skip>false</lint.skip>
     <jacoco.agent/>
     <what.happens>Building. The first time Maven fetches 200 MB of libraries, which can take some minutes ...${line.separator}</what.happens>
@@ -439,9 +455,9 @@
         <artifactId>maven-compiler-plugin</artifactId>
         <version>3.14.1</version>
         <configuration>
-          <showWarnings>true</showWarnings>
+          <!-- The lint step reports warnings, and fails on them. -->
+          <showWarnings>false</showWarnings>
           <compilerArgs>
-            <arg>-Xlint:all,-processing,-serial,-options</arg>
             <!-- By default the JVM links each string concatenation at its first use, which delays a failover. -->
             <arg>-XDstringConcat=inline</arg>
           </compilerArgs>
@@ -490,7 +506,7 @@
         <executions>
           <execution>
             <id>other-releases-of-jedis</id>
-            <phase>generate-test-resources</phase>
+            <phase>${downloads.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -523,7 +539,7 @@
           </execution>
           <execution>
             <id>opentelemetry-agent</id>
-            <phase>generate-test-resources</phase>
+            <phase>${downloads.phase}</phase>
             <goals>
               <goal>copy</goal>
             </goals>
@@ -558,20 +574,22 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
-          <excludes>
-            <!-- SimulationsProcess runs them while the integration tests wait. -Dtest overrides this. -->
-            <exclude>**/*SimulationTest.java</exclude>
-            <exclude>**/*$*</exclude>
-          </excludes>
+          <excludedGroups>${unit.excluded}</excludedGroups>
+          <printSummary>${unit.listed}</printSummary>
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
-          <!-- CallQueueRaceTest takes longest. In this order, it does not run alone at the end. -->
-          <runOrder>alphabetical</runOrder>
           <systemPropertyVariables>
             <simulation.seeds>${simulation.seeds}</simulation.seeds>
             <simulation.first>${simulation.first}</simulation.first>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <phase>${unit.phase}</phase>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -590,9 +608,8 @@
             <build.settings>file=${session.request.userSettingsFile}</build.settings>
             <build.started>${maven.build.timestamp}</build.started>
             <build.version>${project.version}</build.version>
-            <build.childJvm>${child.jvm}</build.childJvm>
-            <simulation.seeds>${simulation.seeds}</simulation.seeds>
-            <simulation.first>${simulation.first}</simulation.first>
+            <build.childJvm>${archive.used}</build.childJvm>
+            <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
         <executions>
@@ -604,26 +621,20 @@
             </goals>
             <configuration>
               <argLine>@{jacoco.agent} -Xmx1g ${test.jvm}</argLine>
-              <!-- The long classes start first, and the short ones in "acceptance" fill the end. -->
-              <runOrder>reversealphabetical</runOrder>
-              <excludedGroups>${it.apart}</excludedGroups>
+              <groups>${it.groups}</groups>
+              <excludedGroups>${it.excluded}</excludedGroups>
               <forkCount>${it.forks}</forkCount>
             </configuration>
           </execution>
           <execution>
             <!-- They measure time, or their load would disturb the others. -->
             <id>alone</id>
+            <phase>${alone.phase}</phase>
             <goals>
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <skip>${it.named}</skip>
               <groups>alone</groups>
-              <!-- SimulationsIT comes last. -->
-              <runOrder>alphabetical</runOrder>
-              <systemPropertyVariables>
-                <build.simulations>${simulations}</build.simulations>
-              </systemPropertyVariables>
             </configuration>
           </execution>
           <execution>
@@ -791,34 +802,9 @@
             </configuration>
           </execution>
           <execution>
-            <!-- They use the processor time that the integration tests leave. SimulationsIT checks the result. -->
-            <id>start-simulations</id>
-            <phase>pre-integration-test</phase>
-            <goals>
-              <goal>run</goal>
-            </goals>
-            <configuration>
-              <skip>${it.named}</skip>
-              <target unless="${skipTests}">
-                <delete dir="${simulations}"/>
-                <mkdir dir="${simulations}"/>
-                <java classname="io.github.jedisfailover.simulation.SimulationsProcess" classpathref="maven.test.classpath"
-                      jvm="${java.home}/bin/java" dir="${project.basedir}" fork="true" spawn="true">
-                  <sysproperty key="simulation.seeds" value="${simulation.seeds}"/>
-                  <sysproperty key="simulation.first" value="${simulation.first}"/>
-                  <syspropertyset>
-                    <propertyref name="simulation.scene"/>
-                    <propertyref name="jacoco.agent"/>
-                  </syspropertyset>
-                  <arg value="${simulations}"/>
-                </java>
-              </target>
-            </configuration>
-          </execution>
-          <execution>
             <!-- The tests start about 100 JVMs. See ChildJvm, which also works without the archive. -->
             <id>class-archive-of-child-jvms</id>
-            <phase>pre-integration-test</phase>
+            <phase>${archive.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -847,7 +833,7 @@
           </execution>
           <execution>
             <id>slowest-tests</id>
-            <phase>post-integration-test</phase>
+            <phase>${slowest.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -877,7 +863,7 @@
           <execution>
             <!-- Compiler warnings and PMD's findings fail the build, in all files but the older ones. -->
             <id>lint</id>
-            <phase>process-test-classes</phase>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>run</goal>
             </goals>
@@ -918,7 +904,7 @@
         <executions>
           <execution>
             <id>lint</id>
-            <phase>process-test-classes</phase>
+            <phase>${lint.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -958,7 +944,7 @@
           <execution>
             <!-- Part of the build, so that a test can follow each of its links. -->
             <id>pages</id>
-            <phase>pre-integration-test</phase>
+            <phase>${site.phase}</phase>
             <goals>
               <goal>site</goal>
             </goals>
@@ -982,6 +968,7 @@
         <executions>
           <execution>
             <id>javadoc</id>
+            <phase>${javadoc.phase}</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -1000,42 +987,40 @@
 
   <profiles>
     <profile>
-      <!-- mvn -q -Pquick: the check between two edits. -->
+      <!-- mvn verify -Pfull: all tests and checks, one kind after the other. -->
+      <id>full</id>
+      <properties>
+        <unit.jvm>-XX:+UseParallelGC</unit.jvm>
+        <unit.excluded/>
+        <unit.listed>true</unit.listed>
+        <simulation.seeds>2000</simulation.seeds>
+        <it.groups/>
+        <it.forks>3</it.forks>
+        <test.timeout>20m</test.timeout>
+        <surefire.timeout>3600</surefire.timeout>
+        <failsafe.timeout>3600</failsafe.timeout>
+        <lint.phase>process-test-classes</lint.phase>
+        <javadoc.phase>package</javadoc.phase>
+        <site.phase>pre-integration-test</site.phase>
+        <downloads.phase>generate-test-resources</downloads.phase>
+        <archive.phase>pre-integration-test</archive.phase>
+        <archive.used>${child.jvm}</archive.used>
+        <alone.phase>integration-test</alone.phase>
+        <slowest.phase>post-integration-test</slowest.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- mvn -q -Pquick: the default tier with the linter and the type checker. -->
       <id>quick</id>
+      <properties>
+        <lint.phase>process-test-classes</lint.phase>
+      </properties>
       <build>
-        <defaultGoal>test</defaultGoal>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>default-test</id>
-                <configuration>
-                  <excludedGroups>slow</excludedGroups>
-                </configuration>
-              </execution>
-              <execution>
-                <!-- The main paths on real servers. -->
-                <id>real-servers</id>
-                <phase>test</phase>
-                <goals>
-                  <goal>test</goal>
-                </goals>
-                <configuration>
-                  <includes>
-                    <include>**/*IT.java</include>
-                  </includes>
-                  <groups>quick</groups>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
+        <defaultGoal>verify</defaultGoal>
       </build>
     </profile>
     <profile>
-      <!-- -Dit.test=... runs what it names one by one, whatever its tags are. -->
+      <!-- -Dit.test=... runs only the classes that it names, one by one, whatever their tags are. -->
       <id>named-tests</id>
       <activation>
         <property>
@@ -1043,9 +1028,19 @@
         </property>
       </activation>
       <properties>
+        <it.groups/>
+        <it.excluded/>
         <it.forks>1</it.forks>
-        <it.apart/>
-        <it.named>true</it.named>
+        <failsafe.timeout>0</failsafe.timeout>
+        <test.timeout>7d</test.timeout>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <unit.phase>none</unit.phase>
+        <alone.phase>none</alone.phase>
+        <downloads.phase>generate-test-resources</downloads.phase>
+        <archive.phase>pre-integration-test</archive.phase>
+        <archive.used>${child.jvm}</archive.used>
+        <javadoc.phase>package</javadoc.phase>
+        <site.phase>pre-integration-test</site.phase>
       </properties>
     </profile>
     <profile>
@@ -1058,6 +1053,13 @@
       </activation>
       <properties>
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
+        <unit.excluded/>
+        <unit.listed>true</unit.listed>
+        <surefire.timeout>0</surefire.timeout>
+        <test.timeout>7d</test.timeout>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <unit.phase>test</unit.phase>
+        <downloads.phase>generate-test-resources</downloads.phase>
       </properties>
     </profile>
     <profile>
@@ -1123,12 +1125,18 @@
       <!-- mvn -Pmatrix verify: the core of the tests on each server that people have, and a table of them. -->
       <id>matrix</id>
       <properties>
-        <test>none</test>
-        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <it.test>MatrixIT</it.test>
-        <it.named>true</it.named>
-        <maven.javadoc.skip>true</maven.javadoc.skip>
-        <maven.site.skip>true</maven.site.skip>
+        <it.groups/>
+        <it.excluded/>
+        <it.forks>1</it.forks>
+        <failsafe.timeout>0</failsafe.timeout>
+        <test.timeout>7d</test.timeout>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+        <unit.phase>none</unit.phase>
+        <alone.phase>none</alone.phase>
+        <downloads.phase>generate-test-resources</downloads.phase>
+        <archive.phase>pre-integration-test</archive.phase>
+        <archive.used>${child.jvm}</archive.used>
       </properties>
       <build>
         <plugins>
@@ -1174,45 +1182,81 @@
       </build>
       <properties>
         <maven.test.skip>true</maven.test.skip>
-        <lint.skip>true</lint.skip>
-        <pmd.skip>true</pmd.skip>
-        <mdep.skip>true</mdep.skip>
+        <javadoc.phase>package</javadoc.phase>
         <spotless.check.skip>true</spotless.check.skip>
       </properties>
     </profile>
     <profile>
-      <!-- mvn -q -Pdemo: real servers, real monitors, a real kill. -->
+      <!-- mvn -q -Pdemo: real servers, real monitors, a real kill. It names goals instead of a phase, so Maven
+           fetches neither the other plugins nor the libraries of the tests. -->
       <id>demo</id>
+      <properties>
+        <what.happens>Building. The first time Maven fetches 75 MB of libraries ...${line.separator}</what.happens>
+      </properties>
+      <dependencies>
+        <dependency>
+          <groupId>org.awaitility</groupId>
+          <artifactId>awaitility</artifactId>
+          <version>${awaitility.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>org.hamcrest</groupId>
+          <artifactId>hamcrest</artifactId>
+        </dependency>
+        <dependency>
+          <groupId>ch.qos.logback</groupId>
+          <artifactId>logback-classic</artifactId>
+        </dependency>
+      </dependencies>
       <build>
-        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate test-compile org.codehaus.mojo:exec-maven-plugin:exec@demo</defaultGoal>
+        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate org.apache.maven.plugins:maven-compiler-plugin:compile@demo org.codehaus.mojo:build-helper-maven-plugin:bsh-property@demo</defaultGoal>
         <plugins>
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-compiler-plugin</artifactId>
             <executions>
               <execution>
                 <id>demo</id>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
                 <configuration>
-                  <executable>java</executable>
-                  <classpathScope>test</classpathScope>
-                  <inheritIo>true</inheritIo>
-                  <commandlineArgs>-Xmx512m -classpath %classpath io.github.jedisfailover.samples.demo.FailoverDemo ${demo.args}</commandlineArgs>
+                  <compileSourceRoots>
+                    <root>${project.basedir}/src/main/java</root>
+                    <root>${project.basedir}/samples/failover-demo/src/main/java</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/demo</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- The exec and antrun plugins always fetch the libraries of the tests, so a script starts the JVM. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>demo</id>
+                <configuration>
+                  <source>
+                    project.setArtifactFilter(new org.apache.maven.artifact.resolver.filter.ScopeArtifactFilter("compile"));
+                    path = project.getBuild().getDirectory() + "/demo";
+                    for (library : project.getArtifacts()) path += File.pathSeparator + library.getFile();
+                    demo = new ProcessBuilder(new String[] {
+                      System.getProperty("java.home") + "/bin/java", "-Xmx512m", "-classpath", path,
+                      "-Dlogback.configurationFile=src/test/resources/logback-test.xml"});
+                    options = session.getUserProperties();
+                    for (name : new String[] {"redis.server", "ha.log"}) {
+                      if (options.containsKey(name)) demo.command().add("-D" + name + "=" + options.get(name));
+                    }
+                    demo.command().add("io.github.jedisfailover.samples.demo.FailoverDemo");
+                    demo.command().addAll(Collections.list(new StringTokenizer(options.getProperty("demo.args", ""))));
+                    // The demo has printed the cause of a failure, which an error of this script would obscure.
+                    if (demo.directory(project.getBasedir()).inheritIO().start().waitFor() != 0) System.exit(1);
+                  </source>
                 </configuration>
               </execution>
             </executions>
           </plugin>
         </plugins>
       </build>
-      <properties>
-        <demo.args/>
-        <!-- What only the build needs would double the wait. -->
-        <spotless.check.skip>true</spotless.check.skip>
-        <mdep.skip>true</mdep.skip>
-      </properties>
     </profile>
     <profile>
       <!-- mvn -q -Pguestbook: a web page in front of a Redis that one may break. -->
@@ -1251,7 +1295,6 @@
         <guestbook.args/>
         <!-- What only the build needs would double the wait. -->
         <spotless.check.skip>true</spotless.check.skip>
-        <mdep.skip>true</mdep.skip>
       </properties>
     </profile>
     <profile>

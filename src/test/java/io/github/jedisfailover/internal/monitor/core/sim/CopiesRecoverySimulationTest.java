@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,7 +17,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * With {@code copies}, voters replace a failed master without an operator if its replicas have all
  * acknowledged writes. {@link SimCopies} checks every promotion for lost writes.
  */
-@Tag("slow")
 class CopiesRecoverySimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 10);

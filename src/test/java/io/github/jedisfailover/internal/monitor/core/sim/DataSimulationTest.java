@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,7 +17,6 @@ import org.junit.jupiter.api.Test;
  * choice has, or needs an operator where Sentinel does not, except in the cases of {@link Verdict}.
  * A failure prints its history; {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
-@Tag("slow")
 class DataSimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);

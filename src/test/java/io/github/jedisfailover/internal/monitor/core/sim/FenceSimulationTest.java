@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -17,7 +16,6 @@ import org.junit.jupiter.api.Test;
  * writes from being confirmed. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays a
  * failure.
  */
-@Tag("slow")
 class FenceSimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 4);

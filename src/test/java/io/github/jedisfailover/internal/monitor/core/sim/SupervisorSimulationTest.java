@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import java.util.List;
 import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,7 +10,6 @@ import org.junit.jupiter.api.Test;
  * failover, and for each voter at another one. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1}
  * replays a failure.
  */
-@Tag("slow")
 class SupervisorSimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumMap;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -12,7 +11,6 @@ import org.junit.jupiter.api.Test;
  * {@link FenceCheck}, {@link WriteCheck} and {@link Ending} state what must hold. A failure prints
  * the events of its run, and {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
-@Tag("slow")
 class ElectionSimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
   private static final long DEFAULT_SEEDS = 25;
