@@ -119,7 +119,7 @@ public final class ClientRuntime implements AutoCloseable {
             closed::get,
             ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);
-    views = new Views(context, routes, probes, connected, cache);
+    views = new Views(context, routes, probes, connected, cache, threads);
     own = views.ofClient(this::close);
     provider =
         new MasterConnectionProvider(connected, own.executor(), views::atNextMaster, this::close);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.adapter.SessionConnections;
@@ -16,6 +17,7 @@ import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
+import io.github.jedisfailover.internal.client.execution.consistency.MasterProbe;
 import io.github.jedisfailover.internal.client.execution.consistency.MasterSilence;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadRequirement;
@@ -62,11 +64,14 @@ public final class Views {
       Routes routes,
       Probes probes,
       RoutedConnections connections,
-      ClientCache cache) {
+      ClientCache cache,
+      DaemonThreads threads) {
     String client = context.config().clientName();
     this.refusals = new InfoRefusals(context.clock(), client);
+    MasterProbe probe = new MasterProbe(routes, context.following(), context.clock(), threads);
     this.master =
-        new MasterSilence(probes, context.clock(), client, context.watch().reads(), refusals);
+        new MasterSilence(
+            probes, probe, context.clock(), client, context.watch().reads(), refusals);
     this.context = context;
     this.routes = routes;
     this.probes = probes;

@@ -34,7 +34,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   /** How long the present thread waits for a node that it connects to; usually as configured. */
   private static final ThreadLocal<Integer> PATIENCE = new ThreadLocal<>();
 
-  final PendingChecks checks;
   private final HostAndPort node;
   private final RunIdGate gate; // null for replicas
   private final ReplicaSyncGate copies = new ReplicaSyncGate(); // for those
@@ -62,7 +61,6 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.clock = clock;
     this.meter = meter;
     this.witness = witness;
-    checks = new PendingChecks(clock);
   }
 
   /** A step that borrows or connects. */
@@ -208,7 +206,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       if (most != null) {
         connection.setSoTimeout(sooner(most, usual));
       }
-      boolean there = connection.isConnected() && checks.ping(connection);
+      boolean there = connection.isConnected() && connection.ping();
       connection.setSoTimeout(usual);
       return there;
     } catch (JedisException e) {
@@ -260,9 +258,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     try {
       logInAgain(connection);
-      return pooled.getState() == PooledObjectState.ALLOCATED
-          ? checks.ping(connection)
-          : connection.ping();
+      return connection.ping();
     } catch (JedisException e) {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
       if (e instanceof JedisConnectionException

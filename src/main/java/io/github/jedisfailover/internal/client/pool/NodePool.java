@@ -42,7 +42,7 @@ public final class NodePool {
   private final PoolMeter meter;
   private final LiveConnections live;
   private final NodeConnectionPool pool;
-  private final PendingChecks checks;
+  private final RunIdGate gate;
   private final int maxIdle;
   private final NodeDialler dialler;
   private final NodeDialler rawDialler;
@@ -97,7 +97,7 @@ public final class NodePool {
             role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
     maxIdle = config.getMaxIdle();
     IdleConnectionTrimmer.closeLater(config);
-    checks = factory.checks;
+    this.gate = gate;
     pool = new NodeConnectionPool(this, factory, config);
     dialler = new NodeDialler(this, factory, live);
     rawDialler = new NodeDialler(this, factory, live);
@@ -416,9 +416,25 @@ public final class NodePool {
         .reduce((one, other) -> one - other < 0 ? one : other);
   }
 
-  /** Returns how long the oldest validation has waited, or 0 if there is none. */
-  public long longestCheckNanos() {
-    return checks.longestNanos();
+  /**
+   * Sends {@code PING} on a new connection outside the pool, and throws if that fails.
+   *
+   * @param millis the longest wait for each reply, including those of the handshake
+   */
+  public void ping(int millis) {
+    NodeConnection connection = NodeConnectionFactory.within(millis, rawDialler::dial);
+    try {
+      connection.witnessedBy(CommandListener.NOBODY);
+      connection.setSoTimeout(millis);
+      connection.ping();
+    } finally {
+      rawDialler.end(connection);
+    }
+  }
+
+  /** Returns whether this master's pool has connections that may still work. */
+  public boolean isConnected() {
+    return reachable && !gate.isShut() && pool.getNumActive() + pool.getNumIdle() > 0;
   }
 
   /** As last seen. */

@@ -85,7 +85,9 @@ public final class Attempt {
     int patience = guard == null ? 0 : guard.patienceMillis(lane);
     int left = rounds.patienceMillis();
     BooleanSupplier worth =
-        patience == 0 ? null : new WaitDecision(() -> guard.isWorthWaiting(lane));
+        patience == 0
+            ? null
+            : new WaitDecision(() -> guard.isWorthWaiting(lane, rounds.deadline().leftNanos()));
     patience = patience == 0 || left > 0 && left < patience ? left : patience;
     try {
       return patience == 0

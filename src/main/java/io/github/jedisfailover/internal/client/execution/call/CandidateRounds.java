@@ -146,7 +146,7 @@ public final class CandidateRounds {
       return null;
     }
     Lane last = heldOut != null ? heldOut : lastResort(); // may be sick, but better than no answer
-    if (last == null && guard != null && guard.waive()) {
+    if (last == null && guard != null && guard.waive(deadline.leftNanos())) {
       begin(round);
       return candidate();
     }

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class MasterSilence {
   /**
-   * A read that a replica could serve waits for the master at most this much longer than the
-   * fastest round trip.
+   * A read that a replica could serve, and then the probe, each wait for the master this much
+   * longer than the fastest round trip.
    */
   public static final int PATIENCE_MILLIS = 100;
 
@@ -41,6 +41,7 @@ public final class MasterSilence {
   private static final Log log = Log.of(MasterSilence.class);
 
   private final Probes probes;
+  private final MasterProbe probe;
   private final MonotonicClock clock;
   private final String client;
   private final InfoRefusals refusals;
@@ -58,9 +59,15 @@ public final class MasterSilence {
   private record Trip(Proofs.Reign reign, long nanos) {}
 
   public MasterSilence(
-      Probes probes, MonotonicClock clock, String client, ReadCounts reads, InfoRefusals refusals) {
+      Probes probes,
+      MasterProbe probe,
+      MonotonicClock clock,
+      String client,
+      ReadCounts reads,
+      InfoRefusals refusals) {
     this.refusals = refusals;
     this.probes = probes;
+    this.probe = probe;
     this.clock = clock;
     this.client = client;
     this.lastAsked = new AtomicLong(clock.nanos() - QUERY_INTERVAL_NANOS);
@@ -89,21 +96,30 @@ public final class MasterSilence {
   }
 
   /**
-   * Records that the master has not responded to a read in time.
+   * Probes a master whose reply is overdue, unless it may be running a slow read of this client.
    *
-   * @return whether it counts as unresponsive, which it does not while it may be running a slow
-   *     read
+   * @param waitNanos how long the caller can wait for the result
+   * @return whether the master counts as unresponsive
    */
-  boolean wasSilent() {
+  boolean suspect(long waitNanos) {
+    int timeoutMillis = patienceMillis();
+    if (!isSilent() && timeoutMillis > 0) {
+      Proofs.Reign reign = probes.proofs().reign();
+      probe.start(timeoutMillis, () -> unanswered(reign));
+      probe.await(Math.min(waitNanos, 2_000_000L * timeoutMillis));
+    }
+    return isSilent();
+  }
+
+  private void unanswered(Proofs.Reign reign) {
     if (!silent && slowReads.get() == 0) {
       long now = clock.nanos();
       boolean again = recoveredAt != 0 && now - recoveredAt < HOLD.firstNanos();
       holdNanos = again ? HOLD.after(holdNanos) : 0;
       silentSince = now;
-      silentIn = probes.proofs().reign();
+      silentIn = reign;
       silent = true;
     }
-    return silent;
   }
 
   /**

@@ -41,9 +41,6 @@ public final class ReadGuard {
 
   private static final long PATIENCE_NANOS = MasterSilence.PATIENCE_MILLIS * 1_000_000L;
 
-  /** A burst after idle time validates many connections at once, which can delay the replies. */
-  private static final long CHECK_PATIENCE_NANOS = 5 * PATIENCE_NANOS;
-
   /** A master that has answered within this time is not probed before a slow read. */
   private static final long RECENT_NANOS = 500_000;
 
@@ -129,7 +126,7 @@ public final class ReadGuard {
   /** An attempt without a question has failed. */
   public void failed(Lane lane, RuntimeException failure) {
     if (isMaster(lane) && failure.getCause() instanceof SocketTimeoutException) {
-      master.wasSilent();
+      master.suspect(0);
     }
   }
 
@@ -210,9 +207,10 @@ public final class ReadGuard {
      * No master has answered in time. A read that is not strict goes on without: it sees what the
      * replicas have.
      *
+     * @param leftNanos the time until the call's deadline
      * @return whether that may help
      */
-    public boolean waive() {
+    public boolean waive(long leftNanos) {
       if (lost.areCompared()) {
         return true;
       }
@@ -223,7 +221,7 @@ public final class ReadGuard {
       }
       if (!master.isSilent()) {
         long waited = Math.min(clock.nanos() - start, ((CausalReads) past).silence());
-        if (waited < PATIENCE_NANOS || !master.wasSilent()) {
+        if (waited < PATIENCE_NANOS || !master.suspect(leftNanos)) {
           return false; // it may only be busy, or all its connections are
         }
       }
@@ -255,13 +253,12 @@ public final class ReadGuard {
      * Whether to wait for a connection to the master while all are in use. Calls that wait for a
      * silent one hold them until the next master is there.
      */
-    public boolean isWorthWaiting(Lane lane) {
+    public boolean isWorthWaiting(Lane lane, long leftNanos) {
       OptionalLong since = lane.pool().writingSince();
       long writing = since.isPresent() ? clock.nanos() - since.getAsLong() : 0;
       long silence = past instanceof CausalReads following ? following.silence() : 0;
-      if (Math.min(silence, writing) >= PATIENCE_NANOS
-          || Math.min(silence, lane.pool().longestCheckNanos()) >= CHECK_PATIENCE_NANOS) {
-        master.wasSilent();
+      if (Math.min(silence, Math.max(writing, clock.nanos() - start)) >= PATIENCE_NANOS) {
+        return !master.suspect(leftNanos);
       }
       return !master.isSilent();
     }
@@ -445,7 +442,7 @@ public final class ReadGuard {
           && answer == null
           && failure.getCause() instanceof SocketTimeoutException
           && clock.nanos() - askedNanos >= PATIENCE_NANOS) {
-        master.wasSilent();
+        master.suspect(0);
       }
     }
 

@@ -1,0 +1,77 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import java.time.Duration;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.ConnectionPoolConfig;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.args.ClientPauseMode;
+
+/** A slow write holds the only connection to a healthy master, and the replicas lag. */
+class ReadsAtFullPoolIT {
+  private final FaultStage stage = new FaultStage();
+
+  private enum Probe {
+    ANSWERED,
+    DENIED,
+    REJECTED_AT_MAXCLIENTS
+  }
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aReadWaitsForTheMaster(Probe probe) throws Exception {
+    try (RedisFailoverClient redis = client();
+        Jedis admin =
+            new Jedis(stage.master.address().host(), stage.master.port(), FaultStage.CONNECTIONS)) {
+      redis.set("cart", "old");
+      stage.syncReplicas();
+      stage.one.command("CLIENT", "PAUSE", "300000", "WRITE");
+      stage.two.command("CLIENT", "PAUSE", "300000", "WRITE");
+      redis.set("cart", "new");
+      admin.clientPause(300_000, ClientPauseMode.WRITE);
+      stage.callers.submit(() -> redis.incr("orders"));
+      await().until(() -> admin.info("clients").contains("blocked_clients:1"));
+      if (probe == Probe.DENIED) {
+        admin.aclSetUser("default", "-ping");
+      } else if (probe == Probe.REJECTED_AT_MAXCLIENTS) {
+        admin.configSet("maxclients", "1");
+      }
+      long before = connectionAttempts(admin);
+
+      Future<String> read = stage.callers.submit(() -> redis.get("cart"));
+      await("several probes").until(() -> read.isDone() || connectionAttempts(admin) >= before + 3);
+      admin.configSet("maxclients", "100");
+      admin.aclSetUser("default", "+ping");
+      admin.clientUnpause();
+
+      assertThat(read.get()).isEqualTo("new");
+    }
+  }
+
+  private RedisFailoverClient client() {
+    ConnectionPoolConfig pool = new ConnectionPoolConfig();
+    pool.setMaxTotal(1);
+    return stage.client(builder -> builder.callTimeout(Duration.ofMinutes(1)).poolConfig(pool));
+  }
+
+  private static long connectionAttempts(Jedis admin) {
+    return admin
+        .info("stats")
+        .lines()
+        .filter(line -> line.matches("(total_connections_received|rejected_connections):.*"))
+        .mapToLong(line -> Long.parseLong(line.split(":")[1]))
+        .sum();
+  }
+}
