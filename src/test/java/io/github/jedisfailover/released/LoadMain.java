@@ -3,12 +3,17 @@ package io.github.jedisfailover.released;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.metrics.MeterDefinition;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.function.DoubleSupplier;
 
 /**
  * An application without a voter, which writes and reads until its standard input ends, and then
- * prints what became of its calls. Uses only what every release has, except for durable writes.
+ * prints what became of its calls. Uses only what every release has, except for durable writes and
+ * node election.
  */
 public final class LoadMain {
   static final int WRITERS = 4;
@@ -19,17 +24,29 @@ public final class LoadMain {
   /** Starts the output line of each durable write that was acknowledged; the value follows. */
   static final String ACKNOWLEDGED = "acknowledged ";
 
+  /** Starts the output line that answers each byte on standard input. */
+  static final String STATUS = "status ";
+
   private LoadMain() {}
 
   /**
    * @param args nodes, voters (lists with commas), the prefix of its values, and whether writes are
-   *     durable
+   *     durable. An empty list of voters selects node election.
    */
   public static void main(String[] args) throws IOException {
-    MonitorConfig observer = MonitorConfig.builder().voters(args[1].split(",")).build();
-    try (RedisFailoverClient client =
-        RedisFailoverClient.builder().nodes(args[0].split(",")).monitor(observer).build()) {
-      boolean durable = Boolean.parseBoolean(args[3]);
+    boolean durable = Boolean.parseBoolean(args[3]);
+    LeaderGauge gauge = new LeaderGauge();
+    RedisFailoverClient.Builder builder = RedisFailoverClient.builder().nodes(args[0].split(","));
+    if (args[1].isEmpty()) {
+      builder
+          .settings(Map.of("election", "nodes", "copies", durable ? "1" : "0", "downAfter", "5s"))
+          .startTimeout(Duration.ofMinutes(1))
+          .callTimeout(Duration.ofMinutes(1))
+          .metrics(gauge);
+    } else {
+      builder.monitor(MonitorConfig.builder().voters(args[1].split(",")).build());
+    }
+    try (RedisFailoverClient client = builder.build()) {
       Workload writes =
           Workload.start(
               "write",
@@ -46,10 +63,27 @@ public final class LoadMain {
       Workload reads = Workload.start("read", WRITERS, (thread, turn) -> client.llen(WRITES));
       try (writes;
           reads) {
-        System.in.transferTo(OutputStream.nullOutputStream()); // until whoever started it closes it
+        while (System.in.read() >= 0) {
+          System.out.println(STATUS + gauge.role() + " " + client.health().reasons());
+        }
       }
       print("writes", writes);
       print("reads", reads);
+    }
+  }
+
+  private static final class LeaderGauge implements FailoverMetrics {
+    private volatile DoubleSupplier leader = () -> 0;
+
+    @Override
+    public void gauge(MeterDefinition meter, DoubleSupplier value, String... tags) {
+      if (meter.meter().equals("jedis.failover.election.leader")) {
+        leader = value;
+      }
+    }
+
+    String role() {
+      return leader.getAsDouble() > 0 ? "leader" : "follower";
     }
   }
 

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.released;
 
+import static org.awaitility.Awaitility.await;
+
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.File;
 import java.io.IOException;
@@ -18,6 +20,7 @@ final class LoadProcess implements AutoCloseable {
   private final Version version;
   private final Process process;
   private final Path output;
+  private final String prefix;
 
   /**
    * What became of the calls of one kind.
@@ -38,11 +41,13 @@ final class LoadProcess implements AutoCloseable {
   }
 
   /**
-   * @param directory takes what it prints
+   * @param voters empty for node election
+   * @param directory takes what it prints; its name must be unique among the clients
    */
   LoadProcess(
       Version version, NodeAddress[] nodes, NodeAddress[] voters, Path directory, boolean durable) {
     this.version = version;
+    this.prefix = directory.getFileName() + ":" + version + ":";
     this.output = directory.resolve("load-" + version);
     try {
       process =
@@ -54,7 +59,7 @@ final class LoadProcess implements AutoCloseable {
                   LoadMain.class.getName(),
                   list(nodes),
                   list(voters),
-                  version + ":",
+                  prefix,
                   Boolean.toString(durable))
               .redirectErrorStream(true)
               .redirectOutput(new File(output.toString()))
@@ -91,9 +96,28 @@ final class LoadProcess implements AutoCloseable {
 
   /** The values of the durable writes that were acknowledged. Call it after {@link #end}. */
   List<String> acknowledged() throws IOException {
+    return printed(LoadMain.ACKNOWLEDGED);
+  }
+
+  /** The prefix of every value that this client writes. */
+  String prefix() {
+    return prefix;
+  }
+
+  /** Asks a client with node election for its role, followed by its health problems. */
+  String status() throws IOException {
+    int known = printed(LoadMain.STATUS).size();
+    process.getOutputStream().write('?');
+    process.getOutputStream().flush();
+    return await("status of the " + this)
+        .until(() -> printed(LoadMain.STATUS), all -> all.size() > known)
+        .get(known);
+  }
+
+  private List<String> printed(String label) throws IOException {
     return Files.readAllLines(output).stream()
-        .filter(line -> line.startsWith(LoadMain.ACKNOWLEDGED))
-        .map(line -> line.substring(LoadMain.ACKNOWLEDGED.length()))
+        .filter(line -> line.startsWith(label))
+        .map(line -> line.substring(label.length()))
         .toList();
   }
 

@@ -11,10 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -48,7 +45,7 @@ class RollingUpgradeIT {
   }
 
   private void startVoters(Version version, int copies) {
-    assumeTrue(copies == 0 || Version.RELEASED.supportsCopies(), "the release has no 'copies'");
+    assumeTrue(copies == 0 || Version.RELEASED.supports("copies"), "the release has no 'copies'");
     voters = new VersionedVoters(servers, group, version, copies);
   }
 
@@ -66,35 +63,25 @@ class RollingUpgradeIT {
   @ValueSource(ints = {0, 1})
   void nothingIsLostOnTheWayThereAndBack(int copies) throws IOException {
     startVoters(Version.RELEASED, copies);
-    boolean durable = copies > 0;
-    Set<String> acknowledged = new HashSet<>();
-    Path directory = servers.scratch("load");
-    try (LoadProcess released = load(Version.RELEASED, directory, durable);
-        LoadProcess present = load(Version.PRESENT, directory, durable)) {
-      awaitWrites();
+    try (VersionedClients clients =
+        new VersionedClients(servers, group, copies > 0, voters.addresses())) {
+      LoadProcess released = clients.start(Version.RELEASED);
+      LoadProcess present = clients.start(Version.PRESENT);
+      clients.awaitWrites();
       voters.replace(0, Version.PRESENT);
-      replaceWhileTheMasterDies(1, Version.PRESENT);
+      replaceWhileTheMasterDies(clients, 1, Version.PRESENT);
       voters.replace(2, Version.PRESENT);
 
       voters.replace(2, Version.RELEASED);
-      replaceWhileTheMasterDies(1, Version.RELEASED);
+      replaceWhileTheMasterDies(clients, 1, Version.RELEASED);
       voters.replace(0, Version.RELEASED);
-      awaitWrites();
+      clients.awaitWrites();
 
-      check(released);
-      check(present);
-      acknowledged.addAll(released.acknowledged());
-      acknowledged.addAll(present.acknowledged());
+      clients.stop(released, KILLS);
+      clients.stop(present, KILLS);
+      clients.checkWrites();
     }
-    List<?> written = (List<?>) group.master().command("LRANGE", LoadMain.WRITES, "0", "-1");
-    System.out.printf(
-        "[rolling] %d writes are there, epoch %d%n", written.size(), voters.awaitAgreement());
-    assertThat(new HashSet<>(written)).as("none is there twice").hasSameSizeAs(written);
-    if (durable) {
-      assertThat(acknowledged).as("acknowledged durable writes").isNotEmpty();
-      written.forEach(acknowledged::remove);
-      assertThat(acknowledged).as("acknowledged durable writes that were lost").isEmpty();
-    }
+    voters.awaitAgreement();
   }
 
   /**
@@ -144,43 +131,18 @@ class RollingUpgradeIT {
         : List.of();
   }
 
-  private LoadProcess load(Version version, Path directory, boolean durable) {
-    return new LoadProcess(version, group.addresses(), voters.addresses(), directory, durable);
-  }
-
   /** Two voters are left, one of each version: the failover needs the votes of both. */
-  private void replaceWhileTheMasterDies(int voter, Version version) {
+  private void replaceWhileTheMasterDies(VersionedClients clients, int voter, Version version) {
     long epoch = voters.awaitAgreement();
     voters.end(voter);
     RedisNode old = group.master();
     old.kill();
     RedisNode master = group.awaitMasterOtherThan(old);
-    awaitWrites();
+    clients.awaitWrites();
     old.startAsReplicaOf(master);
     group.awaitInSync(master);
     voters.start(voter, version);
     assertThat(voters.awaitAgreement()).as("epoch").isGreaterThan(epoch);
     voters.assertSameIdentity(voter);
-  }
-
-  /** New ones, of both clients. */
-  private void awaitWrites() {
-    RedisNode master = group.master();
-    String before = master.command("LLEN", LoadMain.WRITES).toString();
-    await("writes of both clients")
-        .atMost(Duration.ofSeconds(60))
-        .until(
-            () -> master.command("LRANGE", LoadMain.WRITES, before, "-1").toString(),
-            fresh -> Arrays.stream(Version.values()).allMatch(v -> fresh.contains(v + ":")));
-  }
-
-  private static void check(LoadProcess load) {
-    for (LoadProcess.Calls calls : load.end()) {
-      System.out.println("[rolling] " + load + ": " + calls);
-      assertThat(calls.failures()).as("what could have waited").isEqualTo("[]");
-      assertThat(calls.unknown())
-          .as("no more than were under way to a master that died")
-          .isLessThanOrEqualTo(calls.kind().equals("reads") ? 0 : KILLS * LoadMain.WRITERS);
-    }
   }
 }

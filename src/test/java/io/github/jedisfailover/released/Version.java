@@ -25,8 +25,8 @@ enum Version {
     return this == PRESENT ? RELEASED : PRESENT;
   }
 
-  /** Whether this version has the {@code copies} setting. The first release does not. */
-  boolean supportsCopies() {
+  /** Whether this version has a monitor setting, such as {@code copies} or {@code election}. */
+  boolean supports(String setting) {
     String[] entries = classPath().split(File.pathSeparator);
     try {
       URL[] urls = new URL[entries.length];
@@ -35,7 +35,7 @@ enum Version {
       }
       try (URLClassLoader loader = new URLClassLoader(urls, ClassLoader.getPlatformClassLoader())) {
         return Arrays.stream(loader.loadClass(MonitorConfig.class.getName()).getMethods())
-            .anyMatch(method -> method.getName().equals("copies"));
+            .anyMatch(method -> method.getName().equals(setting));
       }
     } catch (IOException | ClassNotFoundException e) {
       throw new IllegalStateException("Cannot load the " + this + " version", e);

@@ -1,0 +1,83 @@
+package io.github.jedisfailover.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Starts nodes from the {@code redis.conf} files of release 56bcda74; see {@link
+ * ElectionWord#FILES}.
+ */
+class ElectionStateIT {
+  private static final List<String> RECORDED =
+      List.of("127.0.0.41:17001", "127.0.0.42:17002", "127.0.0.43:17003");
+
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({"without-copies, 0", "with-copies, 1"})
+  void aClientContinuesTheStoredGroup(String state, int copies) throws IOException {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      List<RedisNode> nodes = stage.group().nodes();
+      restartFrom(ElectionWord.FILES.resolve(state), nodes, new Moved(stage.servers()));
+      RedisNode master = nodes.get(1);
+      ElectionRecord stored = ElectionStage.record(master);
+
+      RedisFailoverClient client = stage.client(Map.of("masterName", "orders", "copies", copies));
+
+      if (copies == 0) {
+        stage.awaitHealthy(client);
+        client.set("key", "value");
+        assertThat(master.command("GET", "key")).isEqualTo("value");
+      } else {
+        // All nodes are empty, so only the stored state shows that durable writes may be missing.
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(client.health().reasons())
+                        .anySatisfy(
+                            reason ->
+                                assertThat(reason)
+                                    .contains(
+                                        "settle",
+                                        nodes.get(0).toString(),
+                                        nodes.get(2).toString())));
+      }
+      for (RedisNode node : nodes) {
+        ElectionRecord record =
+            await().until(() -> ElectionStage.record(node), now -> now.term() > stored.term());
+        assertThat(record.groupId()).isEqualTo(stored.groupId());
+        assertThat(record.members()).isEqualTo(stored.members());
+        assertThat(record.copies()).isEqualTo(copies);
+        assertThat(record.group().configEpoch())
+            .isGreaterThanOrEqualTo(stored.group().configEpoch());
+        assertThat(ElectionStage.setting(node)).startsWith("ARM64-COW-BUG ");
+      }
+    }
+  }
+
+  private static void restartFrom(Path directory, List<RedisNode> nodes, Moved moved)
+      throws IOException {
+    for (int i = 0; i < nodes.size(); i++) {
+      moved.to(RECORDED.get(i), nodes.get(i).address());
+    }
+    for (int i = 0; i < nodes.size(); i++) {
+      Path stored =
+          directory.resolve("redis-" + NodeAddress.parse(RECORDED.get(i)).port() + ".conf");
+      Path file = Path.of(nodes.get(i).info("server").get("config_file"));
+      nodes.get(i).kill();
+      Files.writeString(file, ElectionWord.move(Files.readString(stored), moved));
+    }
+    nodes.forEach(RedisNode::start);
+  }
+}

@@ -1,0 +1,107 @@
+package io.github.jedisfailover.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import java.io.IOException;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Upgrades clients with node election from a release and rolls them back, under load. Each leader
+ * replaces a crashed master while a client of the other version follows it, and then exits. {@code
+ * .ci/rolling-upgrade} builds the release and runs this class.
+ */
+class ElectionUpgradeIT {
+  /** A client runs through one master crash as follower and one as leader. */
+  private static final int CRASHES = 2;
+
+  private static final String HEALTHY_LEADER = "leader []";
+  private static final String HEALTHY_FOLLOWER = "follower []";
+
+  @ParameterizedTest(name = "copies {0}")
+  @ValueSource(ints = {0, 1})
+  void bothVersionsLeadInTurn(int copies) throws IOException {
+    assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
+    assumeTrue(Version.RELEASED.supports("election"), "the release has no node election");
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      try (VersionedClients clients = new VersionedClients(servers, group, copies > 0)) {
+        LoadProcess leader = clients.start(Version.RELEASED);
+        await().until(leader::status, HEALTHY_LEADER::equals);
+        String groupId = ElectionStage.record(group.master()).groupId();
+
+        for (Version next : List.of(Version.PRESENT, Version.RELEASED, Version.PRESENT)) {
+          LoadProcess follower = startFollower(clients, leader, next);
+          failOver(group, clients);
+          awaitHealthy(leader, follower);
+          ElectionRecord before = ElectionStage.record(group.master());
+
+          clients.stop(leader, CRASHES);
+          leader = follower;
+          await().until(leader::status, HEALTHY_LEADER::equals);
+          clients.awaitWrites();
+
+          ElectionRecord after = ElectionStage.record(group.master());
+          assertThat(after.groupId()).isEqualTo(groupId);
+          assertThat(after.hasSameMaster(before)).as("%s continues %s", after, before).isTrue();
+          assertThat(after.members()).isEqualTo(before.members());
+          assertThat(after.copies()).isEqualTo(copies);
+        }
+        clients.stop(leader, 1);
+        clients.checkWrites();
+      }
+    }
+  }
+
+  /** A new client takes over if its startup delays the leader's heartbeats. It is then replaced. */
+  private static LoadProcess startFollower(
+      VersionedClients clients, LoadProcess leader, Version version) throws IOException {
+    for (int attempt = 0; attempt < 3; attempt++) {
+      LoadProcess follower = clients.start(version);
+      clients.awaitWrites();
+      awaitHealthy(leader, follower);
+      if (leader.status().equals(HEALTHY_LEADER)) {
+        return follower;
+      }
+      clients.stop(follower, 0);
+      await().until(leader::status, HEALTHY_LEADER::equals);
+    }
+    throw new AssertionError("No client of the " + version + " version follows the " + leader);
+  }
+
+  private static void awaitHealthy(LoadProcess one, LoadProcess other) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(List.of(one.status(), other.status()))
+                    .containsExactlyInAnyOrder(HEALTHY_LEADER, HEALTHY_FOLLOWER));
+  }
+
+  private static void failOver(RedisGroup group, VersionedClients clients) {
+    RedisNode old = group.master();
+    long epoch = ElectionStage.record(old).group().configEpoch();
+    old.kill();
+    RedisNode master = group.awaitMasterOtherThan(old);
+    clients.awaitWrites();
+    old.startAsReplicaOf(master);
+    group.awaitInSync(master);
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(group.nodes())
+                    .extracting(ElectionStage::record)
+                    .allSatisfy(
+                        record -> {
+                          assertThat(record.master()).isEqualTo(master.address());
+                          assertThat(record.group().configEpoch()).isGreaterThan(epoch);
+                        }));
+  }
+}

@@ -1,0 +1,91 @@
+package io.github.jedisfailover.released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** Runs clients of either version against one group, and checks the outcome of their calls. */
+final class VersionedClients implements AutoCloseable {
+  private final RedisServers servers;
+  private final RedisGroup group;
+  private final boolean durable;
+  private final NodeAddress[] voters;
+  private final List<LoadProcess> running = new ArrayList<>();
+  private final Set<String> acknowledged = new HashSet<>();
+  private int started;
+
+  /** Without voters, the clients use node election. */
+  VersionedClients(RedisServers servers, RedisGroup group, boolean durable, NodeAddress... voters) {
+    this.servers = servers;
+    this.group = group;
+    this.durable = durable;
+    this.voters = voters;
+  }
+
+  LoadProcess start(Version version) {
+    Path directory = servers.scratch("client-" + started++);
+    LoadProcess client = new LoadProcess(version, group.addresses(), voters, directory, durable);
+    running.add(client);
+    return client;
+  }
+
+  /** Waits until the master has a new write of every running client. */
+  void awaitWrites() {
+    RedisNode master = group.master();
+    String before = master.command("LLEN", LoadMain.WRITES).toString();
+    await("writes of " + running)
+        .until(
+            () -> {
+              String fresh = master.command("LRANGE", LoadMain.WRITES, before, "-1").toString();
+              return running.stream().map(LoadProcess::prefix).allMatch(fresh::contains);
+            });
+  }
+
+  /**
+   * Stops a client that ran through at most this number of master crashes, and checks its calls.
+   */
+  void stop(LoadProcess client, int crashes) throws IOException {
+    List<LoadProcess.Calls> results = client.end();
+    running.remove(client);
+    assertThat(results).extracting(LoadProcess.Calls::kind).containsExactly("writes", "reads");
+    for (LoadProcess.Calls calls : results) {
+      System.out.println("[rolling] " + client + ": " + calls);
+      assertThat(calls.failures()).as("failed calls").isEqualTo("[]");
+      assertThat(calls.unknown())
+          .as("unknown outcomes, which only writes in flight at a crash may have")
+          .isLessThanOrEqualTo(calls.kind().equals("reads") ? 0 : crashes * LoadMain.WRITERS);
+    }
+    acknowledged.addAll(client.acknowledged());
+  }
+
+  /**
+   * Checks that no write was applied twice, and that no durable write of a stopped client was lost.
+   */
+  void checkWrites() {
+    List<?> written = (List<?>) group.master().command("LRANGE", LoadMain.WRITES, "0", "-1");
+    System.out.printf("[rolling] The master has %d writes%n", written.size());
+    Set<?> distinct = new HashSet<>(written);
+    assertThat(distinct).as("distinct writes").hasSameSizeAs(written);
+    if (durable) {
+      assertThat(acknowledged).as("acknowledged durable writes").isNotEmpty();
+      assertThat(acknowledged.stream().filter(value -> !distinct.contains(value)))
+          .as("acknowledged durable writes that were lost")
+          .isEmpty();
+    }
+  }
+
+  @Override
+  public void close() {
+    running.forEach(LoadProcess::close);
+  }
+}
