@@ -12,6 +12,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Programs that are right on one server stay right while replicas go and come, and through planned
  * switches: {@code -Dfollowing.operations=10000} for more.
  */
+@Tag("alone") // A master that gets no processor time counts as hung, which permits stale reads.
 class FollowingReadsThroughFaultsIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 1_500);
 

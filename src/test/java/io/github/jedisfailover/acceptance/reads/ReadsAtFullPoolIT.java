@@ -8,6 +8,7 @@ import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import java.time.Duration;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
@@ -15,6 +16,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.args.ClientPauseMode;
 
 /** A slow write holds the only connection to a healthy master, and the replicas lag. */
+@Tag("quick")
 class ReadsAtFullPoolIT {
   private final FaultStage stage = new FaultStage();
 
