@@ -8,7 +8,6 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
-import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +25,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class JedisPoolThroughFaultsIT {
   private static final int CALLERS = 200;
   private static final int OBJECTS = 4;
-  private static final Duration MAX_WAIT = Waits.DEFAULT;
+  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
 
   /** Calls per caller after the fault, in the mean at least. */
   private static final int TURNS = 10;
@@ -50,7 +49,7 @@ class JedisPoolThroughFaultsIT {
     sizes.setMaxWait(MAX_WAIT);
     AtomicInteger cut = new AtomicInteger();
     AtomicInteger refused = new AtomicInteger();
-    try (Stage stage = Stage.withShortDownAfter(2);
+    try (Stage stage = Stage.open(2);
         JedisFailoverPool pool =
             JedisFailoverPool.builder()
                 .masterName(LocalMonitors.NAME)

@@ -432,9 +432,10 @@ public final class NodePool {
     }
   }
 
-  /** Returns whether this master's pool has connections that may still work. */
-  public boolean isConnected() {
-    return reachable && !gate.isShut() && pool.getNumActive() + pool.getNumIdle() > 0;
+  /** Returns whether a call at this master would connect, instead of using an open connection. */
+  public boolean needsNewConnection() {
+    boolean full = pool.getMaxTotal() >= 0 && pool.getNumActive() >= pool.getMaxTotal();
+    return !reachable || gate.isShut() || pool.getNumIdle() == 0 && !full;
   }
 
   /** As last seen. */

@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.Routes;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -96,22 +98,26 @@ public final class MasterProbe {
 
   private static boolean isOutage(NodePool master, Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (cause instanceof JedisDataException) {
-        // Other errors, such as NOPERM, come from a master that can serve reads.
-        String reply = String.valueOf(cause.getMessage());
-        return reply.startsWith("LOADING ") || reply.startsWith("BUSY ");
+      if (cause instanceof JedisDataException reply
+          && ServerError.of(reply) == ServerError.NOPERM) {
+        return false;
       }
-      if (isUnreachable(cause)
-          || Stream.of(cause.getSuppressed()).anyMatch(MasterProbe::isUnreachable)) {
+      if (cannotServe(cause)
+          || Stream.of(cause.getSuppressed()).anyMatch(MasterProbe::cannotServe)) {
         return true;
       }
     }
-    // A master at maxclients closes new connections, but so does a proxy whose server has failed.
-    return !master.isConnected();
+    // The master has rejected the probe, as it does at maxclients. Open connections still work.
+    return master.needsNewConnection();
   }
 
-  private static boolean isUnreachable(Throwable failure) {
-    return failure instanceof SocketTimeoutException
+  private static boolean cannotServe(Throwable failure) {
+    if (failure instanceof JedisDataException reply) {
+      ServerError error = ServerError.of(reply);
+      return error == ServerError.LOADING || error == ServerError.BUSY;
+    }
+    return failure instanceof UnknownHostException
+        || failure instanceof SocketTimeoutException
         || failure instanceof ConnectException
         || failure instanceof NoRouteToHostException;
   }

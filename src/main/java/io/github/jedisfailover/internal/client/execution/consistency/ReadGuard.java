@@ -274,7 +274,8 @@ public final class ReadGuard {
     /** How long to wait for news at most, in nanoseconds, before {@link #waive} is asked again. */
     public long patienceNanos() {
       long left = PATIENCE_NANOS - (clock.nanos() - start);
-      return isWaivable() ? Math.max(1_000_000, left) : Long.MAX_VALUE;
+      long next = left > 0 ? Math.max(1_000_000, left) : PATIENCE_NANOS;
+      return isWaivable() ? next : Long.MAX_VALUE;
     }
 
     public boolean admits(Lane lane) {
