@@ -1063,7 +1063,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- mvn -Pcoverage verify: also writes the report target/site/jacoco. -->
+      <!-- mvn verify -Pfull -Pcoverage: also writes the report target/site/jacoco. -->
       <id>coverage</id>
       <build>
         <plugins>

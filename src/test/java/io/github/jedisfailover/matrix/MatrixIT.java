@@ -15,8 +15,8 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each server that people have runs a few tests in every build, and their whole classes with {@code
- * -Pmatrix}; a table says what was run. Those that are not there are skipped; {@code
+ * Each server that people have runs a few tests in the full tier, and their whole classes with
+ * {@code -Pmatrix}; a table says what was run. Those that are not there are skipped; {@code
  * .ci/newer-servers} gets them.
  */
 class MatrixIT {

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * Builds the command of a short-lived JVM that has the classes of the tests. In {@code mvn verify},
- * the JVM maps the class archive of {@link ChildJvmRehearsal}, which halves the cost of its start.
+ * Builds the command of a short-lived JVM that has the classes of the tests. In the full tier, the
+ * JVM maps the class archive of {@link ChildJvmRehearsal}, which halves the cost of its start.
  */
 public final class ChildJvm {
   /** Only the build sets this, because only then are the archived classes up to date. */

@@ -17,6 +17,7 @@ import io.github.jedisfailover.testsupport.SlowLink;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -64,13 +65,14 @@ class ImpatientViewsIT {
   }
 
   @Test
+  @Tag("alone") // It measures how long the calls take.
   void whoFailsFastDoesNotWaitForAMaster() {
     try (RedisFailoverClient redis = stage.client()) {
       FailoverView eager = redis.failingFast();
       assertThat(eager.incr("n")).isEqualTo(1);
       stage.master.kill();
       assertTimeoutPreemptively(
-          Waits.DEFAULT,
+          Duration.ofSeconds(15),
           () -> {
             for (int i = 0; i < 50; i++) {
               assertThatThrownBy(() -> eager.incr("n"))

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.Jedis;
@@ -22,6 +23,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /** Many callers of few Jedis objects when the master is killed, frozen or replaced. */
+@Tag("alone") // It measures the longest call.
 class JedisPoolThroughFaultsIT {
   private static final int CALLERS = 200;
   private static final int OBJECTS = 4;
@@ -49,7 +51,7 @@ class JedisPoolThroughFaultsIT {
     sizes.setMaxWait(MAX_WAIT);
     AtomicInteger cut = new AtomicInteger();
     AtomicInteger refused = new AtomicInteger();
-    try (Stage stage = Stage.open(2);
+    try (Stage stage = Stage.withShortDownAfter(2);
         JedisFailoverPool pool =
             JedisFailoverPool.builder()
                 .masterName(LocalMonitors.NAME)

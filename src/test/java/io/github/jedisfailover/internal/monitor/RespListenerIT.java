@@ -107,6 +107,7 @@ class RespListenerIT {
     } finally {
       halted.unlock();
     }
+    question.setSoTimeout((int) Waits.DEFAULT.toMillis());
     assertThat(line(question)).isEqualTo("*0");
     assertThat(line(order)).isEqualTo(":5");
   }
