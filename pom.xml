@@ -762,6 +762,8 @@
                 <mkdir dir="${descriptor}"/>
                 <javac srcdir="src/main/module" destdir="${descriptor}" modulepathref="modules"
                        release="${maven.compiler.release}" includeantruntime="false">
+                  <!-- Jedis is an automatic module, and its types are part of the API. -->
+                  <compilerarg value="-Xlint:-requires-transitive-automatic"/>
                   <compilerarg value="--patch-module"/>
                   <compilerarg value="io.github.jedisfailover=${project.build.outputDirectory}"/>
                 </javac>
