@@ -56,7 +56,7 @@
     <!-- The default tier. The profile "full" overrides these values. A step whose phase is "none" does not run. -->
     <unit.jvm>${test.jvm}</unit.jvm>
     <unit.excluded>slow</unit.excluded>
-    <unit.listed>false</unit.listed>
+    <unit.brief>true</unit.brief>
     <simulation.seeds>50</simulation.seeds>
     <simulation.first>1</simulation.first>
     <it.groups>quick</it.groups>
@@ -575,7 +575,10 @@
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
           <excludedGroups>${unit.excluded}</excludedGroups>
-          <printSummary>${unit.listed}</printSummary>
+          <!-- The default tier prints failures and the total, without two lines for each class. -->
+          <statelessTestsetInfoReporter>
+            <disable>${unit.brief}</disable>
+          </statelessTestsetInfoReporter>
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
@@ -994,7 +997,7 @@
       <properties>
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
         <unit.excluded/>
-        <unit.listed>true</unit.listed>
+        <unit.brief>false</unit.brief>
         <simulation.seeds>2000</simulation.seeds>
         <it.groups/>
         <it.forks>3</it.forks>
@@ -1056,7 +1059,7 @@
       <properties>
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
         <unit.excluded/>
-        <unit.listed>true</unit.listed>
+        <unit.brief>false</unit.brief>
         <surefire.timeout>0</surefire.timeout>
         <test.timeout>7d</test.timeout>
         <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>

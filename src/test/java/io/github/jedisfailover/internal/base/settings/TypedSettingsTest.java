@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.FailoverConfig;
@@ -10,6 +11,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.integration.spring.BoundSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -195,6 +197,7 @@ class TypedSettingsTest {
 
   @Test
   void aStoreIsFoundThroughTheHomeDirectory() throws IOException {
+    assumeTrue(Files.isDirectory(HOME), "the user has no home directory");
     Path file = Path.of("pom.xml").toRealPath();
     String path = "~/" + HOME.toRealPath().relativize(file);
     assertThatIllegalArgumentException()

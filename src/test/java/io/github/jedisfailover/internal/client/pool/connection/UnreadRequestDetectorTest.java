@@ -7,6 +7,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,9 +34,18 @@ class UnreadRequestDetectorTest {
     return request;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"127.0.0.1", "[::1]"})
-  void aResetByAServerThatHasEndedSaysThatNobodyReadIt(String host) throws IOException {
+  @Test
+  void aResetByAServerThatHasEndedSaysThatNobodyReadIt() throws IOException {
+    assertUnreadAfterReset("127.0.0.1");
+  }
+
+  @Test
+  @Tag("slow") // The default tier has only 127.0.0.1.
+  void anUnreadRequestIsAlsoDetectedOverIpv6() throws IOException {
+    assertUnreadAfterReset("[::1]");
+  }
+
+  private static void assertUnreadAfterReset(String host) throws IOException {
     assertThat(request(true, host, host).unanswered(RESET))
         .isInstanceOf(UnreadRequestException.class)
         .hasCause(RESET);

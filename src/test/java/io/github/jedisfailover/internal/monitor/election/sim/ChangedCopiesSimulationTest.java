@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Deployments change {@code copies}. {@link WriteCheck} fails if an acknowledged write is lost. */
@@ -93,23 +94,28 @@ class ChangedCopiesSimulationTest {
 
   @Test
   void noAcknowledgedWriteIsLostUnderRandomFaults() {
-    long writes = 0;
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      StringBuilder story = new StringBuilder();
-      SimClock clock = new SimClock(seed);
-      Setup setup = Setup.random(clock);
-      while (setup.copies() == 0 || setup.nodes() == 3) {
-        setup = Setup.random(clock);
-      }
-      ElectionWorld world = new ElectionWorld(clock, setup, story);
-      try {
-        deployUnderFaults(world);
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed + ": " + e + "\n" + story, e);
-      }
-      writes += world.count(Tally.ACKNOWLEDGED_WRITES);
-    }
+    long writes =
+        LongStream.range(FIRST, FIRST + SEEDS)
+            .parallel()
+            .map(ChangedCopiesSimulationTest::acknowledgedWrites)
+            .sum();
     assertThat(writes).isGreaterThanOrEqualTo((SEEDS - 1) * 100);
+  }
+
+  private static long acknowledgedWrites(long seed) {
+    StringBuilder story = new StringBuilder();
+    SimClock clock = new SimClock(seed);
+    Setup setup = Setup.random(clock);
+    while (setup.copies() == 0 || setup.nodes() == 3) {
+      setup = Setup.random(clock);
+    }
+    ElectionWorld world = new ElectionWorld(clock, setup, story);
+    try {
+      deployUnderFaults(world);
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError("seed " + seed + ": " + e + "\n" + story, e);
+    }
+    return world.count(Tally.ACKNOWLEDGED_WRITES);
   }
 
   private static void deployUnderFaults(ElectionWorld world) {
