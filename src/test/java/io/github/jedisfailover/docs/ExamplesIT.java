@@ -109,7 +109,13 @@ class ExamplesIT {
     master.kill();
     for (TinyProgram application : applications) {
       long before = written(application);
-      await("it writes again").atMost(PATIENCE).until(() -> written(application) > before + 5);
+      await("it writes again")
+          .atMost(PATIENCE)
+          .untilAsserted(
+              () ->
+                  assertThat(written(application))
+                      .as(application::printed)
+                      .isGreaterThan(before + 5));
       assertThat(application.process().isAlive()).isTrue();
     }
   }
@@ -129,7 +135,13 @@ class ExamplesIT {
       TinyProgram server = run(APPLICATION.get(0), "server" + programs.size(), command.text());
       server.awaitPrinted(command.prints().pattern());
     }
+    awaitReplicas();
     return programs.get(0);
+  }
+
+  /** Redis delays the initial sync by 5 s, and a replica without it cannot be promoted. */
+  private void awaitReplicas() {
+    programs.stream().skip(1).forEach(replica -> replica.awaitPrinted("Finished with success"));
   }
 
   private TinyProgram servers(String text) throws IOException {
@@ -138,6 +150,7 @@ class ExamplesIT {
       run(host, host.address(), "redis-server --port 6379 --protected-mode no" + of)
           .awaitPrinted("Ready to accept|Finished with success");
     }
+    awaitReplicas();
     if (text.contains("0.1:26379")) {
       List<TinyProgram> sentinels = new ArrayList<>();
       for (TinyHost host : REDIS) {
