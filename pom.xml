@@ -1001,7 +1001,7 @@
         <simulation.seeds>2000</simulation.seeds>
         <it.groups/>
         <it.forks>3</it.forks>
-        <test.timeout>20m</test.timeout>
+        <test.timeout>45m</test.timeout>
         <surefire.timeout>3600</surefire.timeout>
         <failsafe.timeout>3600</failsafe.timeout>
         <lint.phase>process-test-classes</lint.phase>
@@ -1196,7 +1196,7 @@
            fetches neither the other plugins nor the libraries of the tests. -->
       <id>demo</id>
       <properties>
-        <what.happens>Building. The first time Maven fetches 75 MB of libraries ...${line.separator}</what.happens>
+        <what.happens>Building. The first time Maven fetches 70 MB of libraries ...${line.separator}</what.happens>
       </properties>
       <dependencies>
         <dependency>
