@@ -78,7 +78,6 @@
     <archive.used/>
 
     <child.jvm>${project.build.directory}/child-jvm</child.jvm>
-    <lint.skip>false</lint.skip>
     <jacoco.agent/>
     <what.happens>Building. The first time Maven fetches 200 MB of libraries, which can take some minutes ...${line.separator}</what.happens>
   </properties>
@@ -887,7 +886,6 @@
                   </filterchain>
                 </loadfile>
               </target>
-              <skip>${lint.skip}</skip>
               <exportAntProperties>true</exportAntProperties>
             </configuration>
           </execution>
