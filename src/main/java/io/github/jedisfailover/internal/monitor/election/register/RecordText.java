@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import org.jspecify.annotations.NullMarked;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@link ElectionRecord} as one word: lines of text, compressed and in Base64. Readers
@@ -28,20 +28,26 @@ import org.jspecify.annotations.Nullable;
 final class RecordText {
   private static final int MAX_TEXT_BYTES = 64 * 1024;
 
-  /** Each node and each heartbeat carries the same record, which changes seldom. */
-  private static volatile @Nullable Encoded lastEncoded;
+  /** Several groups in one JVM must not keep evicting each other's records. */
+  private static final int CACHE_SLOTS = 32;
 
-  private static volatile @Nullable Encoded lastDecoded;
+  /** Each node and each heartbeat carries the same record, which changes seldom. */
+  private static final AtomicReferenceArray<Encoded> ENCODED =
+      new AtomicReferenceArray<>(CACHE_SLOTS);
+
+  private static final AtomicReferenceArray<Encoded> DECODED =
+      new AtomicReferenceArray<>(CACHE_SLOTS);
 
   private record Encoded(ElectionRecord record, String word) {}
 
   private RecordText() {}
 
   static String encode(ElectionRecord record) {
-    Encoded last = lastEncoded;
+    int slot = Math.floorMod(System.identityHashCode(record), CACHE_SLOTS);
+    Encoded last = ENCODED.get(slot);
     if (last == null || last.record() != record) {
       last = new Encoded(record, write(record));
-      lastEncoded = last;
+      ENCODED.set(slot, last);
     }
     return last.word();
   }
@@ -76,10 +82,11 @@ final class RecordText {
    * @throws IllegalArgumentException if the word is not a record
    */
   static ElectionRecord decode(String word) {
-    Encoded last = lastDecoded;
+    int slot = Math.floorMod(word.hashCode(), CACHE_SLOTS);
+    Encoded last = DECODED.get(slot);
     if (last == null || !last.word().equals(word)) {
       last = new Encoded(read(word), word);
-      lastDecoded = last;
+      DECODED.set(slot, last);
     }
     return last.record();
   }

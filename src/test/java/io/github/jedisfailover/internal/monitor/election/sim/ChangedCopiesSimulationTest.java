@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.util.List;
 import java.util.Set;
@@ -103,18 +104,23 @@ class ChangedCopiesSimulationTest {
   }
 
   private static long acknowledgedWrites(long seed) {
-    StringBuilder story = new StringBuilder();
+    try {
+      return play(seed, null);
+    } catch (AssertionError | RuntimeException e) {
+      StringBuilder story = new StringBuilder();
+      catchThrowable(() -> play(seed, story));
+      throw new AssertionError("seed " + seed + ": " + e + "\n" + story, e);
+    }
+  }
+
+  private static long play(long seed, StringBuilder story) {
     SimClock clock = new SimClock(seed);
     Setup setup = Setup.random(clock);
     while (setup.copies() == 0 || setup.nodes() == 3) {
       setup = Setup.random(clock);
     }
     ElectionWorld world = new ElectionWorld(clock, setup, story);
-    try {
-      deployUnderFaults(world);
-    } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + ": " + e + "\n" + story, e);
-    }
+    deployUnderFaults(world);
     return world.count(Tally.ACKNOWLEDGED_WRITES);
   }
 

@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.EnumMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,19 +20,29 @@ class ElectionSimulationTest {
 
   @Test
   void staysSafeUnderFaultsAndRecoversAfterThem() {
-    Map<Tally, Long> sums = new EnumMap<>(Tally.class);
-    for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
-      ElectionRun run = new ElectionRun(seed, null);
-      try {
-        run.play();
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("seed " + seed + ": " + e + "\n" + story(seed), e);
-      }
-      for (Tally tally : Tally.values()) {
-        sums.merge(tally, run.world.count(tally), Long::sum);
-      }
-    }
+    Map<Tally, Long> sums = new ConcurrentSkipListMap<>();
+    SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
+    LongStream.range(FIRST, FIRST + SEEDS)
+        .parallel()
+        .forEach(
+            seed -> {
+              ElectionRun run = new ElectionRun(seed, null);
+              try {
+                run.play();
+              } catch (AssertionError | RuntimeException e) {
+                System.out.println("seed " + seed + " fails: " + e);
+                failures.put(seed, e);
+              }
+              for (Tally tally : Tally.values()) {
+                sums.merge(tally, run.world.count(tally), Long::sum);
+              }
+            });
     System.out.printf("simulation of node election: %d seeds from %d, %s%n", SEEDS, FIRST, sums);
+    if (!failures.isEmpty()) {
+      long first = failures.firstKey();
+      throw new AssertionError(
+          "seeds " + failures.keySet() + " fail. The first:\n" + story(first), failures.get(first));
+    }
     if (SEEDS >= DEFAULT_SEEDS) {
       assertEnoughHasHappened(sums);
     }
