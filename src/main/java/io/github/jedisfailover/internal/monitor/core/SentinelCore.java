@@ -38,6 +38,8 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.watch.InfoRule;
 import io.github.jedisfailover.internal.monitor.core.watch.LinkRule;
 import io.github.jedisfailover.internal.monitor.core.watch.MemberRule;
+import io.github.jedisfailover.internal.monitor.core.watch.MoveRule;
+import io.github.jedisfailover.internal.monitor.core.watch.ReportedAddressRule;
 import io.github.jedisfailover.internal.monitor.core.watch.SeedRule;
 import io.github.jedisfailover.internal.monitor.core.watch.TiltRule;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -80,6 +82,8 @@ public final class SentinelCore implements MonitorCore {
   private final VoterWatch watch;
   private final AddressAliasRule aliases;
   private final SeedRule seeds;
+  private final MoveRule moves;
+  private final ReportedAddressRule reported;
   private final SyncReplicaJoinRule attaching;
   private final QuorumPromotionRule witnesses;
   private final EpochRenewalRule renewals;
@@ -199,6 +203,8 @@ public final class SentinelCore implements MonitorCore {
     seeds = new SeedRule(s);
     ReplicaRule replicas = new ReplicaRule(s, hellos, aliases);
     infos = new InfoRule(s, flow, masters, replicas, aliases, seeds, attaching);
+    moves = new MoveRule(s, infos);
+    reported = new ReportedAddressRule(s);
     links = new LinkRule(s, infos, hellos);
     members = new MemberRule(s, infos);
     groups = new GroupRule(s, seeds, peers);
@@ -277,7 +283,7 @@ public final class SentinelCore implements MonitorCore {
     } else if (input instanceof CoreInput.AwaitOperator in) {
       s.awaitsOperator = in.waits();
     } else if (input instanceof CoreInput.HostResolved in) {
-      s.names.resolved(in.host(), in.ip());
+      seeds.hostResolved(in.host(), in.ip());
     } else if (input instanceof CoreInput.HelloHeard in) {
       hellos.heard(in.hello(), in.direct());
       infos.lookAtMasterOf(in.hello());
@@ -297,6 +303,8 @@ public final class SentinelCore implements MonitorCore {
   private void take(Group g, CoreInput input) {
     if (input instanceof CoreInput.Seeds in) {
       seeds.update(g, in.seeds(), in.names());
+    } else if (input instanceof CoreInput.UpstreamRead in) {
+      reported.onReply(g, in);
     } else if (input instanceof CoreInput.PeerAnswered in) {
       election.answered(g, in);
     } else if (input instanceof CoreInput.MembersTold in) {
@@ -330,6 +338,7 @@ public final class SentinelCore implements MonitorCore {
         judge(g);
       }
     }
+    moves.afterInput(g);
     masters.review(g);
     confirmations.afterInput(g);
     if (!s.tilt) {

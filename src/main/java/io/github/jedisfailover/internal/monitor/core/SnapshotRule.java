@@ -34,7 +34,7 @@ final class SnapshotRule {
     boolean asked = false;
     for (WatchedNode n : g.nodes()) {
       asked |= n.infoAt() != NEVER;
-      if (n.member()) {
+      if (n.member() && !isOtherAddressOfMaster(g, n)) {
         nodes.add(n.address().equals(current) ? master(g, n) : replica(g, n, current));
       }
     }
@@ -121,7 +121,9 @@ final class SnapshotRule {
             && n.info() != null
             && !n.reportsMaster()
             && n.info().linkDownSeconds() >= 0
-            && (g.master().address().equals(n.reportedMaster()) || n.isDetached());
+            && (g.master().address().equals(n.reportedMaster())
+                || n.isDetached()
+                || awaitsMovedMaster(g, n));
     return orphan && !g.promotionSeen() || n.follows(current) || isOnItsWay(g, n);
   }
 
@@ -152,6 +154,30 @@ final class SnapshotRule {
       }
     }
     return false;
+  }
+
+  /** A master whose name has moved is shown once: at its previous address until the promotion. */
+  private static boolean isOtherAddressOfMaster(Group g, WatchedNode n) {
+    NodeAddress previous = g.master().address();
+    return g.seeds.isFormer(previous)
+        && !n.address().equals(g.currentMaster())
+        && g.seeds
+            .destinationOf(previous)
+            .map(g::node)
+            .filter(
+                next ->
+                    next.member()
+                        && !next.process().isOtherNode()
+                        && n == (g.promotionSeen() ? g.master() : next))
+            .isPresent();
+  }
+
+  private static boolean awaitsMovedMaster(Group g, WatchedNode n) {
+    return g.seeds
+            .destinationOf(g.master().address())
+            .filter(a -> a.equals(n.reportedMaster()))
+            .isPresent()
+        && n.status(g.record()).hasRecordedId();
   }
 
   private boolean reachable(WatchedNode n) {

@@ -5,11 +5,14 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -58,6 +61,22 @@ final class Context {
 
   List<NodeAddress> seeds() {
     return nodes.seeds().seeds();
+  }
+
+  /** The seeds, and the addresses at which the record knows those that are host names. */
+  Set<NodeAddress> configured(ElectionRecord record) {
+    Set<NodeAddress> configured = new TreeSet<>(seeds());
+    record
+        .group()
+        .nodes()
+        .names()
+        .forEach(
+            (name, address) -> {
+              if (seeds().contains(name) || nodes.seeds().names().containsKey(name)) {
+                configured.add(address);
+              }
+            });
+    return configured;
   }
 
   /** Returns the seed that a server or a Sentinel means by this address, or else the address. */

@@ -423,10 +423,11 @@ final class Leader implements LeaderLinks.Listener {
 
   private void maintainGroup() {
     List<NodeReport> responsive = links.responsive();
+    Set<NodeAddress> configured = context.configured(record);
     Members target =
         new Members(
             record.members().current(),
-            membership.target(record, responsive, context.seeds(), links::hasExited, context.now));
+            membership.target(record, responsive, configured, context.now));
     int copies =
         IntStream.concat(
                 IntStream.of(context.settings.copies()),
@@ -439,7 +440,7 @@ final class Leader implements LeaderLinks.Listener {
     } else if (copies > record.copies() && isMasterHealthy()
         || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
       record = record.withCopies(copies).next();
-    } else if (membership.shouldForgetReplicas(record, context.seeds(), context.now)
+    } else if (membership.shouldForgetReplicas(record, configured, context.now)
         && isMasterHealthy()) {
       membership.forgotReplicas(context.now);
       announcer.unsettle(record);

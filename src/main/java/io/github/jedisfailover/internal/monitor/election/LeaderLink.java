@@ -44,7 +44,7 @@ final class LeaderLink {
   String foreign = "";
 
   /** Whether the last attempt to connect was refused. */
-  boolean refuses;
+  private boolean refuses;
 
   /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Object subscribers = List.of();

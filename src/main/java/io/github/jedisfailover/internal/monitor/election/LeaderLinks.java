@@ -172,12 +172,6 @@ final class LeaderLinks implements Seizure.Owner {
     return record.members().hasMajority(joined(link -> link.hasStored(record)));
   }
 
-  /** Whether no server listens at this address, so that the node's register is gone. */
-  boolean hasExited(NodeAddress node) {
-    LeaderLink link = links.get(node);
-    return link != null && !link.isJoined() && link.refuses;
-  }
-
   /** The nodes that have joined and answer. */
   List<NodeReport> responsive() {
     return joined(link -> link.seizure().channel.waitingMillis() < UNRESPONSIVE_MILLIS);

@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.NullMarked;
 
@@ -28,10 +27,10 @@ final class MembershipRule {
 
   private static final int USUAL = 3;
 
-  /**
-   * Two members can recover together after one of them has restarted. A third one is dropped only
-   * if it cannot return with its register, with which it would complete a majority.
-   */
+  /** After this time an absent member that is not configured no longer counts. */
+  static final long DROP_REMOVED_MILLIS = 3_000;
+
+  /** Two members can recover together after one of them has restarted. */
   private static final int FEWEST = 2;
 
   /** A removed replica that may have acknowledged writes blocks failovers until it is forgotten. */
@@ -41,6 +40,7 @@ final class MembershipRule {
   private static final long FORGET_MILLIS = 600_000;
 
   private final Map<NodeAddress, Long> absentSince = new TreeMap<>();
+  private final Map<NodeAddress, Long> presentSince = new TreeMap<>();
   private final Set<NodeAddress> onceConfigured = new HashSet<>();
   private long forgotAt = Context.NEVER;
 
@@ -49,14 +49,10 @@ final class MembershipRule {
    * that a group whose nodes get new addresses in turn keeps its majority.
    *
    * @param responsive the nodes that have joined the leader and answer
-   * @param hasExited whether a node refuses connections
    */
   Set<NodeAddress> target(
-      ElectionRecord record,
-      List<NodeReport> responsive,
-      Collection<NodeAddress> seeds,
-      Predicate<NodeAddress> hasExited,
-      long now) {
+      ElectionRecord record, List<NodeReport> responsive, Collection<NodeAddress> seeds, long now) {
+
     Set<NodeAddress> members = record.members().current();
     Set<NodeAddress> group = new TreeSet<>(record.group().replicas());
     group.add(record.master());
@@ -64,11 +60,11 @@ final class MembershipRule {
     onceConfigured.addAll(members);
     ToIntFunction<NodeReport> preference =
         n -> members.contains(n.address()) ? 0 : seeds.contains(n.address()) ? 1 : 2;
-    long expected =
+    List<NodeAddress> expected =
         members.stream()
             .filter(node -> seeds.contains(node) && absentMillis(node, now) < DROP_MILLIS)
             .filter(node -> responsive.stream().noneMatch(n -> n.address().equals(node)))
-            .count();
+            .toList();
     Set<String> processes = new HashSet<>();
     Set<NodeAddress> present = new HashSet<>();
     Set<NodeAddress> target = new TreeSet<>();
@@ -79,7 +75,12 @@ final class MembershipRule {
           group.contains(address) || members.contains(address) && seeds.contains(address);
       if (belongs && processes.add(node.runId())) {
         present.add(address);
-        if (preference.applyAsInt(node) < 2 || target.size() + expected < USUAL) {
+        long since = presentSince.computeIfAbsent(address, any -> now);
+        long awaited =
+            expected.stream()
+                .filter(member -> !mayHaveMoved(record, member, node, since, now))
+                .count();
+        if (preference.applyAsInt(node) < 2 || target.size() + awaited < USUAL) {
           target.add(address);
         }
       }
@@ -88,6 +89,7 @@ final class MembershipRule {
     Set<NodeAddress> absent = new TreeSet<>(members);
     absent.addAll(replicasWithData(record));
     absent.removeAll(present);
+    presentSince.keySet().retainAll(present);
     absentSince.keySet().retainAll(absent);
     absent.forEach(node -> absentSince.putIfAbsent(node, now));
 
@@ -97,12 +99,20 @@ final class MembershipRule {
             .sorted(Comparator.comparingLong(node -> absentMillis(node, now)))
             .toList();
     for (NodeAddress node : latestFirst) {
-      int fewest = hasExited.test(node) || !seeds.contains(node) ? FEWEST : USUAL;
-      if (target.size() < (absentMillis(node, now) < DROP_MILLIS ? members.size() : fewest)) {
+      long limit = seeds.contains(node) ? DROP_MILLIS : DROP_REMOVED_MILLIS;
+      if (target.size() < (absentMillis(node, now) < limit ? members.size() : FEWEST)) {
         target.add(node);
       }
     }
     return target.isEmpty() ? members : target;
+  }
+
+  /** While DNS is outdated, a new server that appears after a named member has left replaces it. */
+  private boolean mayHaveMoved(
+      ElectionRecord record, NodeAddress member, NodeReport node, long appearedAt, long now) {
+    return record.group().nodes().names().containsValue(member)
+        && now - appearedAt <= absentMillis(member, now)
+        && node.info().data().startup().uptimeSeconds() * 1_000 < DROP_MILLIS;
   }
 
   private long absentMillis(NodeAddress node, long now) {

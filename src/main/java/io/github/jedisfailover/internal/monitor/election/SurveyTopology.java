@@ -154,6 +154,20 @@ final class SurveyTopology {
             new NodeView(node.address(), NodeRole.REPLICA, true, linked, info.syncing()));
       }
     }
+    registers
+        .newest()
+        .ifPresent(
+            r ->
+                r.group()
+                    .nodes()
+                    .names()
+                    .forEach(
+                        (name, before) ->
+                            showOnce(
+                                nodes,
+                                master,
+                                before,
+                                context.nodes.seeds().names().getOrDefault(name, before))));
     nodes.put(master, new NodeView(master, NodeRole.MASTER, serves, true, false));
     String trouble =
         serves
@@ -166,5 +180,21 @@ final class SurveyTopology {
         new TopologySnapshot(new TopologySnapshot.Version(epoch, 0), List.copyOf(nodes.values())),
         process,
         trouble);
+  }
+
+  /**
+   * Omits one address of a node whose name has moved. Only a leader changes the master's address.
+   */
+  private void showOnce(
+      Map<NodeAddress, NodeView> nodes, NodeAddress master, NodeAddress before, NodeAddress now) {
+    if (!context.seeds().contains(before) && !before.equals(now) && nodes.containsKey(now)) {
+      boolean stays =
+          before.equals(master)
+              || !registers
+                  .where(node -> node.isValid() && node.address().equals(before))
+                  .isEmpty();
+      nodes.computeIfPresent(
+          stays ? now : before, (address, view) -> view.fitForReads() ? view : null);
+    }
   }
 }

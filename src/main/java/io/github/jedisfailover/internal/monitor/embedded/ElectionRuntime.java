@@ -114,7 +114,9 @@ public final class ElectionRuntime implements AutoCloseable {
 
   private void resolved(CoreInput input) {
     seeds = input instanceof CoreInput.Seeds next ? next : seeds;
-    if (seeds != null) {
+    // If a name has moved, the seeds of the same lookup follow.
+    if (seeds != null
+        && (input instanceof CoreInput.Seeds || seeds.names().equals(names.resolved()))) {
       feed(new ElectionInput.Nodes(seeds, names.found()));
     }
   }

@@ -40,6 +40,7 @@ final class SeedNames {
 
   SeedNames(FailoverConfig group) {
     this(group, SeedNames::addresses);
+    DnsCacheWarning.check(given);
   }
 
   SeedNames(FailoverConfig group, Lookup lookup) {
@@ -55,6 +56,7 @@ final class SeedNames {
   /** Counts from the next look-up on. */
   void replace(List<NodeAddress> seeds) {
     given = List.copyOf(seeds);
+    DnsCacheWarning.check(given);
   }
 
   /** Looked up each time: a node that moved has another address under the same name. */

@@ -108,7 +108,7 @@ class HostNameSeedsTest {
     lookUp();
     g.script.listed = List.of();
     g.restartMaster(FOREIGN_AOF);
-    assertFailsOverAroundTheForeignServer();
+    assertMovesAroundTheForeignServer();
   }
 
   @Test
@@ -117,17 +117,17 @@ class HostNameSeedsTest {
     g.script.listed = List.of();
     g.cutReplicationLinks();
     g.watch(seeds(), names);
-    assertFailsOverAroundTheForeignServer();
+    assertMovesAroundTheForeignServer();
   }
 
-  private void assertFailsOverAroundTheForeignServer() {
+  private void assertMovesAroundTheForeignServer() {
     g.runConfirmed(1_500, 0, MASTER);
     assertThat(g.clientsWait()).isTrue();
     g.elect(1);
-    assertThat(g.promoted()).containsExactly(REPLICA_1);
-    g.promote(REPLICA_1);
-    g.runConfirmed(20_000, 1, REPLICA_1);
-    assertThat(g.demoted()).contains(MOVED).doesNotContain(MASTER);
+    assertThat(g.storedGroup().master()).isEqualTo(MOVED);
+    g.runConfirmed(20_000, 1, MOVED);
+    assertThat(g.promoted()).isEmpty();
+    assertThat(g.demoted()).containsOnly(REPLICA_1, REPLICA_2);
     assertThat(g.script.all(CoreAction.PublishTopology.class))
         .extracting(CoreAction.PublishTopology::process)
         .doesNotContain(MasterProcess.of(runId(MASTER, 1)));
@@ -222,5 +222,48 @@ class HostNameSeedsTest {
     g.elect(1);
     assertThat(g.promoted()).containsExactly(REPLICA_1);
     assertThat(g.storedGroup().replicas()).doesNotContain(OUTSIDER);
+  }
+
+  @Test
+  void anOutdatedAnswerDoesNotAdmitTheForeignServerWhenTheNodeFails() {
+    move(REPLICA_1);
+    g.script.data.put(MOVED, FOREIGN_AOF);
+    lookUp();
+    g.run(1_000);
+    g.disconnect(REPLICA_1);
+    g.runConfirmed(20_000, 0, MASTER);
+    assertThat(g.demoted()).isEmpty();
+    assertThat(g.storedGroup().nodes().names()).containsEntry(nameOf(REPLICA_1), REPLICA_1);
+  }
+
+  @Test
+  void aMasterThatReturnsEmptyAtANewAddressIsReplacedAndShownOnce() {
+    g.loseMaster();
+    move(MASTER);
+    g.script.data.put(MOVED, EMPTY);
+    lookUp();
+    g.run(500);
+    assertThat(g.pointedTo(CoreAction.Detach.NOBODY)).containsOnly(REPLICA_1, REPLICA_2);
+    assertThat(g.script.published().nodes()).hasSize(3);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+  }
+
+  @Test
+  void aMasterThatWaitsForItsRoleAtANewAddressIsPromotedAfterAllHaveRestarted() {
+    g.disconnect(MASTER);
+    move(MASTER);
+    g.script.reportMaster.remove(MOVED);
+    for (NodeAddress node : List.of(REPLICA_1, REPLICA_2, MOVED)) {
+      g.script.strays.put(node, CoreAction.Detach.NOBODY);
+      g.script.linkDown.put(node, -1L);
+      g.restart(node, FROM_AOF);
+    }
+    g.script.offsets.put(REPLICA_1, 9_000L);
+    g.script.data.put(MOVED, new Data("own", 7, false, 0, "", 0, FROM_AOF.startup()));
+    lookUp();
+    g.run(1_500);
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(MOVED);
   }
 }

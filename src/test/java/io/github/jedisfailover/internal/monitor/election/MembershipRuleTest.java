@@ -43,34 +43,34 @@ class MembershipRuleTest {
   }
 
   @Test
-  void aMemberWhoseProcessHasExitedIsDroppedAfterALongTime() {
-    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, C::equals, 0)).contains(C);
-    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, C::equals, LONG - 1)).contains(C);
-    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, C::equals, LONG))
-        .containsExactly(A, B);
+  void anAbsentMemberIsDroppedAfterALongTime() {
+    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, 0)).contains(C);
+    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, LONG - 1)).contains(C);
+    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, LONG)).containsExactly(A, B);
   }
 
   @Test
-  void aThirdMemberThatMayStillHaveItsRegisterIsKept() {
-    rule.target(record(B, C), answering(A, B), SEEDS, node -> false, 0);
-    assertThat(rule.target(record(B, C), answering(A, B), SEEDS, node -> false, 10 * LONG))
-        .contains(C);
+  void anAbsentMemberThatIsNoLongerConfiguredIsDroppedWithinSeconds() {
+    long limit = MembershipRule.DROP_REMOVED_MILLIS;
+    List<NodeAddress> seeds = List.of(A, B, D);
+    rule.target(record(B, C), answering(A, B), seeds, 0);
+    assertThat(rule.target(record(B, C), answering(A, B), seeds, limit - 1)).contains(C);
+    assertThat(rule.target(record(B, C), answering(A, B), seeds, limit)).containsExactly(A, B);
   }
 
   @Test
   void aReplicaThatIsNotConfiguredOnlyReplacesALongAbsentMember() {
-    assertThat(rule.target(record(B, C, D), answering(A, B, C, D), SEEDS, C::equals, 0))
+    assertThat(rule.target(record(B, C, D), answering(A, B, C, D), SEEDS, 0))
         .containsExactly(A, B, C);
-    assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, C::equals, 0))
-        .containsExactly(A, B, C);
-    assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, C::equals, LONG))
+    assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, 0)).containsExactly(A, B, C);
+    assertThat(rule.target(record(B, C, D), answering(A, B, D), SEEDS, LONG))
         .containsExactly(A, B, D);
   }
 
   @Test
   void aRemovedReplicaIsForgottenSoonAndOneThatWasNeverConfiguredLate() {
     ElectionRecord record = record(B, C, D);
-    rule.target(record, answering(A, B), SEEDS, node -> true, 0);
+    rule.target(record, answering(A, B), SEEDS, 0);
 
     assertThat(rule.shouldForgetReplicas(record, SEEDS, LONG - 1)).isFalse();
     assertThat(rule.shouldForgetReplicas(record, List.of(A, B), 2_000)).isTrue();

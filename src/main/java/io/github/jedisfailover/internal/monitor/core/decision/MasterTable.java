@@ -60,6 +60,8 @@ public record MasterTable(
     UNPROVEN,
     /** Row 8: the restarted master is accepted. */
     RESTARTED,
+    /** Row 8 at a new address, which takes an election. */
+    MOVED,
     /** Row 9: the master is a replica. */
     DEMOTED,
     /** The only possible master is blank, and a member that cannot be promoted has data. */
@@ -114,7 +116,23 @@ public record MasterTable(
       long downMillis,
       long goneMillis,
       long changedMillis,
-      long offset) {}
+      long offset) {
+
+    /** The timers for the process at the new address of the master's host name. */
+    public Reachability atNewAddress(boolean successorAnswers, long previousGoneMillis) {
+      return new Reachability(
+          successorAnswers,
+          false,
+          false,
+          false,
+          false,
+          true,
+          0,
+          previousGoneMillis,
+          changedMillis,
+          offset);
+    }
+  }
 
   /** The state of the members that are not in {@link #members}. */
   public enum Absent {
@@ -228,6 +246,10 @@ public record MasterTable(
     return best(candidates(m -> !isOutdated(m) && !(noBlank && m.isBlank())));
   }
 
+  public boolean hasReplacementInSync() {
+    return replacement().filter(this::isInSync).isPresent();
+  }
+
   /** The candidate for a switchover, which waits until that replica has caught up. */
   public Optional<ReplicationStatus> switchoverTarget() {
     Predicate<ReplicationStatus> synced =
@@ -253,7 +275,10 @@ public record MasterTable(
     }
     long timeout = settings.failoverTimeoutMillis();
     long uptime = master.data().startup().uptimeSeconds() * 1_000;
-    if (master.data().some() && uptime > timeout) {
+    // Clients use a new address only after an election.
+    if (master.data().some()
+        && uptime > timeout
+        && (reachability.mayReturn() || record.runId().isEmpty())) {
       return Decision.of(Row.IN_USE);
     }
     List<ReplicationStatus> ahead = members(m -> m.isAheadOf(master) && !isNewReplica(m, master));
@@ -302,8 +327,12 @@ public record MasterTable(
     if (toUnknownNode && (early || splits)) {
       return Decision.of(Row.UNDECIDED);
     }
+    // As in row 7, a snapshot of unknown age yields to a replica that is in sync.
+    boolean unproven = !master.hasRecordedId() && others.stream().anyMatch(this::isInSync);
     boolean complete =
-        isSameProcess(master) || master.isDetached() || master.data().startup().appendOnly();
+        isSameProcess(master)
+            || master.isDetached() && !unproven
+            || master.data().startup().appendOnly();
     Optional<ReplicationStatus> start =
         complete && !master.info().linkUp() && !master.isBlank()
             ? Optional.of(master)
@@ -312,9 +341,10 @@ public record MasterTable(
     ReplicationStatus best =
         PromotionRule.best(first, Stream.concat(others.stream(), Stream.of(master)).toList());
     boolean restarted = !isSameProcess(master) && !unrecorded;
+    boolean certain = start.isPresent() || master.isDetached() && !master.isBlank();
     List<ReplicationStatus> detach =
         restarted && start.isPresent() && !best.info().linkUp() ? List.of(best) : List.of();
-    if (isWaiting(start.isPresent() ? MEMBER_WAIT_MILLIS : sentinelWait)) {
+    if (isWaiting(certain ? MEMBER_WAIT_MILLIS : sentinelWait)) {
       return decision(Row.UNDECIDED, Optional.empty(), detach);
     }
     List<ReplicationStatus> ahead = members(m -> m.isAheadOf(best));

@@ -11,9 +11,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Stops counting the replicas that an operator has removed with {@code SENTINEL RESET}. With {@code
- * copies}, each failover would otherwise wait for them. The removal takes effect once the master no
- * longer lists them and enough other replicas have all writes that they may have acknowledged.
+ * Stops counting the replicas that an operator has removed with {@code SENTINEL RESET}, and the
+ * addresses that named replicas have left. With {@code copies}, each failover would otherwise wait
+ * for them. The removal takes effect once the master no longer lists them and enough other replicas
+ * have all writes that they may have acknowledged.
  */
 @NullMarked
 public final class SyncReplicaRemovalRule {
@@ -45,8 +46,8 @@ public final class SyncReplicaRemovalRule {
     for (NodeAddress listed : g.master().info().replicas()) {
       WatchedNode n = g.node(g.known(s.names, listed));
       boolean counted = n != null && a.nodes.contains(n.address());
-      if (counted && AddressAliasRule.isTranslated(g, n, s.now) && a.leaving.add(n.address())) {
-        a.positionAtRemoval = null; // It was counted before the replicas behind it had answered.
+      if (counted && AddressAliasRule.isTranslated(g, n, s.now)) {
+        a.beginRemoval(n.address()); // It was counted before the replicas behind it had answered.
       }
     }
     a.leaving.removeAll(SyncReplicaJoinRule.connectedReplicas(s, g));

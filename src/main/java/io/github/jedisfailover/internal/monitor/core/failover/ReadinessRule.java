@@ -228,13 +228,13 @@ public final class ReadinessRule {
     boolean unconfirmed =
         !g.term().isConfirmed()
             && g.master().info() != null
-            && !(s.elected && StoredMasterRule.rivals(g).isEmpty());
+            && !(s.elected && StoredMasterRule.rivals(s, g).isEmpty());
     if (unconfirmed && s.now - g.term().unconfirmedSince() >= Times.JUDGEMENT) {
       return Optional.of(
           "%s%s may have replaced the stored master %s, and %s, or %s"
               .formatted(
                   CLIENTS_WAIT,
-                  StoredMasterRule.rivals(g),
+                  StoredMasterRule.rivals(s, g),
                   shown(g.master()),
                   s.elected
                       ? "the nodes have lost their latest state in a restart. Make all but one of them replicas"

@@ -155,6 +155,9 @@ public sealed interface CoreAction {
   /** {@code CONFIG GET save}; {@link CoreInput.SavePointsRead} has the result. */
   record AskSavePoints(Target.Redis target) implements ToLink {}
 
+  /** {@code CLIENT LIST TYPE master}; {@link CoreInput.UpstreamRead} has the result, if any. */
+  record AskUpstream(Target.Redis target) implements ToLink {}
+
   /**
    * {@code CLIENT PAUSE millis WRITE}; {@link CoreInput.WritesPaused} tells what came of it, and an
    * INFO that was read after it follows.

@@ -124,6 +124,9 @@ public sealed interface CoreInput {
    */
   record SavePointsRead(Target.Redis target, boolean configured) implements FromLink {}
 
+  /** The address at the other end of a replica's link to its master. */
+  record UpstreamRead(Target.Redis target, NodeAddress address) implements FromLink {}
+
   /**
    * Precedes each {@link InfoRead} for which {@link InfoReport#hidesDiskError()} holds.
    *

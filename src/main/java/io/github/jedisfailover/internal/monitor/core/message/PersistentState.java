@@ -96,7 +96,7 @@ public record PersistentState(
    * @param level with {@code copies}, the run ids of the processes that have caught up
    * @param levelId the replication ID that they have caught up with; empty if it is not known
    * @param levelCopies how many replicas have each acknowledged write, which is at least 1
-   * @param names the address that each host name among the seeds resolved to last
+   * @param names the address at which the group knows each node that is configured by host name
    * @param former watched addresses that have left the seeds
    */
   public record Nodes(

@@ -121,6 +121,7 @@ public final class GroupRule {
     g.beginTerm(g.term().afterReset(s.now), s.now);
     s.warn(g, "+reset-master", Texts.master(g));
     g.seeds.addresses().forEach(a -> s.watch(g, a));
+    g.seeds.moves().forEach(move -> s.watch(g, move.from()));
   }
 
   /** Its vote is kept in mind: monitored again, the group must not get a second one. */

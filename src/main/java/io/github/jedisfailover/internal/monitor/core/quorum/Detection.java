@@ -46,7 +46,14 @@ public final class Detection {
         .observe(
             silence > downAfter, unfit || loadsTooLong || refusesWritesThatAnotherWouldTake(g));
     boolean replaced = g.promotionSeen() && g.term().hasExited(); // The table no longer decides.
-    mark(g, m, g.term().isDown() || g.term().hasFailed() || claimsReplica || replaced);
+    mark(
+        g,
+        m,
+        g.term().isDown()
+            || g.term().hasFailed()
+            || g.term().hasMoved()
+            || claimsReplica
+            || replaced);
   }
 
   /** All that it has taken was copied by then, so nothing is lost. */

@@ -18,7 +18,9 @@ public final class MasterDownReason {
     WatchedNode m = g.master();
     List<String> details = new ArrayList<>();
     String why = "";
-    if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
+    if (g.term().hasMoved()) {
+      why = "has restarted at another address";
+    } else if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
       why = "does not answer";
       details.add(m.link.up() ? "" : m.link.lostBy());
       details.add(g.term().hasExited() ? "its replicas have lost their connections too" : "");

@@ -107,6 +107,13 @@ public final class AddressAliasRule {
    * is the master, even if it uses an address that this monitor cannot reach.
    */
   public NodeAddress upstreamOf(Group g, WatchedNode n, NodeAddress reported) {
+    boolean byName = g.master().address().equals(g.seeds.bound().get(n.info().masterAddress()));
+    if (byName
+        && !g.promotionSeen()
+        && n.info().linkUp()
+        && n.info().data().history().equals(g.record().replicationId())) {
+      return g.master().address(); // A link keeps its address when the name moves.
+    }
     if (!s.departures.aliases() || g.node(reported) != null) {
       return reported;
     }

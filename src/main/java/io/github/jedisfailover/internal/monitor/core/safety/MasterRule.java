@@ -37,15 +37,20 @@ public final class MasterRule {
   private final CoreState s;
   private final RecordExchange records;
   private final VoterWatch voters;
+  private final MovedMasterRule moved;
 
   public MasterRule(CoreState state, RecordExchange records, VoterWatch voters) {
     this.voters = voters;
     this.s = state;
     this.records = records;
+    this.moved = new MovedMasterRule(state);
   }
 
   /** Called after each input that concerns the group. */
   public void review(Group g) {
+    if (moved.observe(g)) {
+      masterChanged(g);
+    }
     MasterTable.Decision decision = isSteady(g) ? MasterTable.Decision.UNCHANGED : decide(g);
     if (decision.row().accepts() && mayAccept(g)) {
       if (!MasterDownReason.ofRestart(g).isEmpty()) {
@@ -65,7 +70,11 @@ public final class MasterRule {
   private static boolean isSteady(Group g) {
     WatchedNode m = g.master();
     boolean healthy =
-        m.hasFreshInfo() && m.reportsMaster() && !g.term().isDown() && !g.term().hasExited();
+        m.hasFreshInfo()
+            && m.reportsMaster()
+            && !g.term().isDown()
+            && !g.term().hasExited()
+            && g.seeds.moves().isEmpty();
     for (WatchedNode r : g.replicas.values()) {
       healthy &= !r.reportsMaster();
     }
@@ -109,7 +118,7 @@ public final class MasterRule {
         return MasterTable.Decision.of(MasterTable.Row.IN_USE);
       }
     }
-    return table(g).decide();
+    return moved.decide(g, table(g));
   }
 
   /**

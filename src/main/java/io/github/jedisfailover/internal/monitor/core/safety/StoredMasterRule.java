@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.safety;
 
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
@@ -35,7 +36,8 @@ public final class StoredMasterRule {
         waited >= MasterTable.MEMBER_WAIT_MILLIS
             || g.replicas.values().stream().allMatch(r -> r.info() != null || !r.link.isExpected());
     boolean superseded = term.decision().row() == MasterTable.Row.PROMOTED_ELSEWHERE;
-    boolean byNodes = term.wasGuessed() ? waited >= Times.HELLO_DELAY_BOUND : rivals(g).isEmpty();
+    boolean byNodes =
+        term.wasGuessed() ? waited >= Times.HELLO_DELAY_BOUND : rivals(s, g).isEmpty();
     if (answered && !superseded && (byNodes || byVoters(g))) {
       term.confirm();
     }
@@ -51,16 +53,36 @@ public final class StoredMasterRule {
   }
 
   /** The members that may have been elected master in a later epoch. */
-  public static List<NodeAddress> rivals(Group g) {
+  public static List<NodeAddress> rivals(CoreState s, Group g) {
     return g.replicas.values().stream()
-        .filter(r -> r.member() && r.info() != null && r.reportsMaster() && isRival(g, r))
+        .filter(r -> r.member() && r.info() != null && r.reportsMaster() && isRival(s, g, r))
         .map(WatchedNode::address)
         .toList();
   }
 
-  private static boolean isRival(Group g, WatchedNode r) {
+  private static boolean isRival(CoreState s, Group g, WatchedNode r) {
     return g.record().has(r.runId(), GroupRecord.Role.REPLICA)
         || g.replicas.values().stream().anyMatch(o -> o.follows(r.address()))
+            && !(s.elected && hasOutdatedRole(g, r))
         || r.status(g.record()).isAheadOf(g.master().status(g.record()));
+  }
+
+  /**
+   * Whether a configured node has started as a master with nothing that the accepted, running
+   * master lacks. A leader that had promoted this process would have left a later record in its
+   * register. An append-only file proves nothing, because it has no replication ID.
+   */
+  private static boolean hasOutdatedRole(Group g, WatchedNode r) {
+    if (!g.isMasterInUse() || !g.seeds.contains(r.address()) || r.loads()) {
+      return false;
+    }
+    InfoReport.Data own = r.info().data();
+    InfoReport.Data master = g.master().info().data();
+    boolean earlier =
+        own.continues(master) && own.formerUntil() <= master.offset()
+            || !own.former().isEmpty()
+                && own.former().equals(master.former())
+                && own.formerUntil() <= master.formerUntil();
+    return earlier || own.empty() && r.status(g.record()).isBlank();
   }
 }

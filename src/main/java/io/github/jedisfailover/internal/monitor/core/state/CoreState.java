@@ -339,7 +339,7 @@ public final class CoreState {
         a.caughtUp,
         a.replicationId,
         g.provenCopies(),
-        g.seeds.lastResolved(),
+        g.seeds.bound(),
         g.seeds.former());
   }
 

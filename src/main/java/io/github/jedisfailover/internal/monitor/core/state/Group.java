@@ -65,6 +65,9 @@ public final class Group {
    */
   public final SeedList seeds = new SeedList();
 
+  /** The replica that has reported each address while a named node is missing. */
+  public final Map<NodeAddress, NodeAddress> reportedBy = new TreeMap<>();
+
   public final ElectionState election = new ElectionState();
   public final ReplIdHistory lineage = new ReplIdHistory();
 
@@ -226,7 +229,8 @@ public final class Group {
   }
 
   /** The address under which this group knows the node with this one. */
-  public NodeAddress known(Names names, NodeAddress address) {
+  public NodeAddress known(Names names, NodeAddress given) {
+    NodeAddress address = node(given) == null ? seeds.locate(given) : given;
     if (names.same(master.address(), address)) {
       return master.address();
     }
@@ -265,7 +269,7 @@ public final class Group {
 
   /** Whether another server may have taken the address that the master's host name has left. */
   public boolean hasForeignMaster() {
-    return seeds.isFormer(master.address()) && !record.runId().isEmpty() && hasUnacceptedMaster();
+    return !record.runId().isEmpty() && hasUnacceptedMaster() && seeds.hasLeft(master.address());
   }
 
   /** Whether the last INFO of the master is that of the process that clients write to. */

@@ -3,7 +3,9 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The state of a group under one master. A master switch replaces it as a whole. */
 @NullMarked
@@ -23,6 +25,8 @@ public final class MasterTerm {
   private boolean failed;
   private boolean down;
   private boolean silent;
+  private boolean moved;
+  private @Nullable InfoReport successor;
   private long exitedSince = NEVER;
   private long goneSince = NEVER;
   private long restartSince = NEVER;
@@ -94,6 +98,24 @@ public final class MasterTerm {
   public void observe(boolean isSilent, boolean isUnfit) {
     silent = isSilent;
     down = isSilent || isUnfit;
+  }
+
+  /** Whether a process at another address has succeeded the master under its host name. */
+  public boolean hasMoved() {
+    return moved;
+  }
+
+  public void markMoved(boolean hasMoved) {
+    moved = hasMoved;
+  }
+
+  /** Returns whether that successor is new, or has changed its role. */
+  public boolean noteSuccessor(InfoReport info) {
+    InfoReport before = successor;
+    successor = info;
+    return before == null
+        || !before.runId().equals(info.runId())
+        || before.master() != info.master();
   }
 
   public boolean hasExited() {

@@ -32,7 +32,7 @@ public final class Names {
     ips.put(new NodeAddress(host, 1).host(), new NodeAddress(ip, 1).host());
   }
 
-  private String ip(String host) {
+  public String ip(String host) {
     return ips.getOrDefault(host, host);
   }
 

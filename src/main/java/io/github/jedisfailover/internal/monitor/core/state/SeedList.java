@@ -2,24 +2,39 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
-/** The configured nodes of a group, and the addresses that their host names have resolved to. */
+/**
+ * The configured nodes of a group. A host name is bound to the address at which the group knows its
+ * node. A lookup alone changes no binding, because it may come from an outdated DNS cache.
+ */
 @NullMarked
 public final class SeedList {
-  private List<NodeAddress> current = List.of();
-  private Map<NodeAddress, NodeAddress> resolved = Map.of();
+  private final Map<NodeAddress, NodeAddress> bound = new TreeMap<>();
 
-  /** For each host name, the address that it resolved to last. */
-  private final Map<NodeAddress, NodeAddress> lastResolved = new TreeMap<>();
+  /** The last DNS answer for each configured name, also if the name does not resolve now. */
+  private final Map<NodeAddress, NodeAddress> answers = new TreeMap<>();
+
+  /** Addresses that the nodes have reported for names. They apply until the DNS answer changes. */
+  private final Map<NodeAddress, NodeAddress> learned = new TreeMap<>();
 
   private final Set<NodeAddress> former = new HashSet<>();
+  private List<NodeAddress> configured = List.of();
+  private List<NodeAddress> current = List.of();
+  private Map<NodeAddress, NodeAddress> resolved = Map.of();
+  private List<Move> moves = List.of();
+
+  /** A name that leads to another address than the one that it is bound to. */
+  public record Move(NodeAddress name, NodeAddress from, NodeAddress to) {}
 
   public List<NodeAddress> addresses() {
     return current;
@@ -29,8 +44,13 @@ public final class SeedList {
     return current.contains(address);
   }
 
-  public Map<NodeAddress, NodeAddress> lastResolved() {
-    return Map.copyOf(lastResolved);
+  /** The address at which the group knows each named node. */
+  public Map<NodeAddress, NodeAddress> bound() {
+    return Collections.unmodifiableMap(bound);
+  }
+
+  public List<Move> moves() {
+    return moves;
   }
 
   Set<NodeAddress> former() {
@@ -38,7 +58,7 @@ public final class SeedList {
   }
 
   public void restore(PersistentState.Nodes stored) {
-    lastResolved.putAll(stored.names());
+    bound.putAll(stored.names());
     former.addAll(stored.former());
   }
 
@@ -46,27 +66,87 @@ public final class SeedList {
    * Takes the result of a lookup.
    *
    * @param names the address of each host name that resolves now
-   * @return the new address of each node whose name has moved, by its previous address
    */
-  public Map<NodeAddress, NodeAddress> update(
-      List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
-    Map<NodeAddress, NodeAddress> moved = new TreeMap<>();
+  public void update(List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
     names.forEach(
         (name, address) -> {
-          NodeAddress before = lastResolved.put(name, address);
-          if (before != null && !before.equals(address)) {
-            moved.put(before, address);
+          bound.putIfAbsent(name, address);
+          if (!address.equals(answers.put(name, address))) {
+            learned.remove(name);
           }
         });
-    lastResolved
-        .entrySet()
-        .removeIf(e -> !seeds.contains(e.getKey()) && !seeds.contains(e.getValue()));
-    former.addAll(current);
-    former.addAll(moved.keySet());
-    seeds.forEach(former::remove);
-    current = seeds;
+    answers.values().retainAll(seeds);
+    configured = seeds;
     resolved = names;
-    return moved;
+    refresh();
+  }
+
+  public void unbind(NodeAddress name) {
+    bound.remove(name);
+  }
+
+  public void learn(NodeAddress name, NodeAddress address) {
+    learned.put(name, address);
+    refresh();
+  }
+
+  /** Returns to the DNS answers for the learned addresses that match. */
+  public void unlearn(Predicate<NodeAddress> failed) {
+    if (learned.values().removeIf(failed)) {
+      refresh();
+    }
+  }
+
+  public void complete(Move move) {
+    bound.put(move.name(), move.to());
+    refresh();
+  }
+
+  private void refresh() {
+    Set<NodeAddress> outdated = new HashSet<>();
+    learned.keySet().forEach(name -> outdated.add(answers.getOrDefault(name, name)));
+    former.addAll(current);
+    current =
+        Stream.concat(
+                configured.stream().filter(seed -> !outdated.contains(seed)),
+                Stream.concat(answers.keySet().stream(), learned.keySet().stream()))
+            .map(this::locate)
+            .distinct()
+            .toList();
+    moves =
+        bound.entrySet().stream()
+            .map(e -> new Move(e.getKey(), e.getValue(), locate(e.getKey())))
+            .filter(move -> !move.from().equals(move.to()))
+            .toList();
+    moves.forEach(move -> former.add(move.from()));
+    current.forEach(former::remove);
+  }
+
+  /** The latest address of a host name. Any other address is returned as it is. */
+  NodeAddress locate(NodeAddress name) {
+    return learned.getOrDefault(name, answers.getOrDefault(name, bound.getOrDefault(name, name)));
+  }
+
+  /** The address to which the name of the node at this address has moved. */
+  public Optional<NodeAddress> destinationOf(NodeAddress address) {
+    return hasLeft(address)
+        ? moves.stream().filter(move -> move.from().equals(address)).map(Move::to).findFirst()
+        : Optional.empty();
+  }
+
+  /** Whether the address is no longer configured, or is configured only for another node. */
+  boolean hasLeft(NodeAddress address) {
+    return isFormer(address)
+        || !moves.isEmpty()
+            && bound.containsValue(address)
+            && moves.stream().anyMatch(move -> move.to().equals(address))
+            && resolved.keySet().stream()
+                .noneMatch(name -> address.equals(bound.get(name)) && address.equals(locate(name)));
+  }
+
+  /** Whether a host name resolves to this address now. */
+  public boolean isResolved(NodeAddress address) {
+    return resolved.containsValue(address) && contains(address) || learned.containsValue(address);
   }
 
   public boolean hasFormer() {
@@ -80,15 +160,26 @@ public final class SeedList {
 
   /** Whether the host name that resolved to this address does not resolve at the moment. */
   boolean isUnresolved(NodeAddress address) {
-    return lastResolved.containsValue(address) && !resolved.containsValue(address);
+    boolean named = bound.containsValue(address) || answers.containsValue(address);
+    return named && contains(address) && !isResolved(address);
   }
 
   public void retire(NodeAddress address) {
     former.add(address);
   }
 
-  /** Forgets the former addresses that the group no longer watches. */
-  public void retainFormer(Predicate<NodeAddress> watched) {
-    former.removeIf(watched.negate());
+  /** A node of the group has answered at an address that counted as former. */
+  public void reinstate(NodeAddress address) {
+    former.remove(address);
+  }
+
+  /**
+   * Forgets the former addresses, and the names that are not configured, unless they are in use.
+   */
+  public void retain(Predicate<NodeAddress> inUse) {
+    Predicate<NodeAddress> unused =
+        a -> !contains(a) && !inUse.test(a) && destinationOf(a).isEmpty();
+    bound.values().removeIf(unused);
+    former.removeIf(unused);
   }
 }

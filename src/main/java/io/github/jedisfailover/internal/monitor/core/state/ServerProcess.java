@@ -27,6 +27,7 @@ public final class ServerProcess {
   private long infoAt = NEVER;
   private long answered;
   private boolean outdated;
+  private boolean otherNode;
   private long loadingSince = NEVER;
   private @Nullable Map<RequiredCommand, RequiredCommand.Refusal> refusals;
   private long triedAt = NEVER;
@@ -65,6 +66,15 @@ public final class ServerProcess {
 
   public void outdate() {
     outdated = true;
+  }
+
+  /** Whether it ran at the same time as a node whose host name leads to it now. */
+  public boolean isOtherNode() {
+    return otherNode;
+  }
+
+  public void markAsOtherNode() {
+    otherNode = true;
   }
 
   /** Discards the INFO of a former master, which does not describe it as a replica. */

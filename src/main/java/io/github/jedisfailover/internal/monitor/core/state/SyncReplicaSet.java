@@ -67,6 +67,13 @@ public final class SyncReplicaSet {
     this.epoch = epoch;
   }
 
+  /** The replica counts until others have all writes up to the master's next position. */
+  public void beginRemoval(NodeAddress node) {
+    if (leaving.add(node)) {
+      positionAtRemoval = null;
+    }
+  }
+
   /**
    * Returns the set for a later epoch of the same master, in which earlier acknowledgements still
    * count.

@@ -220,6 +220,11 @@ public final class WatchedNode {
     return link.up() && !sDown();
   }
 
+  /** Whether it does not answer at the moment, even if {@code downAfter} has not passed yet. */
+  public boolean isAbsent(long now) {
+    return sDown() || link.silence(now) > Times.INFO_PERIOD_IN_TROUBLE;
+  }
+
   public boolean loads() {
     return info() != null && info().data().loading();
   }

@@ -31,6 +31,7 @@ public final class InfoRule {
   private final ReplicaRule replicas;
   private final AddressAliasRule aliases;
   private final SeedRule seeds;
+  private final ReportedAddressRule reported;
   private final SyncReplicaJoinRule attaching;
   private final CaughtUpRule levels;
   private final SyncReplicaRemovalRule removals;
@@ -49,6 +50,7 @@ public final class InfoRule {
     this.replicas = replicas;
     this.aliases = aliases;
     this.seeds = seeds;
+    this.reported = new ReportedAddressRule(state);
     this.attaching = attaching;
     this.levels = new CaughtUpRule(state);
     this.removals = new SyncReplicaRemovalRule(state);
@@ -96,7 +98,7 @@ public final class InfoRule {
       return Math.min(s.period(Period.INFO), often ? Times.INFO_PERIOD_IN_TROUBLE : Long.MAX_VALUE);
     }
 
-    boolean trouble = n.aliasOf() == null && isInTrouble(g, n);
+    boolean trouble = n.aliasOf() == null && (isInTrouble(g, n) || reported.missingMillis(g) > 0);
     return trouble ? Times.INFO_PERIOD_IN_TROUBLE : s.period(Period.INFO);
   }
 
@@ -127,6 +129,9 @@ public final class InfoRule {
     }
     if (n == g.master() && !g.hasForeignMaster()) {
       info.replicas().stream().filter(s.names::usable).forEach(a -> listed(g, a));
+    }
+    if (n != g.master()) {
+      reported.read(g, n);
     }
     changed |= info.master() != n.reportsMaster();
     noteRole(g, n, info);
@@ -185,6 +190,9 @@ public final class InfoRule {
     NodeAddress address = g.known(s.names, heard);
     WatchedNode node = s.watch(g, address);
     node.wasListedAs(heard);
+    if (g.seeds.isFormer(address) && (node.info() == null || node.isAbsent(s.now))) {
+      return; // A master lists a vanished replica until repl-timeout.
+    }
     boolean silent = node.sDown() && aliases.isMissing(g, g.master().info().replicas().size());
     if (!s.departures.aliases() || node.info() != null || silent) {
       discover(g, address);
@@ -238,7 +246,8 @@ public final class InfoRule {
       n.progress().replicateFrom(told, s.now);
       WatchedNode copied = g.node(n.reportedMaster());
       boolean joins = n.isDetached() || copied != null && copied.member();
-      if (!n.member() && joins) {
+      boolean foreign = g.seeds.isFormer(n.address()) && g.isOutsideSeeds(n);
+      if (!n.member() && joins && !foreign) {
         join(g, n);
       }
     }

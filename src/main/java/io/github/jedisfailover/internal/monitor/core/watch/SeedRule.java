@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.safety.ReplicaRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.SeedList;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -12,8 +13,8 @@ import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Follows the configured nodes to their current addresses. Pods and containers return under the
- * same host name with another address, and another server may get the previous one.
+ * Watches the configured nodes at their current addresses, and forgets the addresses that they have
+ * left. Another server may get such an address.
  */
 @NullMarked
 public final class SeedRule {
@@ -24,54 +25,124 @@ public final class SeedRule {
   }
 
   /**
-   * Takes the result of a lookup. A node stays a member when its name moves.
+   * Takes the result of a lookup. {@link MoveRule} decides whether a node has moved.
    *
    * @param names the address of each host name that resolves now
    */
   public void update(Group g, List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
-    Map<NodeAddress, NodeAddress> stored = g.seeds.lastResolved();
-    Map<NodeAddress, NodeAddress> moved = g.seeds.update(seeds, names);
-    seeds.forEach(a -> s.watch(g, g.known(s.names, a)));
-    moved.forEach(
-        (from, to) -> {
-          WatchedNode before = g.node(g.known(s.names, from));
-          if (before != null && (before.member() || before.named())) {
-            s.watch(g, g.known(s.names, to)).joinOnFirstInfo();
-          }
-        });
-    if (!stored.equals(g.seeds.lastResolved())) {
+    Map<NodeAddress, NodeAddress> stored = Map.copyOf(g.seeds.bound());
+    List<NodeAddress> forgotten =
+        stored.values().stream()
+            .filter(a -> g.seeds.isFormer(a) && g.node(a) == null)
+            .sorted()
+            .toList();
+    // A seed keeps a name that resolves only with TLS, which may have been enabled since the last
+    // run.
+    seeds.stream()
+        .filter(seed -> !s.names.ip(seed.host()).equals(seed.host()))
+        .forEach(g.seeds::unbind);
+    g.seeds.update(seeds, names);
+    watchSeeds(g);
+    // An outdated DNS answer has made a restarted member look foreign.
+    forgotten.stream().filter(g.seeds::isResolved).forEach(a -> watch(g, a).joinOnFirstInfo());
+    g.seeds.moves().stream()
+        .map(SeedList.Move::from)
+        .filter(a -> !forgotten.contains(a))
+        .forEach(a -> watch(g, a));
+    g.seeds.retain(address -> isInUse(g, address));
+    if (!stored.equals(g.seeds.bound())) {
       s.persist();
     }
   }
 
-  /** Called on each tick. Stops watching nodes whose addresses are no longer configured. */
+  private WatchedNode watch(Group g, NodeAddress address) {
+    return s.watch(g, g.known(s.names, address));
+  }
+
+  private void watchSeeds(Group g) {
+    g.seeds.addresses().forEach(address -> watch(g, address));
+  }
+
+  /**
+   * With TLS, a node is watched under its name. The master lists it by its IP address, for which
+   * the certificate is not valid, and which must not remain as another node.
+   */
+  public void hostResolved(String host, String ip) {
+    List<String> ips = List.of(s.names.ip(host), ip);
+    s.names.resolved(host, ip);
+    for (Group g : s.groups.values()) {
+      g.seeds.addresses().stream()
+          .filter(seed -> seed.host().equals(host))
+          .flatMap(seed -> ips.stream().map(each -> new NodeAddress(each, seed.port())))
+          .filter(a -> !g.seeds.contains(a) && !a.equals(g.master().address()))
+          .filter(a -> g.node(a) == null || g.node(a).runId().isEmpty())
+          .forEach(g.seeds::retire);
+    }
+  }
+
+  /** Called on each tick. */
   public void onTick(Group g) {
-    if (g.failingOver()) {
+    if (g.failover().promoted() != null && !g.promotionSeen()) {
       return;
     }
-    if (g.term().isSilent() && hasMovedAsAWhole(g)) {
+    if (!g.failingOver() && g.term().isSilent() && hasMovedAsAWhole(g)) {
       g.seeds.retire(g.master().address());
-      g.seeds.addresses().forEach(a -> s.watch(g, g.known(s.names, a)).joinOnFirstInfo());
+      g.seeds.addresses().forEach(a -> watch(g, a).joinOnFirstInfo());
     }
-    if (!g.seeds.hasFormer()) {
-      return;
+    g.seeds.unlearn(address -> watch(g, address).isAbsent(s.now));
+    if (g.seeds.hasFormer()) {
+      List.copyOf(g.replicas.values()).stream()
+          .filter(n -> isVacated(g, n))
+          .forEach(n -> forget(g, n));
+      watchSeeds(g);
+      g.seeds.retain(address -> isInUse(g, address));
+      g.attachments().nodes.stream()
+          .filter(a -> g.seeds.isFormer(a) && g.node(a) == null)
+          .forEach(g.attachments()::beginRemoval);
     }
-    for (WatchedNode n : List.copyOf(g.replicas.values())) {
-      if (g.seeds.isFormer(n.address()) && (n.sDown() || g.isOutsideSeeds(n))) {
-        g.forget(List.of(n.address()));
-        s.act(new CoreAction.CloseLink(n.target));
-        s.persist();
-      }
+  }
+
+  /** A named node remains at its previous address until it has answered at the new one. */
+  private boolean isVacated(Group g, WatchedNode n) {
+    return g.seeds.isFormer(n.address())
+        && n != g.failover().promoted()
+        && (g.isOutsideSeeds(n)
+            || n.isAbsent(s.now) && g.seeds.destinationOf(n.address()).isEmpty());
+  }
+
+  /** An address that the master lists is still watched, because it may acknowledge writes. */
+  private void forget(Group g, WatchedNode n) {
+    boolean stored = n.member() || n.named();
+    if (isListed(g, n.address())) {
+      n.leave();
+    } else {
+      stored |= g.record().members().containsKey(n.address());
+      g.forget(List.of(n.address()));
+      s.act(new CoreAction.CloseLink(n.target));
     }
-    g.seeds.retainFormer(address -> g.node(address) != null);
+    if (stored) {
+      s.persist();
+    }
+  }
+
+  /** Whether the master lists this address, and it does not stand for a configured name. */
+  private boolean isListed(Group g, NodeAddress address) {
+    return g.isMasterInUse()
+        && g.master().info().replicas().contains(address)
+        && s.names.among(g.seeds.addresses(), address).equals(address);
+  }
+
+  private boolean isInUse(Group g, NodeAddress address) {
+    return g.node(address) != null
+        || isListed(g, address)
+        || g.attachments().nodes.contains(address);
   }
 
   /** Whether no member answers or is configured any more, while a configured node answers. */
   private boolean hasMovedAsAWhole(Group g) {
-    List<WatchedNode> seeds =
-        g.seeds.addresses().stream().map(a -> s.watch(g, g.known(s.names, a))).toList();
+    List<WatchedNode> seeds = g.seeds.addresses().stream().map(a -> watch(g, a)).toList();
     return g.nodes().stream().noneMatch(n -> n.member() && n.usable())
-        && seeds.stream().noneMatch(n -> n.member() || n.named())
+        && seeds.stream().noneMatch(n -> n.member() || n.named() || n.process().isOtherNode())
         && seeds.stream().anyMatch(WatchedNode::hasFreshInfo);
   }
 

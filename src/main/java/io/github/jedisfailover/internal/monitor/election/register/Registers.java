@@ -158,31 +158,44 @@ public final class Registers {
 
   /**
    * The nodes that must all take part in an election without a {@link #proven} record. A member
-   * whose host name has moved is expected at its new address. If all nodes have restarted, their
-   * files may name members that were replaced long ago, so the configured nodes suffice.
+   * whose host name has moved is expected at its new address. If two names lead to one address, the
+   * second name stands for the missing member. If all nodes have restarted, their files may name
+   * members that were replaced long ago, so the configured nodes suffice.
    */
   public Set<NodeAddress> required(CoreInput.Seeds seeds) {
-    Set<NodeAddress> required = new TreeSet<>();
-    newest()
-        .ifPresent(
-            record -> {
-              Map<NodeAddress, NodeAddress> moved = new HashMap<>();
-              record
-                  .group()
-                  .nodes()
-                  .names()
-                  .forEach(
-                      (seed, before) ->
-                          moved.put(before, seeds.names().getOrDefault(seed, before)));
-              record
-                  .members()
-                  .all()
-                  .forEach(member -> required.add(moved.getOrDefault(member, member)));
-            });
+    Set<NodeAddress> members = newest().map(record -> record.members().all()).orElse(Set.of());
+    Map<NodeAddress, NodeAddress> names =
+        new TreeMap<>(newest().map(record -> record.group().nodes().names()).orElse(Map.of()));
+    Set<NodeAddress> required = new TreeSet<>(members);
+    Set<NodeAddress> ambiguous = new TreeSet<>();
+    Map<NodeAddress, NodeAddress> origins = new HashMap<>();
+    Set<NodeAddress> resolved =
+        names.keySet().stream()
+            .filter(seeds.names()::containsKey)
+            .map(names::get)
+            .collect(Collectors.toSet());
+    // Other clients may have other names for the same nodes.
+    names
+        .entrySet()
+        .removeIf(e -> !seeds.names().containsKey(e.getKey()) && resolved.contains(e.getValue()));
+    names.forEach(
+        (name, before) -> {
+          boolean stays = !where(node -> node.isValid() && node.address().equals(before)).isEmpty();
+          NodeAddress now = stays ? before : seeds.names().getOrDefault(name, before);
+          if (members.contains(before) || members.contains(now)) {
+            required.remove(before);
+            if (!origins.computeIfAbsent(now, any -> before).equals(before)) {
+              ambiguous.add(name);
+            }
+          }
+        });
+    required.addAll(origins.keySet());
+    required.addAll(ambiguous);
     Set<NodeAddress> answering =
         own().stream().map(NodeReport::address).collect(Collectors.toSet());
     boolean outdated =
-        where(NodeReport::isValid).isEmpty()
+        ambiguous.isEmpty()
+            && where(NodeReport::isValid).isEmpty()
             && (answering.containsAll(seeds.seeds())
                 || Collections.disjoint(required, seeds.seeds()));
     return required.isEmpty() || outdated ? new TreeSet<>(seeds.seeds()) : required;

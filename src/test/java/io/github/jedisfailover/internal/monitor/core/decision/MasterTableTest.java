@@ -619,6 +619,7 @@ class MasterTableTest {
             Row.EXITED,
             Row.BEHIND,
             Row.UNPROVEN,
+            Row.MOVED,
             Row.DEMOTED);
   }
 }

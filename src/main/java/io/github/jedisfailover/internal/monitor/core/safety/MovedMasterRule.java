@@ -1,0 +1,115 @@
+package io.github.jedisfailover.internal.monitor.core.safety;
+
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Treats a master whose host name has moved as a master that has restarted. The rows for a restart
+ * judge the process at the new address. Their result takes an election and a new epoch, because
+ * clients, leases and monitors with other DNS answers know the master by its address.
+ */
+@NullMarked
+final class MovedMasterRule {
+  private final CoreState s;
+
+  MovedMasterRule(CoreState state) {
+    this.s = state;
+  }
+
+  /** The node at the new address of the master's name, unless it is known to be another node. */
+  private Optional<WatchedNode> destination(Group g) {
+    WatchedNode m = g.master();
+    return g.seeds
+        .destinationOf(m.address())
+        .filter(any -> s.departures.emptyMaster() && !g.record().runId().isEmpty() && isLost(g))
+        // A name for several servers moves to a member that has no name of its own.
+        .filter(a -> !g.record().members().containsKey(a) || g.seeds.bound().containsValue(a))
+        .map(address -> g.node(g.known(s.names, address)))
+        .filter(n -> n != m && !n.process().isOtherNode() && !n.sDown() && n.link.isExpected())
+        .filter(n -> !n.isKnownProcess() || g.record().member(n.runId()).isEmpty());
+  }
+
+  /** Whether neither this monitor nor a replica is in contact with the accepted process. */
+  private boolean isLost(Group g) {
+    boolean linked =
+        g.linkedReplicas()
+            .anyMatch(r -> r.info().data().history().equals(g.record().replicationId()));
+    return g.hasForeignMaster() || g.master().isAbsent(s.now) && !linked;
+  }
+
+  private Optional<WatchedNode> successor(Group g) {
+    return destination(g)
+        .filter(
+            n -> n.member() && n.isKnownProcess() && ReplicaRule.whyLeftAlone(s, g, n).isEmpty());
+  }
+
+  /** Returns whether another process or role has appeared under the master's name. */
+  boolean observe(Group g) {
+    WatchedNode m = g.master();
+    MasterTerm term = g.term();
+    if (g.promotionSeen()) {
+      return false;
+    }
+    Optional<WatchedNode> next = successor(g);
+    // A leader of node election waits for the leases. A voter's lease lasts for all of downAfter.
+    boolean ended = s.elected || m.link.wasClosed() || term.isSilent() || g.hasForeignMaster();
+    boolean back = m.link.answers() && m.hasFreshInfo() && !g.hasForeignMaster();
+    term.markMoved(!back && (term.hasMoved() || next.isPresent() && ended));
+    return next.isPresent() && term.noteSuccessor(next.get().info());
+  }
+
+  /**
+   * @param table for the master's previous address
+   */
+  MasterTable.Decision decide(Group g, MasterTable table) {
+    Optional<WatchedNode> next = successor(g);
+    if (next.isEmpty()) {
+      boolean awaited = destination(g).filter(n -> !n.isKnownProcess()).isPresent();
+      return awaited ? MasterTable.Decision.of(MasterTable.Row.UNDECIDED) : table.decide();
+    }
+    MasterTable.Decision decision = afterRestart(g, table, next.get()).decide();
+    if (!g.term().hasMoved()) {
+      return new MasterTable.Decision(
+          MasterTable.Row.UNDECIDED, Optional.empty(), decision.detach());
+    } else if (decision.row().accepts()) {
+      return new MasterTable.Decision(
+          MasterTable.Row.MOVED, next.map(WatchedNode::address), List.of());
+    }
+    // A successor that loads its data does not delay a failover that would lose nothing.
+    boolean overdue =
+        decision.row() == MasterTable.Row.UNDECIDED
+            && table.reachability().changedMillis() >= MasterTable.MEMBER_WAIT_MILLIS;
+    return overdue && table.hasReplacementInSync() ? table.decide() : decision;
+  }
+
+  private MasterTable afterRestart(Group g, MasterTable table, WatchedNode next) {
+    WatchedNode old = g.master();
+    List<ReplicationStatus> members = new ArrayList<>(table.members());
+    members.removeIf(member -> member.address().equals(next.address()));
+    if (g.seeds.isResolved(old.address())
+        && g.hasForeignMaster()
+        && old.hasFreshInfo()
+        && !old.loads()) {
+      members.add(old.status(table.record())); // Another node has received the master's address.
+    }
+    MasterTable.Reachability before = table.reachability();
+    return new MasterTable(
+        table.record(),
+        table.settings(),
+        table.departures(),
+        table.copies(),
+        next.status(table.record()),
+        before.atNewAddress(
+            next.hasFreshInfo(), Math.max(before.goneMillis(), old.link.silence(s.now))),
+        members,
+        table.absent());
+  }
+}

@@ -1,0 +1,74 @@
+package io.github.jedisfailover.internal.monitor.core.watch;
+
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.SeedList;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Moves a node to the new address of its host name, as when a pod or a container is replaced. The
+ * process there inherits the node's membership. Votes and acknowledged writes belong to a run ID,
+ * so it inherits neither.
+ */
+@NullMarked
+public final class MoveRule {
+  /** Redis reports its uptime in whole seconds, and can overstate it. */
+  private static final long UPTIME_TOLERANCE_MILLIS = 1_500;
+
+  private final CoreState s;
+  private final InfoRule infos;
+
+  public MoveRule(CoreState state, InfoRule infos) {
+    this.s = state;
+    this.infos = infos;
+  }
+
+  /** Called after each input that concerns the group, before the master is reviewed. */
+  public void afterInput(Group g) {
+    for (SeedList.Move move : g.seeds.moves()) {
+      WatchedNode to = g.node(g.known(s.names, move.to()));
+      if (to != null && to.link.up() && to.isKnownProcess() && g.seeds.isResolved(move.to())) {
+        advance(g, move, g.node(g.known(s.names, move.from())), to);
+      }
+    }
+  }
+
+  /**
+   * @param from {@code null} if the address was forgotten because another server has taken it
+   */
+  private void advance(Group g, SeedList.Move move, @Nullable WatchedNode from, WatchedNode to) {
+    boolean vacated = from == null || isTaken(g, from);
+    if (from != null && !vacated && haveOverlapped(from, to)) {
+      to.process().markAsOtherNode();
+    }
+    boolean member = from == null || from.member() || from.named();
+    boolean gone = from == null || vacated || from.isAbsent(s.now);
+    if (member && gone && !to.process().isOtherNode()) {
+      infos.discover(g, to.address());
+    }
+    // The master's name identifies its successor until a running master is accepted.
+    boolean masterRuns =
+        g.isMasterInUse() && g.master().infoAt() > to.process().since && g.master().link.answers();
+    if ((to.member() || !member) && (masterRuns || from != g.master() && to != g.master())) {
+      g.seeds.complete(move);
+      s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
+      s.persist();
+    }
+  }
+
+  /** Whether the process at the node's previous address is another node, or a foreign server. */
+  private static boolean isTaken(Group g, WatchedNode from) {
+    return from == g.master()
+        ? g.hasForeignMaster()
+        : g.isOutsideSeeds(from) || g.seeds.isResolved(from.address());
+  }
+
+  /** An outdated DNS answer leads to a server that ran at the same time as the node. */
+  private static boolean haveOverlapped(WatchedNode from, WatchedNode to) {
+    long startedAt = to.infoAt() - to.info().data().startup().uptimeSeconds() * 1_000;
+    return from != to
+        && from.infoAt() > Math.min(to.process().since, startedAt + UPTIME_TOLERANCE_MILLIS);
+  }
+}
