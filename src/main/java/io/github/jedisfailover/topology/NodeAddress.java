@@ -1,6 +1,5 @@
 package io.github.jedisfailover.topology;
 
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Objects;
 
@@ -14,9 +13,6 @@ import java.util.Objects;
  * @param port TCP port, 1 to 65535
  */
 public record NodeAddress(String host, int port) implements Comparable<NodeAddress> {
-  private static final Comparator<NodeAddress> ORDER =
-      Comparator.comparing(NodeAddress::host).thenComparingInt(NodeAddress::port);
-
   /**
    * Checks the parts.
    *
@@ -70,7 +66,8 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
 
   @Override
   public int compareTo(NodeAddress other) {
-    return ORDER.compare(this, other);
+    int byHost = host.compareTo(other.host);
+    return byHost != 0 ? byHost : Integer.compare(port, other.port);
   }
 
   /** {@code host:port}, or {@code [ipv6]:port} as Redis Sentinel names replicas. */

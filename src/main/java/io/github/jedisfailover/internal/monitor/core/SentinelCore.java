@@ -347,6 +347,7 @@ public final class SentinelCore implements MonitorCore {
       }
       detection.checkObjectively(g);
       flow.advance(g);
+      moves.afterInput(g);
     }
     if (s.elected) {
       suspicions.afterInput(g);

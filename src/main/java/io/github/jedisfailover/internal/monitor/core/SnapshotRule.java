@@ -34,7 +34,7 @@ final class SnapshotRule {
     boolean asked = false;
     for (WatchedNode n : g.nodes()) {
       asked |= n.infoAt() != NEVER;
-      if (n.member() && !isOtherAddressOfMaster(g, n)) {
+      if (n.member() && !isSecondAddress(g, n)) {
         nodes.add(n.address().equals(current) ? master(g, n) : replica(g, n, current));
       }
     }
@@ -156,20 +156,17 @@ final class SnapshotRule {
     return false;
   }
 
-  /** A master whose name has moved is shown once: at its previous address until the promotion. */
-  private static boolean isOtherAddressOfMaster(Group g, WatchedNode n) {
-    NodeAddress previous = g.master().address();
-    return g.seeds.isFormer(previous)
-        && !n.address().equals(g.currentMaster())
-        && g.seeds
-            .destinationOf(previous)
-            .map(g::node)
-            .filter(
-                next ->
-                    next.member()
-                        && !next.process().isOtherNode()
-                        && n == (g.promotionSeen() ? g.master() : next))
-            .isPresent();
+  /** A node whose name has moved is shown once, at the address to which its name is bound. */
+  private boolean isSecondAddress(Group g, WatchedNode n) {
+    if (!g.seeds.hasFormer()
+        || n.address().equals(g.currentMaster())
+        || g.seeds.bound().containsValue(n.address())) {
+      return false;
+    }
+    return g.seeds.isFormer(n.address())
+        ? n.isAbsent(s.now)
+        : !n.process().isOtherNode()
+            && g.seeds.destinationOf(g.currentMaster()).filter(n.address()::equals).isPresent();
   }
 
   private static boolean awaitsMovedMaster(Group g, WatchedNode n) {

@@ -266,4 +266,39 @@ class HostNameSeedsTest {
     g.elect(1);
     assertThat(g.promoted()).containsExactly(MOVED);
   }
+
+  @Test
+  void theNameMovesInTheSameStepAsTheMaster() {
+    g.loseMaster();
+    move(MASTER);
+    lookUp();
+    g.run(500);
+    g.stand();
+    g.receiveVote(1);
+    g.run(200);
+    assertThat(g.storedGroup().master()).isEqualTo(MOVED);
+    assertThat(g.storedGroup().nodes().names()).isEqualTo(names);
+    assertThat(g.script.published().nodes()).hasSize(3);
+  }
+
+  @Test
+  void withTlsTheAddressUnderWhichTheMasterListsANamedNodeIsNoOtherNode() {
+    g = new TestGroup(TestGroup.SETTINGS, TestGroup.NO_STATE, true, Departures.ALL);
+    NodeAddress name = nameOf(REPLICA_1);
+    g.script.data.put(name, TestGroup.SYNCED);
+    g.script.give(new CoreInput.HostResolved(name.host(), REPLICA_1.host()));
+    g.watch(List.of(MASTER, name, REPLICA_2), Map.of());
+    g.run(2_500);
+    g.script.linkDown.put(name, 0L);
+    g.script.info(name);
+    g.disconnect(name);
+    g.script.silent.add(MOVED); // The certificate is not valid for this address.
+    g.script.listed = List.of(MOVED, REPLICA_2);
+    g.run(5_000);
+    g.script.give(new CoreInput.HostResolved(name.host(), MOVED.host()));
+    g.script.linkDown.clear();
+    g.restart(name, TestGroup.SYNCED);
+    g.run(5_000);
+    assertThat(g.storedGroup().replicas()).containsExactlyInAnyOrder(name, REPLICA_2);
+  }
 }

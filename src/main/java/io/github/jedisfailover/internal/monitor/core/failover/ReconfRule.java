@@ -80,7 +80,9 @@ final class ReconfRule {
       return;
     }
     boolean outstanding =
-        others.stream().anyMatch(r -> g.failover().reconf(r) != Reconf.DONE && !r.sDown());
+        others.stream()
+            .anyMatch(
+                r -> g.failover().reconf(r) != Reconf.DONE && !r.sDown() && !mayHaveMoved(g, r));
     if (outstanding && s.now - g.failover().phaseSince() <= g.settings.failoverTimeoutMillis()) {
       return;
     }
@@ -92,6 +94,11 @@ final class ReconfRule {
     }
     s.warn(g, "+failover-end", Texts.master(g));
     g.failover().enter(Phase.UPDATE_CONFIG, s.now);
+  }
+
+  /** A named node may never return at this address. {@link ReplicaRule} attaches it later. */
+  private boolean mayHaveMoved(Group g, WatchedNode r) {
+    return !r.link.up() && r.isAbsent(s.now) && g.seeds.bound().containsValue(r.address());
   }
 
   private boolean mayPoint(Group g, WatchedNode r) {

@@ -222,7 +222,9 @@ public final class WatchedNode {
 
   /** Whether it does not answer at the moment, even if {@code downAfter} has not passed yet. */
   public boolean isAbsent(long now) {
-    return sDown() || link.silence(now) > Times.INFO_PERIOD_IN_TROUBLE;
+    return sDown()
+        || !link.isExpected() && !link.blinks(now)
+        || link.silence(now) > Times.INFO_PERIOD_IN_TROUBLE;
   }
 
   public boolean loads() {

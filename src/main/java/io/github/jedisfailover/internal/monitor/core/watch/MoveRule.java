@@ -25,7 +25,7 @@ public final class MoveRule {
     this.infos = infos;
   }
 
-  /** Called after each input that concerns the group, before the master is reviewed. */
+  /** Called after each input that concerns the group, and after a promotion. */
   public void afterInput(Group g) {
     for (SeedList.Move move : g.seeds.moves()) {
       WatchedNode to = g.node(g.known(s.names, move.to()));
@@ -49,9 +49,11 @@ public final class MoveRule {
       infos.discover(g, to.address());
     }
     // The master's name identifies its successor until a running master is accepted.
+    WatchedNode master = g.node(g.currentMaster());
     boolean masterRuns =
-        g.isMasterInUse() && g.master().infoAt() > to.process().since && g.master().link.answers();
-    if ((to.member() || !member) && (masterRuns || from != g.master() && to != g.master())) {
+        g.record().accepts(master.runId())
+            && (to == master || master.infoAt() > to.process().since && master.link.answers());
+    if ((to.member() || !member) && (masterRuns || from != master && to != master)) {
       g.seeds.complete(move);
       s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
       s.persist();

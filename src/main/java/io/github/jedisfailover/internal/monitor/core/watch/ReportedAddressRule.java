@@ -52,7 +52,8 @@ public final class ReportedAddressRule {
         .map(g::node)
         .filter(reporter -> reporter.info() != null)
         .ifPresent(reporter -> confirm(g, n, reporter.info(), missing));
-    if (n.member() && !n.info().master() && ReplicaRule.whyLeftAlone(s, g, n).isEmpty()) {
+    boolean ours = !n.info().master() || n.address().equals(g.currentMaster());
+    if (n.member() && ours && ReplicaRule.whyLeftAlone(s, g, n).isEmpty()) {
       n.info().replicas().forEach(address -> examine(g, n, address));
       if (missingUpstream(g, n.info()).isPresent()) {
         s.act(new CoreAction.AskUpstream(n.target));

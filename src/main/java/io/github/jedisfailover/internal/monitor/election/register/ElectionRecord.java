@@ -69,7 +69,9 @@ public record ElectionRecord(
    * the other clients, so such a setting only preserves the current value.
    */
   public int copiesFor(int wanted) {
-    return wanted < nodes().size() ? wanted : Math.min(wanted, copies);
+    return wanted < members.current().size() || wanted < nodes().size()
+        ? wanted
+        : Math.min(wanted, copies);
   }
 
   public long leaseMillis() {

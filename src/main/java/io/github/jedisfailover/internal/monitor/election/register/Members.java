@@ -17,8 +17,13 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public record Members(Set<NodeAddress> current, Set<NodeAddress> next) {
   public Members {
-    current = Collections.unmodifiableSet(new TreeSet<>(current));
-    next = Collections.unmodifiableSet(new TreeSet<>(next));
+    boolean same = current.equals(next);
+    current = sorted(current);
+    next = same ? current : sorted(next);
+  }
+
+  private static Set<NodeAddress> sorted(Set<NodeAddress> nodes) {
+    return Collections.unmodifiableSortedSet(new TreeSet<>(nodes));
   }
 
   public static Members of(Set<NodeAddress> nodes) {
@@ -31,7 +36,9 @@ public record Members(Set<NodeAddress> current, Set<NodeAddress> next) {
 
   public Set<NodeAddress> all() {
     Set<NodeAddress> all = new TreeSet<>(current);
-    all.addAll(next);
+    if (isChanging()) {
+      all.addAll(next);
+    }
     return all;
   }
 
