@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
@@ -269,8 +270,15 @@ final class Candidate implements Seizure.Owner {
       return Optional.empty();
     }
     Set<String> processes = new HashSet<>();
-    members.removeIf(
-        node -> !processes.add(Objects.requireNonNull(seizures.get(node)).report().runId()));
+    boolean merged =
+        members.removeIf(
+            node -> !processes.add(Objects.requireNonNull(seizures.get(node)).report().runId()));
+    int before = registers.newest().map(record -> record.members().current().size()).orElse(0);
+    if (merged && members.size() < before && forcedMaster().isEmpty()) {
+      failure =
+          "two members lead to the same server. Correct their host names, or " + Readiness.SETTLE;
+      return Optional.empty();
+    }
     return Optional.of(Members.of(members));
   }
 

@@ -228,7 +228,9 @@ public final class QuorumPromotionRule {
     for (WatchedNode r : g.replicas.values()) {
       boolean due = s.now - g.failover().detachAskedAt(r) >= Times.INFO_PERIOD_AWAITED;
       boolean reachable = r.member() && r.link.up() && r.aliasOf() == null;
-      if (reachable && due && g.failover().detached(r) == null) {
+      boolean ours =
+          !g.seeds.mayBeReused(r.address()) || r.isKnownProcess() && !g.isOutsideSeeds(r);
+      if (reachable && ours && due && g.failover().detached(r) == null) {
         g.failover().askDetach(r, s.now);
         s.act(new CoreAction.Detach(r.target));
       }

@@ -293,7 +293,7 @@ public final class Group {
    * process is neither promoted nor overwritten.
    */
   public boolean isOutsideSeeds(WatchedNode n) {
-    return (seeds.isFormer(n.address()) || seeds.isUnresolved(n.address()))
+    return seeds.mayBeReused(n.address())
         && n.info() != null
         && record.member(n.runId()).isEmpty()
         && (n.reportsMaster() || !master.address().equals(n.reportedMaster()));

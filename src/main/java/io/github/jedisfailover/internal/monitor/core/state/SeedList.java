@@ -158,10 +158,10 @@ public final class SeedList {
     return former.contains(address);
   }
 
-  /** Whether the host name that resolved to this address does not resolve at the moment. */
-  boolean isUnresolved(NodeAddress address) {
+  /** Whether the address is a former one, or its host name does not resolve at the moment. */
+  public boolean mayBeReused(NodeAddress address) {
     boolean named = bound.containsValue(address) || answers.containsValue(address);
-    return named && contains(address) && !isResolved(address);
+    return isFormer(address) || named && contains(address) && !isResolved(address);
   }
 
   public void retire(NodeAddress address) {

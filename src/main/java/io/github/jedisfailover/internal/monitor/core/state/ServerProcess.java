@@ -73,8 +73,8 @@ public final class ServerProcess {
     return otherNode;
   }
 
-  public void markAsOtherNode() {
-    otherNode = true;
+  public void markAsOtherNode(boolean other) {
+    otherNode = other;
   }
 
   /** Discards the INFO of a former master, which does not describe it as a replica. */

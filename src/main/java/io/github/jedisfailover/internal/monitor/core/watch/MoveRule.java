@@ -41,11 +41,12 @@ public final class MoveRule {
   private void advance(Group g, SeedList.Move move, @Nullable WatchedNode from, WatchedNode to) {
     boolean vacated = from == null || isTaken(g, from);
     if (from != null && !vacated && haveOverlapped(from, to)) {
-      to.process().markAsOtherNode();
+      to.process().markAsOtherNode(true);
     }
     boolean member = from == null || from.member() || from.named();
     boolean gone = from == null || vacated || from.isAbsent(s.now);
-    if (member && gone && !to.process().isOtherNode()) {
+    // If another name leads to the previous address, the process there was never this node.
+    if (member && gone && (!to.process().isOtherNode() || g.seeds.isResolved(move.from()))) {
       infos.discover(g, to.address());
     }
     // The master's name identifies its successor until a running master is accepted.
@@ -55,6 +56,7 @@ public final class MoveRule {
             && (to == master || master.infoAt() > to.process().since && master.link.answers());
     if ((to.member() || !member) && (masterRuns || from != master && to != master)) {
       g.seeds.complete(move);
+      to.process().markAsOtherNode(false);
       s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
       s.persist();
     }
@@ -62,9 +64,8 @@ public final class MoveRule {
 
   /** Whether the process at the node's previous address is another node, or a foreign server. */
   private static boolean isTaken(Group g, WatchedNode from) {
-    return from == g.master()
-        ? g.hasForeignMaster()
-        : g.isOutsideSeeds(from) || g.seeds.isResolved(from.address());
+    return g.seeds.isResolved(from.address())
+        || (from == g.master() ? g.hasForeignMaster() : g.isOutsideSeeds(from));
   }
 
   /** An outdated DNS answer leads to a server that ran at the same time as the node. */
