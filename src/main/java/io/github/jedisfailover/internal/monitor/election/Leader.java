@@ -247,7 +247,7 @@ final class Leader implements LeaderLinks.Listener {
   }
 
   private boolean workOnce() {
-    links.write(record, committed != null && !committed.master().equals(record.master()));
+    links.write(record, committed != null && renamesMaster(committed));
     if (record != committed) {
       if (!links.isCommitted(record)) {
         return false;
@@ -271,6 +271,15 @@ final class Leader implements LeaderLinks.Listener {
       return false;
     }
     return true;
+  }
+
+  /** A promoted node saves the record again if its host name becomes known after the promotion. */
+  private boolean renamesMaster(ElectionRecord before) {
+    return !before.master().equals(record.master())
+        || before != record
+            && record.group().configEpoch() > 0
+            && record.group().nodes().names().containsValue(record.master())
+            && !before.group().nodes().names().containsValue(record.master());
   }
 
   /** Commits the last state of a step before any of its actions, also before a new topology. */

@@ -157,7 +157,8 @@ final class LeaderLinks implements Seizure.Owner {
   }
 
   /**
-   * @param newMaster whether the record names another master than the last committed one
+   * @param newMaster whether the record gives the master another address or name than the last
+   *     committed one
    */
   void write(ElectionRecord record, boolean newMaster) {
     LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;

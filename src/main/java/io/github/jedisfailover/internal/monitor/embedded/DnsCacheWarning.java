@@ -23,7 +23,12 @@ final class DnsCacheWarning {
 
   static void check(List<NodeAddress> nodes) {
     if (nodes.stream().anyMatch(DnsCacheWarning::canMove) && !CHECKED.getAndSet(true)) {
-      text(Security::getProperty, System::getProperty).ifPresent(text -> log.warn("{}", text));
+      text(Security::getProperty, System::getProperty)
+          .ifPresent(
+              text ->
+                  log.warn(
+                      "'nodes' has host names, and this JVM caches {}. A node that returns at a new address can stay unreachable for that time. Put networkaddress.cache.ttl=1 and networkaddress.cache.negative.ttl=1 into a file, and start the JVM with -Djava.security.properties=FILE",
+                      text));
     }
   }
 
@@ -42,10 +47,8 @@ final class DnsCacheWarning {
               .orElse(positive ? DEFAULT_SECONDS : 0);
       if (seconds < 0 || seconds > ACCEPTABLE_SECONDS) {
         return Optional.of(
-            "'nodes' has host names, and this JVM caches %s %s. A node that returns at a new address can stay unreachable for that time. Put networkaddress.cache.ttl=1 and networkaddress.cache.negative.ttl=1 into a file, and start the JVM with -Djava.security.properties=FILE"
-                .formatted(
-                    positive ? "their addresses" : "failed lookups",
-                    seconds < 0 ? "forever" : "for " + seconds + " s"));
+            (positive ? "their addresses " : "failed lookups ")
+                + (seconds < 0 ? "forever" : "for " + seconds + " s"));
       }
     }
     return Optional.empty();

@@ -13,8 +13,6 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -27,8 +25,6 @@ final class NodeDialogue implements CommandLink.Dialogue {
 
   private static final List<Order> AS_SENTINEL =
       Stream.of(RoleChange.KEPT, RoleChange.WITHOUT_CLIENTS).flatMap(List::stream).toList();
-
-  private static final Pattern PEER = Pattern.compile(" addr=(\\S+)");
 
   private final String owner;
   private final Target.Redis target;
@@ -86,7 +82,11 @@ final class NodeDialogue implements CommandLink.Dialogue {
     } else if (action instanceof CoreAction.AskSavePoints) {
       core.accept(new CoreInput.SavePointsRead(target, hasSavePoints(connection)));
     } else if (action instanceof CoreAction.AskUpstream) {
-      readUpstream(connection);
+      new ReplicationLinks(connection, called(Command.CLIENT))
+          .master()
+          .ifPresent(address -> core.accept(new CoreInput.UpstreamRead(target, address)));
+    } else if (action instanceof CoreAction.DropReplica drop) {
+      new ReplicationLinks(connection, called(Command.CLIENT)).closeReplica(drop.replica());
     } else if (action instanceof CoreAction.PauseWrites order) {
       pauseWrites(connection, order.millis());
     } else if (action instanceof CoreAction.ResumeWrites) {
@@ -157,20 +157,6 @@ final class NodeDialogue implements CommandLink.Dialogue {
     } catch (JedisDataException e) {
       log.debug("[{}] {} rejects CONFIG GET {}: {}", owner, target.address(), name, e.getMessage());
       return false;
-    }
-  }
-
-  /** The permission is optional, because DNS provides the same address later. */
-  private void readUpstream(Connection connection) {
-    try {
-      Matcher peer =
-          PEER.matcher(
-              Connections.ask(connection, called(Command.CLIENT), "LIST", "TYPE", "master"));
-      if (peer.find()) {
-        core.accept(new CoreInput.UpstreamRead(target, NodeAddress.parse(peer.group(1))));
-      }
-    } catch (JedisDataException | IllegalArgumentException e) {
-      log.debug("[{}] {} does not list its master: {}", owner, target.address(), e.getMessage());
     }
   }
 

@@ -301,4 +301,45 @@ class HostNameSeedsTest {
     g.run(5_000);
     assertThat(g.storedGroup().replicas()).containsExactlyInAnyOrder(name, REPLICA_2);
   }
+
+  @Test
+  void aMasterIsRecognizedAtThePreviousAddressOfAReplica() {
+    g.loseMaster();
+    g.disconnect(REPLICA_2);
+    move(REPLICA_2);
+    names.put(nameOf(MASTER), REPLICA_2);
+    lookUp();
+    g.run(500);
+    g.restartAsMaster(REPLICA_2, FROM_AOF);
+    g.run(1_500);
+    g.elect(1);
+    assertThat(g.storedGroup().master()).isEqualTo(REPLICA_2);
+  }
+
+  @Test
+  void aMasterIsRecognizedByItsNameWithADomain() {
+    g.loseMaster();
+    move(MASTER);
+    g = g.restartMonitor();
+    Map<NodeAddress, NodeAddress> qualified = new TreeMap<>();
+    names.forEach(
+        (name, at) -> qualified.put(new NodeAddress(name.host() + ".shop", name.port()), at));
+    g.watch(seeds(), qualified);
+    g.run(2_500);
+    g.elect(1);
+    assertThat(g.storedGroup().master()).isEqualTo(MOVED);
+  }
+
+  @Test
+  void theMasterDropsItsConnectionToAReplicasPreviousAddressOnce() {
+    g.disconnect(REPLICA_1);
+    move(REPLICA_1);
+    g.script.listed = List.of(REPLICA_1, REPLICA_2);
+    lookUp();
+    g.run(5_000);
+    assertThat(g.script.all(CoreAction.DropReplica.class))
+        .extracting(CoreAction.DropReplica::replica)
+        .containsExactly(REPLICA_1);
+    assertThat(g.script.published().nodes()).hasSize(3);
+  }
 }

@@ -16,10 +16,8 @@ class DnsCacheWarningTest {
     "x,60,1,their addresses for 60 s",
     "1,,60,failed lookups for 60 s"
   })
-  void aLongCacheIsReportedWithTheOptionToSet(
-      String ttl, String system, String negative, String expected) {
-    assertThat(text(ttl, system, negative).orElseThrow())
-        .contains(expected, "networkaddress.cache.ttl=1");
+  void aLongCacheIsReported(String ttl, String system, String negative, String expected) {
+    assertThat(text(ttl, system, negative).orElseThrow()).isEqualTo(expected);
   }
 
   @ParameterizedTest

@@ -158,6 +158,9 @@ public sealed interface CoreAction {
   /** {@code CLIENT LIST TYPE master}; {@link CoreInput.UpstreamRead} has the result, if any. */
   record AskUpstream(Target.Redis target) implements ToLink {}
 
+  /** Closes a master's connection to a replica that has left its address. */
+  record DropReplica(Target.Redis target, NodeAddress replica) implements ToLink {}
+
   /**
    * {@code CLIENT PAUSE millis WRITE}; {@link CoreInput.WritesPaused} tells what came of it, and an
    * INFO that was read after it follows.

@@ -70,7 +70,15 @@ public final class SeedList {
   public void update(List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
     names.forEach(
         (name, address) -> {
-          bound.putIfAbsent(name, address);
+          if (!bound.containsKey(name)) {
+            bound.put(
+                name,
+                bound.keySet().stream()
+                    .filter(other -> !names.containsKey(other) && isSameName(name, other))
+                    .findFirst()
+                    .map(bound::remove)
+                    .orElse(address));
+          }
           if (!address.equals(answers.put(name, address))) {
             learned.remove(name);
           }
@@ -79,6 +87,12 @@ public final class SeedList {
     configured = seeds;
     resolved = names;
     refresh();
+  }
+
+  /** Another client may configure the same node with or without its domain. */
+  private static boolean isSameName(NodeAddress a, NodeAddress b) {
+    return a.port() == b.port()
+        && (a.host().startsWith(b.host() + ".") || b.host().startsWith(a.host() + "."));
   }
 
   public void unbind(NodeAddress name) {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.SeedList;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -54,12 +55,22 @@ public final class MoveRule {
     boolean masterRuns =
         g.record().accepts(master.runId())
             && (to == master || master.infoAt() > to.process().since && master.link.answers());
-    if ((to.member() || !member) && (masterRuns || from != master && to != master)) {
+    boolean examined = from == null || from.isKnownProcess() || from.isAbsent(s.now);
+    if (examined && (to.member() || !member) && (masterRuns || from != master && to != master)) {
       g.seeds.complete(move);
+      if (from == null || !runsAsRecorded(g, from) || !runsAsRecorded(g, to)) {
+        g.record(
+            g.record().without(List.of(move.from()))); // Another node may receive this address.
+      }
       to.process().markAsOtherNode(false);
       s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
       s.persist();
     }
+  }
+
+  private static boolean runsAsRecorded(Group g, WatchedNode n) {
+    return n.link.up()
+        && (g.record().member(n.runId()).isPresent() || g.record().accepts(n.runId()));
   }
 
   /** Whether the process at the node's previous address is another node, or a foreign server. */

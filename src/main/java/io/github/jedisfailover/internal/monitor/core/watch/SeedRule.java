@@ -115,6 +115,10 @@ public final class SeedRule {
     boolean stored = n.member() || n.named();
     if (isListed(g, n.address())) {
       n.leave();
+      if (stored && n.info() != null && n.isAbsent(s.now) && g.master().link.up()) {
+        // The master would wait for it until repl-timeout, and so would a failover with copies.
+        s.act(new CoreAction.DropReplica(g.master().target, n.address()));
+      }
     } else {
       stored |= g.record().members().containsKey(n.address());
       g.forget(List.of(n.address()));
