@@ -331,6 +331,7 @@ public final class SentinelCore implements MonitorCore {
   /** Draws the conclusions from what an input has changed. */
   private void advance(Group g) {
     boolean wasFailed = g.term().hasFailed();
+    boolean hadMoved = g.term().hasMoved();
     evidence.trackRestart(g);
     if (!s.tilt) {
       evidence.afterInput(g);
@@ -342,7 +343,7 @@ public final class SentinelCore implements MonitorCore {
     masters.review(g);
     confirmations.afterInput(g);
     if (!s.tilt) {
-      if (g.term().hasFailed() != wasFailed) {
+      if (g.term().hasFailed() != wasFailed || g.term().hasMoved() != hadMoved) {
         judge(g);
       }
       detection.checkObjectively(g);

@@ -118,6 +118,9 @@ public final class MasterRule {
         return MasterTable.Decision.of(MasterTable.Row.IN_USE);
       }
     }
+    if (m.hasFreshInfo() && g.hasForeignMaster()) {
+      records.consult(g); // A monitor with an older DNS answer may have accepted this process.
+    }
     return moved.decide(g, table(g));
   }
 

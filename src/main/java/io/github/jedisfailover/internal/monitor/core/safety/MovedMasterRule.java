@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,7 +43,15 @@ final class MovedMasterRule {
     boolean linked =
         g.linkedReplicas()
             .anyMatch(r -> r.info().data().history().equals(g.record().replicationId()));
-    return g.hasForeignMaster() || g.master().isAbsent(s.now) && !linked;
+    return g.hasForeignMaster() || g.master().isAbsent(s.now) && !answers(g) && !linked;
+  }
+
+  private boolean answers(Group g) {
+    WatchedNode m = g.master();
+    return m.hasFreshInfo()
+        && !g.hasForeignMaster()
+        && !g.term().isSilent()
+        && m.link.silence(s.now) <= Times.INFO_PERIOD_IN_TROUBLE;
   }
 
   private Optional<WatchedNode> successor(Group g) {
@@ -61,8 +70,8 @@ final class MovedMasterRule {
     Optional<WatchedNode> next = successor(g);
     // A leader of node election waits for the leases. A voter's lease lasts for all of downAfter.
     boolean ended = s.elected || m.link.wasClosed() || term.isSilent() || g.hasForeignMaster();
-    boolean back = m.link.answers() && m.hasFreshInfo() && !g.hasForeignMaster();
-    term.markMoved(!back && (term.hasMoved() || next.isPresent() && ended));
+
+    term.markMoved(!answers(g) && (term.hasMoved() || next.isPresent() && ended));
     return next.isPresent() && term.noteSuccessor(next.get().info());
   }
 

@@ -104,7 +104,9 @@ public final class ReplicaRule {
     long since = n.progress().upstreamSince();
     long wait = g.settings.failoverTimeoutMillis();
     boolean waited = s.now - Math.max(since, n.progress().downSince()) > wait;
-    if ((waited || hellos.confirmedSince(g, since)) && mayCommand(g, n, since)) {
+    // A leader of node election knows the latest configuration, also after an aborted failover.
+    boolean current = s.elected && s.departures.fastDemotion() || hellos.confirmedSince(g, since);
+    if ((waited || current) && mayCommand(g, n, since)) {
       command(g, n, g.master().address(), "+fix-slave-config");
     }
   }
