@@ -26,6 +26,7 @@ public final class TopologyLog {
   private final MonotonicClock clock;
   private final ReentrantLock lock = new ReentrantLock();
   private final MasterLogRule masters; // The lock guards this field and those below.
+  private volatile TopologySnapshot latest = TopologySnapshot.UNKNOWN;
   private final ReplicaLogRule replicas = new ReplicaLogRule(new Replicas());
   private boolean polling;
 
@@ -60,6 +61,7 @@ public final class TopologyLog {
   public void changed(TopologySnapshot after) {
     update(
         millis -> {
+          latest = after;
           masters.changed(after, millis).ifPresent(old -> replicas.replaced(old, millis));
           replicas.changed(after, millis);
         });
@@ -142,6 +144,15 @@ public final class TopologyLog {
             master,
             numbered(epoch),
             old,
+            waited(waited));
+      } else if (latest.nodes().stream().noneMatch(node -> node.address().equals(old))) {
+        log.warn(
+            "[{}] failover: {} is the master now{}, since {} {}{}",
+            owner,
+            master,
+            numbered(epoch),
+            old,
+            why,
             waited(waited));
       } else {
         log.warn(

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterDownReason;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.PresumedMoves;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -32,9 +33,11 @@ final class SnapshotRule {
     List<NodeView> nodes = new ArrayList<>();
     NodeAddress current = g.currentMaster();
     boolean asked = false;
+    List<WatchedNode> vacated = PresumedMoves.of(g, s.now);
     for (WatchedNode n : g.nodes()) {
       asked |= n.infoAt() != NEVER;
-      if (n.member() && !isSecondAddress(g, n)) {
+      if (n.member()
+          && (n.address().equals(current) || !vacated.contains(n) && !isSecondAddress(g, n))) {
         nodes.add(n.address().equals(current) ? master(g, n) : replica(g, n, current));
       }
     }
@@ -158,9 +161,8 @@ final class SnapshotRule {
 
   /** A node whose name has moved is shown once, at the address to which its name is bound. */
   private boolean isSecondAddress(Group g, WatchedNode n) {
-    if (!g.seeds.hasFormer()
-        || n.address().equals(g.currentMaster())
-        || g.seeds.bound().containsValue(n.address())) {
+    if (!g.seeds.hasFormer() || g.seeds.bound().containsValue(n.address())) {
+
       return false;
     }
     return g.seeds.isFormer(n.address())

@@ -200,6 +200,9 @@ final class LeaderLink {
     seizure().channel.execute(action);
     if (action instanceof CoreAction.MakeMaster) {
       rewriteAt = context.now + REWRITE_DELAY_MILLIS;
+    } else if (action instanceof CoreAction.Follow follow
+        && !follow.master().equals(CoreAction.Detach.NOBODY)) {
+      rewrite(); // A node that started without a role may have no election state in its file.
     }
   }
 }

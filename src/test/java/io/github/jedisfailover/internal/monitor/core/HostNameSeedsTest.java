@@ -18,6 +18,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -341,5 +342,17 @@ class HostNameSeedsTest {
         .extracting(CoreAction.DropReplica::replica)
         .containsExactly(REPLICA_1);
     assertThat(g.script.published().nodes()).hasSize(3);
+  }
+
+  @Test
+  void aReplicaThatRejoinsBeforeItsNameMovesIsShownOnce() {
+    g.disconnect(REPLICA_1);
+    g.run(500);
+    g.script.data.put(MOVED, FROM_AOF);
+    g.script.listed = List.of(MOVED, REPLICA_2);
+    g.run(2_000);
+    assertThat(g.script.published().nodes())
+        .extracting(NodeView::address)
+        .containsExactlyInAnyOrder(MASTER, MOVED, REPLICA_2);
   }
 }

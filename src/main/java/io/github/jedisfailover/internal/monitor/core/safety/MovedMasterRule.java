@@ -19,6 +19,9 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class MovedMasterRule {
+  /** Twice the time for which a JVM caches a failed lookup by default. */
+  private static final long RETURN_MILLIS = 20_000;
+
   private final CoreState s;
 
   MovedMasterRule(CoreState state) {
@@ -82,7 +85,9 @@ final class MovedMasterRule {
     Optional<WatchedNode> next = successor(g);
     if (next.isEmpty()) {
       boolean awaited = destination(g).filter(n -> !n.isKnownProcess()).isPresent();
-      return awaited ? MasterTable.Decision.of(MasterTable.Row.UNDECIDED) : table.decide();
+      return awaited || mayReturnSoon(g, table)
+          ? MasterTable.Decision.of(MasterTable.Row.UNDECIDED)
+          : table.decide();
     }
     MasterTable.Decision decision = afterRestart(g, table, next.get()).decide();
     if (!g.term().hasMoved()) {
@@ -97,6 +102,15 @@ final class MovedMasterRule {
         decision.row() == MasterTable.Row.UNDECIDED
             && table.reachability().changedMillis() >= MasterTable.MEMBER_WAIT_MILLIS;
     return overdue && table.hasReplacementInSync() ? table.decide() : decision;
+  }
+
+  /** The nodes have exchanged addresses, and only the master may have the latest data. */
+  private boolean mayReturnSoon(Group g, MasterTable table) {
+    return g.hasForeignMaster()
+        && g.seeds.hasUnresolvedName(g.master().address())
+        && !table.copies()
+        && table.reachability().changedMillis() < RETURN_MILLIS
+        && !table.hasReplacementInSync();
   }
 
   private MasterTable afterRestart(Group g, MasterTable table, WatchedNode next) {

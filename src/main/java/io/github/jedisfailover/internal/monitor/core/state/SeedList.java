@@ -158,6 +158,12 @@ public final class SeedList {
                 .noneMatch(name -> address.equals(bound.get(name)) && address.equals(locate(name)));
   }
 
+  /** Whether the node at this address has a host name that does not resolve now. */
+  public boolean hasUnresolvedName(NodeAddress address) {
+    return bound.entrySet().stream()
+        .anyMatch(e -> e.getValue().equals(address) && !resolved.containsKey(e.getKey()));
+  }
+
   /** Whether a host name resolves to this address now. */
   public boolean isResolved(NodeAddress address) {
     return resolved.containsValue(address) && contains(address) || learned.containsValue(address);

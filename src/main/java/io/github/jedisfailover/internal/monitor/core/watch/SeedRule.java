@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.safety.ReplicaRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.PresumedMoves;
 import io.github.jedisfailover.internal.monitor.core.state.SeedList;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -68,15 +69,35 @@ public final class SeedRule {
    * the certificate is not valid, and which must not remain as another node.
    */
   public void hostResolved(String host, String ip) {
-    List<String> ips = List.of(s.names.ip(host), ip);
+    String before = s.names.ip(host);
     s.names.resolved(host, ip);
     for (Group g : s.groups.values()) {
-      g.seeds.addresses().stream()
-          .filter(seed -> seed.host().equals(host))
-          .flatMap(seed -> ips.stream().map(each -> new NodeAddress(each, seed.port())))
-          .filter(a -> !g.seeds.contains(a) && !a.equals(g.master().address()))
-          .filter(a -> g.node(a) == null || g.node(a).runId().isEmpty())
-          .forEach(g.seeds::retire);
+      for (NodeAddress seed : g.seeds.addresses()) {
+        if (seed.host().equals(host)) {
+          NodeAddress previous = new NodeAddress(before, seed.port());
+          retireUnanswered(g, previous);
+          retireUnanswered(g, new NodeAddress(ip, seed.port()));
+          if (g.seeds.isFormer(previous) && isListed(g, previous)) {
+            dropReplica(g, previous);
+          }
+        }
+      }
+    }
+  }
+
+  private static void retireUnanswered(Group g, NodeAddress address) {
+    WatchedNode n = g.node(address);
+    if (!g.seeds.contains(address) && (n == null || n != g.master() && n.runId().isEmpty())) {
+      g.seeds.retire(address);
+    }
+  }
+
+  /**
+   * The master would wait for it until {@code repl-timeout}, and so would a failover with copies.
+   */
+  private void dropReplica(Group g, NodeAddress address) {
+    if (g.master().link.up()) {
+      s.act(new CoreAction.DropReplica(g.master().target, address));
     }
   }
 
@@ -90,6 +111,10 @@ public final class SeedRule {
       g.seeds.addresses().forEach(a -> watch(g, a).joinOnFirstInfo());
     }
     g.seeds.unlearn(address -> watch(g, address).isAbsent(s.now));
+    PresumedMoves.of(g, s.now).stream()
+        .map(WatchedNode::address)
+        .filter(g.attachments().nodes::contains)
+        .forEach(g.attachments()::beginRemoval);
     if (g.seeds.hasFormer()) {
       List.copyOf(g.replicas.values()).stream()
           .filter(n -> isVacated(g, n))
@@ -115,9 +140,8 @@ public final class SeedRule {
     boolean stored = n.member() || n.named();
     if (isListed(g, n.address())) {
       n.leave();
-      if (stored && n.info() != null && n.isAbsent(s.now) && g.master().link.up()) {
-        // The master would wait for it until repl-timeout, and so would a failover with copies.
-        s.act(new CoreAction.DropReplica(g.master().target, n.address()));
+      if (stored && n.info() != null && n.isAbsent(s.now)) {
+        dropReplica(g, n.address());
       }
     } else {
       stored |= g.record().members().containsKey(n.address());
