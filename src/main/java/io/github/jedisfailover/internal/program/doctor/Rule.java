@@ -62,6 +62,9 @@ public enum Rule {
   EVICTS_WHAT_IS_READ(
       WARNING, false, "The master's LRU or LFU eviction does not see reads on replicas."),
   CONFIG_NOT_KEPT(WARNING, false, "A node runs without a configuration file."),
+  MODULES_REWRITTEN(
+      WARNING, false, "`CONFIG REWRITE` can prevent a node with modules from restarting."),
+  DISKLESS_LOAD(WARNING, false, "`repl-diskless-load swapdb` can delay node election."),
   CLOCKS_DIFFER(WARNING, false, "The nodes' clocks differ by more than 1 s."),
   VERSIONS_DIFFER(WARNING, false, "The nodes run different releases of Redis or Valkey."),
   QUORUM_BELOW_MAJORITY(WARNING, false, "The quorum is less than a majority of the monitors."),

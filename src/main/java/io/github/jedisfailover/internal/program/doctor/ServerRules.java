@@ -38,6 +38,8 @@ final class ServerRules {
             versions(facts),
             clocks(facts),
             kept(facts),
+            modules(facts),
+            disklessLoad(facts),
             memory(facts),
             evictions(facts),
             feeding(facts))
@@ -186,7 +188,7 @@ final class ServerRules {
             Rule.CONFIG_NOT_KEPT,
             "Redis runs without a configuration file. A restart discards CONFIG SET and"
                 + " REPLICAOF, so a former master comes back as a master.",
-            "Start redis-server with a writable configuration file."),
+            "Start redis-server with a writable configuration file. Load any modules in that file, not with --loadmodule."),
         Finding.ifAny(
             facts.nodes(n -> n.config().isEmpty()),
             Rule.SETTINGS_UNSEEN,
@@ -194,6 +196,36 @@ final class ServerRules {
             "Authenticate as a user with +config|get and +acl|getuser. On a managed"
                 + " service, check persistence and min-replicas-to-write in the provider's"
                 + " settings."));
+  }
+
+  /** No command shows whether a module was named in the file or on the command line. */
+  private static Stream<Finding> modules(Facts facts) {
+    return Finding.ifAny(
+        facts.nodes(
+            n -> !n.before7() && !n.info().field("config_file").isEmpty() && loadsModules(n)),
+        Rule.MODULES_REWRITTEN,
+        "Each failover runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart.",
+        "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. If that is done, use --ignore modules-rewritten.");
+  }
+
+  /** Redis lists its built-in vector sets as a module, and Valkey its Lua engine. */
+  private static boolean loadsModules(NodeFacts node) {
+    return node.info()
+        .text()
+        .lines()
+        .anyMatch(line -> line.matches("module:name=(?!vectorset,|lua,).*"));
+  }
+
+  /** Sentinels and voters need no majority of the nodes. */
+  private static Stream<Finding> disklessLoad(Facts facts) {
+    return Finding.ifAny(
+        facts.nodes(
+            n ->
+                facts.monitors().isEmpty()
+                    && n.setting("repl-diskless-load").filter("swapdb"::equals).isPresent()),
+        Rule.DISKLESS_LOAD,
+        "With repl-diskless-load swapdb, a replica does not respond until repl-timeout if its master is lost during a full resynchronization. Node election may have no majority for that time.",
+        "Set repl-diskless-load to disabled on all nodes.");
   }
 
   private static Stream<Finding> feeding(Facts facts) {

@@ -106,6 +106,18 @@ class DoctorTest {
             Rule.MAXMEMORY_UNSET),
         spoil(DoctorTest::evictingInSecret, Rule.EVICTS_WHAT_IS_READ, Rule.SETTINGS_UNSEEN),
         spoil(d -> d.server(TWO).info.put("config_file", ""), Rule.CONFIG_NOT_KEPT),
+        spoil(d -> d.server(TWO).info.put("module", "name=bf,ver=1"), Rule.MODULES_REWRITTEN),
+        spoil(d -> d.server(TWO).info.put("module", "name=vectorset,ver=1")),
+        spoil(d -> d.server(TWO).info.put("module", "name=lua,ver=1")),
+        spoil(
+            d -> d.server(TWO).info.put("module", "name=bf,ver=1"),
+            d -> d.server(TWO).info.put("config_file", ""),
+            Rule.CONFIG_NOT_KEPT),
+        spoil(d -> d.server(TWO).config.put("repl-diskless-load", "swapdb")),
+        spoil(
+            Deployment::elect,
+            d -> d.server(TWO).config.put("repl-diskless-load", "swapdb"),
+            Rule.DISKLESS_LOAD),
         spoil(
             d -> d.server(TWO).config.clear(),
             d -> d.server(TWO).info.put("config_file", ""),

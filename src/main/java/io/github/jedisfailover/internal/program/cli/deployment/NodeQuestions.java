@@ -36,6 +36,7 @@ final class NodeQuestions {
           "protected-mode",
           "repl-backlog-size",
           "repl-disable-tcp-nodelay",
+          "repl-diskless-load",
           "repl-timeout",
           "replica-read-only",
           "requirepass",
