@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -29,6 +31,7 @@ final class Announcer {
   private final Context context;
 
   private final Consumer<Heartbeat> own;
+  private final Map<String, String> settings;
   private final Set<NodeAddress> unexamined = new HashSet<>();
   private CoreAction.@Nullable PublishTopology topology;
   private Readiness readiness = Readiness.FULL;
@@ -45,6 +48,9 @@ final class Announcer {
     this.context = context;
 
     this.own = own;
+    // Only the command line forces a master, and it may not know the clients' settings.
+    settings =
+        context.now < context.settlesUntil ? Map.of() : AnnouncedSettings.of(context.settings);
     unsettle(first);
   }
 
@@ -159,7 +165,8 @@ final class Announcer {
               settled ? current : null,
               readiness,
               provisional,
-              silentMillis);
+              silentMillis,
+              settings);
       own.accept(heartbeat);
       if (!periodic && current != null && isLost(current)) {
         // The followers need not replace their routes for a failover that usually ends by then.

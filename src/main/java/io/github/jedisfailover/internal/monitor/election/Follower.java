@@ -55,6 +55,7 @@ final class Follower {
   final MasterSilence silence = new MasterSilence();
   private final Context context;
   private final Readers readers;
+  private final SettingsWarning settingsWarning;
   private @Nullable ElectionRecord known;
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
@@ -73,6 +74,7 @@ final class Follower {
   Follower(Context context) {
     this.context = context;
     readers = new Readers(context);
+    settingsWarning = new SettingsWarning(context.settings);
     subscriptions = new HeartbeatSubscriptions(context);
     lease = new LeasePoll(context, readers);
     published =
@@ -154,6 +156,9 @@ final class Follower {
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now);
+    settingsWarning
+        .check(heartbeat.settings(), context.now)
+        .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     readiness =
         heartbeat.provisional()
             ? heartbeat.readiness().noBetterThan(readiness)

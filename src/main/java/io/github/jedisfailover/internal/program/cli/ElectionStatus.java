@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli;
 
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.program.cli.console.Table;
 import io.github.jedisfailover.internal.program.cli.console.Wrapped;
 import io.github.jedisfailover.internal.program.doctor.Doctor;
@@ -50,6 +51,11 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
                             stored.term(),
                             stored.copies(),
                             stored.committed() ? "committed" : "not confirmed by a majority")));
+    if (!election.leader().settings().isEmpty()) {
+      lines.add(
+          Wrapped.text(
+              AnnouncedSettings.text(election.leader().settings()), "Leader's settings: ", "  "));
+    }
     for (Finding finding : Doctor.examine(facts)) {
       if (finding.rule() == Rule.FAILOVER_LIMITED || finding.rule() == Rule.ELECTION_UNSEEN) {
         lines.add(Wrapped.text("Note: " + finding.what() + " " + finding.mend(), "", "  "));
@@ -87,6 +93,7 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     all.put("registers", registers);
     all.put("leaderActive", election.leader().active().orElse(null));
     all.put("leader", election.leader().address().orElse(null));
+    all.put("settings", election.leader().settings());
     all.put("participants", participants());
     all.put("suspended", election.suspended());
     all.put("obstacles", election.leader().obstacles());

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.doctor;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -77,12 +78,14 @@ public record ElectionFacts(
    *
    * @param active empty if it is not known whether a client leads
    * @param address the source address of its connection to a node
+   * @param settings its failover settings by property name, as far as they are known
    */
   public record Leader(
       Optional<Boolean> active,
       Optional<String> address,
       List<String> obstacles,
-      List<String> limits) {}
+      List<String> limits,
+      Map<String, String> settings) {}
 
   public List<NodeAddress> members() {
     return stored.map(Stored::members).orElse(List.of());

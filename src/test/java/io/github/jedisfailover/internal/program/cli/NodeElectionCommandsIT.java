@@ -4,6 +4,7 @@ import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventuall
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.record;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Level;
 import com.google.gson.JsonObject;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.LogLines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,31 @@ class NodeElectionCommandsIT {
     assertThat(List.of(master, first)).allMatch(node -> node.isReplicaOf(second.address()));
     stage.awaitHealthy(client);
     assertThat(client.durable().setGet("order", "shipped")).isEqualTo("paid");
+  }
+
+  @Test
+  void theLeadersSettingsAreShownAndOnlyAClientWithOthersCausesAWarning() {
+    try (LogLines log = LogLines.from(Level.WARN)) {
+      stage.awaitHealthy(stage.client(Map.of("downAfter", "20s", "restartGrace", "1500ms")));
+      first.command("CONFIG", "SET", "repl-diskless-load", "swapdb");
+
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(run(first, "status").out())
+                      .contains("Leader's settings: downAfter=20s", "restartGrace=1500ms"));
+      assertThat(findings(first)).contains("diskless-load").doesNotContain("modules-rewritten");
+      run(first, "settle --force --save-to " + saved + " " + master).ends(Exit.FINE);
+      assertThat(log.with("failover settings")).isEmpty();
+
+      stage.client(Map.of("downAfter", "7s"));
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(log.with("failover settings"))
+                      .anyMatch(
+                          line -> line.contains("downAfter=7s") && line.contains("downAfter=20s")));
+    }
   }
 
   @Test

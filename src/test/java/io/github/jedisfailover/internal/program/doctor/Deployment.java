@@ -48,7 +48,7 @@ final class Deployment {
                   NodeAddress.parse(MASTER), true, 4, 7, nodes, nodes, Set.of(), copies, 2_000)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),
-          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits),
+          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, Map.of()),
           OptionalLong.of(participants),
           suspended,
           rejected);

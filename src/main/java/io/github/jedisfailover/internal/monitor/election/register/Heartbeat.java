@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param provisional whether the readiness may still lack problems that the previous leader
  *     reported
  * @param silentMillis how long the master has not answered the leader
+ * @param settings the leader's {@link AnnouncedSettings}; empty if it announces none
  */
 @NullMarked
 public record Heartbeat(
@@ -35,7 +37,8 @@ public record Heartbeat(
     CoreAction.@Nullable PublishTopology topology,
     Readiness readiness,
     boolean provisional,
-    long silentMillis) {
+    long silentMillis,
+    Map<String, String> settings) {
 
   public static final long PERIOD_MILLIS = 250;
   private static final int MAX_LENGTH = 64 * 1024;
@@ -48,6 +51,9 @@ public record Heartbeat(
     }
     if (silentMillis > 0) {
       lines.add("silent " + silentMillis);
+    }
+    if (!settings.isEmpty()) {
+      lines.add("settings " + AnnouncedSettings.text(settings));
     }
     readiness.obstacles().forEach(remark -> lines.add("obstacle " + remark));
     readiness.limits().forEach(remark -> lines.add("limit " + remark));
@@ -88,7 +94,8 @@ public record Heartbeat(
               lines.all("process").isEmpty() ? null : topology(record, lines),
               new Readiness(lines.all("obstacle"), lines.all("limit"), List.of()),
               lines.all("readiness").contains("provisional"),
-              lines.all("silent").isEmpty() ? 0 : lines.number("silent", 0)));
+              lines.all("silent").isEmpty() ? 0 : lines.number("silent", 0),
+              AnnouncedSettings.parse(lines.words("settings"))));
     } catch (IllegalArgumentException e) {
       return Optional.empty();
     }

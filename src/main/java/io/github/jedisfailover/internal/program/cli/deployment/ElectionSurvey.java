@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -14,6 +15,7 @@ import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts.State;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -103,12 +105,19 @@ final class ElectionSurvey {
   ElectionFacts facts(List<NodeAddress> known, BriefTalks talks) {
     List<String> rejected = new ArrayList<>();
     own.forEach(answer -> rejected.addAll(answer.rejected()));
-    Optional<Readiness> remarks = Optional.empty();
+    Optional<Heartbeat> heartbeat = Optional.empty();
     try {
-      remarks = record.flatMap(stored -> heartbeat(stored, talks)).map(Heartbeat::readiness);
+      heartbeat = record.flatMap(stored -> heartbeat(stored, talks));
     } catch (JedisException e) {
       rejected.add("no heartbeat was received: " + Connections.reason(e));
     }
+    Optional<Readiness> remarks = heartbeat.map(Heartbeat::readiness);
+    Map<String, String> settings = new LinkedHashMap<>();
+    record.ifPresent(
+        r ->
+            settings.put(
+                AnnouncedSettings.DOWN_AFTER, AnnouncedSettings.time(r.downAfterMillis())));
+    heartbeat.map(Heartbeat::settings).ifPresent(settings::putAll);
     Optional<String> address = own.stream().flatMap(a -> a.leader().stream()).findFirst();
     boolean active = address.isPresent() || remarks.isPresent();
     boolean certain =
@@ -122,7 +131,8 @@ final class ElectionSurvey {
             certain ? Optional.of(active) : Optional.empty(),
             address,
             remarks.orElse(Readiness.FULL).obstacles(),
-            remarks.orElse(Readiness.FULL).limits()),
+            remarks.orElse(Readiness.FULL).limits(),
+            active ? settings : Map.of()),
         participants(),
         isManaged(),
         rejected.stream().distinct().toList());

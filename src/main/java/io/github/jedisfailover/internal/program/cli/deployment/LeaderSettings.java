@@ -65,6 +65,7 @@ public final class LeaderSettings {
       DeploymentAccess target, ElectionFacts election, List<NodeAddress> more) {
     Map<String, String> settings = new HashMap<>(target.settings());
     Set<NodeAddress> nodes = new TreeSet<>(more);
+    settings.putAll(election.leader().settings());
     settings.putAll(target.election());
     settings.put("election", "nodes");
     settings.put("masterName", election.group());

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,10 @@ class HeartbeatFuzzTest {
             REMARKS.subList(random.nextInt(4), 3),
             List.of()),
         random.nextBoolean(),
-        RandomRecords.counter(random));
+        RandomRecords.counter(random),
+        random.nextBoolean()
+            ? Map.of()
+            : AnnouncedSettings.of(new MasterSettings("g", 1, random.nextInt(5_000), 9_000, 2)));
   }
 
   private static CoreAction.PublishTopology topology(ElectionRecord record, Random random) {
@@ -79,11 +84,17 @@ class HeartbeatFuzzTest {
   }
 
   @Test
+  void onlyFailoverSettingsAreRead() {
+    assertThat(AnnouncedSettings.parse(List.of("tls=false", "downAfter=2s", "restartGrace")))
+        .isEqualTo(Map.of("downAfter", "2s"));
+  }
+
+  @Test
   void aRemarkCannotAddALine() {
     Readiness readiness =
         new Readiness(List.of("a server's error\nprocess false"), List.of(), List.of());
     Heartbeat heartbeat =
-        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0);
+        new Heartbeat(RandomRecords.any(new Random(1)), 1, 1, null, readiness, false, 0, Map.of());
     assertThat(Heartbeat.parse(heartbeat.text()).orElseThrow().topology()).isNull();
   }
 }

@@ -13,6 +13,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
@@ -33,8 +34,12 @@ class ElectionQuestionsIT {
 
         await()
             .until(
-                () -> isReceived(node, new Heartbeat(record, 1, 1, null, Readiness.FULL, true, 0)));
-        assertThat(isReceived(node, new Heartbeat(record, 2, 1, null, problem, false, 0))).isTrue();
+                () ->
+                    isReceived(
+                        node,
+                        new Heartbeat(record, 1, 1, null, Readiness.FULL, true, 0, Map.of())));
+        assertThat(isReceived(node, new Heartbeat(record, 2, 1, null, problem, false, 0, Map.of())))
+            .isTrue();
 
         assertThat(answer.get().map(Heartbeat::readiness)).contains(problem);
       }

@@ -1,0 +1,51 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** The failover settings in a heartbeat, with the names and values of a client's properties. */
+@NullMarked
+public final class AnnouncedSettings {
+  public static final String DOWN_AFTER = "downAfter";
+
+  private static final Set<String> NAMES = of(new MasterSettings("", 1)).keySet();
+
+  private AnnouncedSettings() {}
+
+  /** Omits {@code copies}, because the leader applies the highest value of all clients. */
+  public static Map<String, String> of(MasterSettings settings) {
+    Map<String, String> values = new LinkedHashMap<>();
+    values.put(DOWN_AFTER, time(settings.downAfterMillis()));
+    values.put("failoverTimeout", time(settings.failoverTimeoutMillis()));
+    values.put("parallelSyncs", Integer.toString(settings.parallelSyncs()));
+    values.put("restartGrace", time(settings.restartGraceMillis()));
+    values.put("masterRebootDownAfterPeriod", time(settings.rebootDownAfterMillis()));
+    values.put("whenUncertain", settings.promotesUncertain() ? "promote" : "wait");
+    return values;
+  }
+
+  public static String time(long millis) {
+    return millis % 1_000 == 0 ? millis / 1_000 + "s" : millis + "ms";
+  }
+
+  public static String text(Map<String, String> values) {
+    return values.entrySet().stream().map(Object::toString).collect(Collectors.joining(" "));
+  }
+
+  /** Skips unknown settings, because the command line configures itself with the result. */
+  static Map<String, String> parse(List<String> words) {
+    Map<String, String> values = new LinkedHashMap<>();
+    for (String word : words) {
+      String[] pair = word.split("=", 2);
+      if (pair.length == 2 && NAMES.contains(pair[0])) {
+        values.put(pair[0], pair[1]);
+      }
+    }
+    return values;
+  }
+}
