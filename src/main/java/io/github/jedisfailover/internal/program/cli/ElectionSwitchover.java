@@ -38,6 +38,7 @@ final class ElectionSwitchover {
               collector,
               "switchover needs --sentinels, because the monitors perform it. For a group without monitors, use promote.");
       NodeAddress from = master(facts, election);
+      Optional<NodeAddress> next = wanted.map(node -> Collector.identify(facts, node));
       try (RedisFailoverClient client =
           RedisFailoverClient.builder()
               .settings(LeaderSettings.of(target, election, List.of()))
@@ -48,7 +49,7 @@ final class ElectionSwitchover {
             terminal,
             "switchover",
             () -> {
-              gap.set(SwitchoverCommand.measure(client, wanted));
+              gap.set(SwitchoverCommand.measure(client, next));
               DaemonThreads.pause(DISMISSAL_MILLIS);
             });
         NodeAddress to = SwitchoverCommand.newMaster(client);

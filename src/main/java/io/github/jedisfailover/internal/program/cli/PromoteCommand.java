@@ -80,7 +80,7 @@ final class PromoteCommand implements Callable<Integer> {
             Exit.UNREACHABLE, "No node is reachable: " + before.nodes().get(0).problem());
       }
       unwatched(before);
-      Change change = promote(target, before, next, collector);
+      Change change = promote(target, before, Collector.identify(before, next), collector);
       change.tell(around.terminal(), json);
       if (isWatched(before) && !json) {
         String text =
@@ -167,11 +167,7 @@ final class PromoteCommand implements Callable<Integer> {
     return before
         .master()
         .map(NodeFacts::address)
-        .or(
-            () ->
-                before.replicas().stream()
-                    .flatMap(r -> r.info().masterAddress().stream())
-                    .findFirst());
+        .or(() -> before.replicas().stream().flatMap(r -> before.masterOf(r).stream()).findFirst());
   }
 
   private static RedisFailoverClient client(

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.program.cli.deployment.Collector;
 import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
+import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
@@ -60,7 +61,12 @@ final class SwitchoverCommand implements Callable<Integer> {
       ElectionSwitchover.run(named, wanted, around.terminal()).tell(around.terminal(), json);
       return Exit.FINE;
     }
-    DeploymentAccess target = watched(named);
+    DeploymentAccess target;
+    try (Collector collector = new Collector(named)) {
+      Facts facts = collector.look();
+      target = collector.watched(facts);
+      wanted = wanted.map(node -> Collector.identify(facts, node));
+    }
     try (RedisFailoverClient client = client(target)) {
       Optional<NodeAddress> from = master(client);
       GapProbe.Gap gap = measure(client, wanted);
@@ -83,12 +89,6 @@ final class SwitchoverCommand implements Callable<Integer> {
                 new ExitException(
                     Exit.REFUSED,
                     "The new master was lost right after the switchover. Run status."));
-  }
-
-  private static DeploymentAccess watched(DeploymentAccess named) {
-    try (Collector collector = new Collector(named)) {
-      return collector.watched(collector.look());
-    }
   }
 
   private static Optional<NodeAddress> master(RedisFailoverClient client) {

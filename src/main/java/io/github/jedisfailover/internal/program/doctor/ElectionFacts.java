@@ -33,10 +33,11 @@ public record ElectionFacts(
     List<String> rejected) {
 
   /**
-   * The content of a record.
+   * The content of a record, with the current address of each node whose host name has moved.
    *
    * @param committed whether a majority of the members has this master in a valid register
    * @param nodes the members, the master and all replicas
+   * @param names the address of each node that the clients know by a host name
    * @param caughtUp the run IDs of the processes that count for {@code copies}
    */
   public record Stored(
@@ -46,6 +47,7 @@ public record ElectionFacts(
       long term,
       List<NodeAddress> members,
       List<NodeAddress> nodes,
+      Map<NodeAddress, NodeAddress> names,
       Set<String> caughtUp,
       int copies,
       long downAfterMillis) {}

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -22,6 +23,7 @@ import java.util.function.Predicate;
  * @param read replicas that served reads of keys meanwhile
  * @param openMonitors that answered without a password, once for each address that was tried
  * @param election empty unless the group uses node election
+ * @param aliases the address in {@code nodes} for each known name and address of a node
  */
 public record Facts(
     String group,
@@ -30,7 +32,8 @@ public record Facts(
     OptionalLong bytesPerSecond,
     List<NodeAddress> read,
     List<MonitorFacts> openMonitors,
-    Optional<ElectionFacts> election) {
+    Optional<ElectionFacts> election,
+    Map<NodeAddress, NodeAddress> aliases) {
   /** A process that is known by two addresses counts once, by the one that others name. */
   public Facts {
     List<NodeFacts> announcedFirst = new ArrayList<>(nodes);
@@ -49,7 +52,15 @@ public record Facts(
 
   /** Of one moment. */
   public Facts(String group, List<NodeFacts> nodes, List<MonitorFacts> monitors) {
-    this(group, nodes, monitors, OptionalLong.empty(), List.of(), List.of(), Optional.empty());
+    this(
+        group,
+        nodes,
+        monitors,
+        OptionalLong.empty(),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Map.of());
   }
 
   private static <T> List<T> distinct(List<T> all, Function<T, String> id) {
@@ -59,16 +70,37 @@ public record Facts(
 
   /** With what was seen while it was watched. */
   public Facts watched(OptionalLong rate, List<NodeAddress> replicas) {
-    return new Facts(group, nodes, monitors, rate, replicas, openMonitors, election);
+    return new Facts(group, nodes, monitors, rate, replicas, openMonitors, election, aliases);
   }
 
   public Facts withOpenMonitors(List<MonitorFacts> open) {
-    return new Facts(group, nodes, monitors, bytesPerSecond, read, open, election);
+    return new Facts(group, nodes, monitors, bytesPerSecond, read, open, election, aliases);
   }
 
   public Facts withElection(ElectionFacts state) {
     return new Facts(
-        state.group(), nodes, monitors, bytesPerSecond, read, openMonitors, Optional.of(state));
+        state.group(),
+        nodes,
+        monitors,
+        bytesPerSecond,
+        read,
+        openMonitors,
+        Optional.of(state),
+        aliases);
+  }
+
+  public Facts withAliases(Map<NodeAddress, NodeAddress> known) {
+    return new Facts(group, nodes, monitors, bytesPerSecond, read, openMonitors, election, known);
+  }
+
+  /** Returns the address in {@link #nodes} for any known name or address of a node. */
+  public NodeAddress identify(NodeAddress node) {
+    return aliases.getOrDefault(node, node);
+  }
+
+  /** Returns the node that a replica is configured to replicate from. */
+  public Optional<NodeAddress> masterOf(NodeFacts replica) {
+    return replica.info().masterAddress().map(this::identify);
   }
 
   /** Node election, unless Sentinels or voters manage the group instead. */
@@ -209,7 +241,7 @@ public record Facts(
     }
     return master().stream()
         .flatMap(m -> m.info().replicas().stream())
-        .filter(f -> f.address().equals(replica.address()) && f.lagSeconds() >= 0)
+        .filter(f -> identify(f.address()).equals(replica.address()) && f.lagSeconds() >= 0)
         .mapToLong(NodeInfo.Replica::lagSeconds)
         .findFirst();
   }

@@ -60,7 +60,7 @@ final class LinkRules {
 
   private static Optional<Finding> follows(Facts facts, NodeFacts replica) {
     Optional<NodeFacts> master = facts.master();
-    Optional<NodeAddress> of = replica.info().masterAddress();
+    Optional<NodeAddress> of = facts.masterOf(replica);
     if (master.isEmpty()
         || of.isEmpty()
         || replica.keptApart(facts)

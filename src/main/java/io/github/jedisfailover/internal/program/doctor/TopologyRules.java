@@ -87,10 +87,10 @@ final class TopologyRules {
     boolean copies =
         facts.answering().stream()
             .flatMap(n -> n.info().replicas().stream())
-            .anyMatch(f -> f.address().equals(node) && f.state().equals("online"));
+            .anyMatch(f -> facts.identify(f.address()).equals(node) && f.state().equals("online"));
     boolean copied =
         facts.replicas().stream()
-            .anyMatch(r -> r.info().linkUp() && r.info().masterAddress().equals(Optional.of(node)));
+            .anyMatch(r -> r.info().linkUp() && facts.masterOf(r).equals(Optional.of(node)));
     return seen || copies || copied;
   }
 

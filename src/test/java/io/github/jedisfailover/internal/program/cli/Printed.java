@@ -26,7 +26,15 @@ public record Printed(int status, String out, String err) {
   /** The packaged jar, in a process of its own. */
   static Printed byJar(Map<String, String> environment, String... arguments) {
     try {
-      Process process = start(environment, arguments);
+      return of(start(environment, arguments));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Waits until the process has exited. */
+  static Printed of(Process process) {
+    try {
       process.getOutputStream().close();
       String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
       String err = new String(process.getErrorStream().readAllBytes(), StandardCharsets.UTF_8);

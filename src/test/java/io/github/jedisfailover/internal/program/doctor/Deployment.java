@@ -45,7 +45,16 @@ final class Deployment {
           "mymaster",
           Optional.of(
               new ElectionFacts.Stored(
-                  NodeAddress.parse(MASTER), true, 4, 7, nodes, nodes, Set.of(), copies, 2_000)),
+                  NodeAddress.parse(MASTER),
+                  true,
+                  4,
+                  7,
+                  nodes,
+                  nodes,
+                  Map.of(),
+                  Set.of(),
+                  copies,
+                  2_000)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),
           new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, Map.of()),

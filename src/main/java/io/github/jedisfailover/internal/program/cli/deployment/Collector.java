@@ -8,7 +8,6 @@ import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
-import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -17,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -27,7 +27,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -127,6 +126,7 @@ public final class Collector implements AutoCloseable {
     Map<NodeAddress, MonitorFacts> monitors = monitors();
     Set<NodeAddress> announced = new LinkedHashSet<>();
     monitors.values().forEach(m -> watched(m).forEach(announced::add));
+    Set<NodeAddress> managed = new HashSet<>(announced);
     List<NodeAddress> first = new ArrayList<>(target.nodes());
     announced.stream().filter(a -> !first.contains(a)).forEach(first::add);
     known.stream().filter(a -> !first.contains(a)).forEach(first::add);
@@ -139,49 +139,65 @@ public final class Collector implements AutoCloseable {
               announced.addAll(named);
               return named.stream();
             });
-    Optional<ElectionFacts> election =
+    ElectionSurvey survey =
         settingsToo || monitors.isEmpty()
-            ? election(nodes, announced, settingsToo)
-            : Optional.empty();
+            ? election(nodes, settingsToo)
+            : new ElectionSurvey(target, List.of(), RecordedNodes.NONE);
+    undecided = survey.isUndecided();
+    boolean monitored = !managed.isEmpty();
+    managed.addAll(survey.located().addresses());
+    announced.addAll(managed);
     List<NodeFacts> all =
         nodes.values().stream()
             .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
             .toList();
+    NodeIdentities identities = new NodeIdentities(all, managed, survey.located().names());
+    if (monitored || survey.located().usesNames()) {
+      identities.omitAbandoned(first);
+    }
+    if (monitored) {
+      identities.omitUnresolved();
+    }
     Facts facts =
-        new Facts(target.group(), all, List.copyOf(monitors.values()))
+        new Facts(target.group(), identities.nodes(), List.copyOf(monitors.values()))
+            .withAliases(identities.aliases())
             .withOpenMonitors(settingsToo ? open(monitors) : List.of());
-    facts = election.map(facts::withElection).orElse(facts);
+    if (survey.isInUse() && survey.hasAnswers()) {
+      facts =
+          facts.withElection(
+              survey.facts(facts.nodes().stream().map(NodeFacts::address).toList(), electionTalks));
+    }
     return sample.isZero() ? facts : facts.watched(rate(facts, sample), read(facts));
   }
 
-  /** Reads the registers, and adds the nodes that only the record names to both collections. */
-  private Optional<ElectionFacts> election(
-      Map<NodeAddress, NodeFacts> nodes, Set<NodeAddress> announced, boolean settingsToo) {
-    List<ElectionQuestions.Answer> answers = registers(nodes.values());
-    List<NodeAddress> recorded = new ElectionSurvey(target, answers).nodes();
-    Map<NodeAddress, NodeFacts> more =
-        together(
-            recorded.stream().filter(a -> !nodes.containsKey(a)).toList(),
-            a -> node(a, settingsToo));
-    nodes.putAll(more);
-    if (!recorded.isEmpty()) {
-      // Of two addresses of one process, the record's must be the one that is kept.
-      Set<String> processes =
-          recorded.stream()
-              .map(a -> nodes.get(a).info().runId())
-              .filter(id -> !id.isEmpty())
-              .collect(Collectors.toSet());
-      announced.removeIf(
-          a -> nodes.containsKey(a) && processes.contains(nodes.get(a).info().runId()));
-      announced.addAll(recorded);
-    }
-    ElectionSurvey survey =
-        new ElectionSurvey(
-            target, Stream.concat(answers.stream(), registers(more.values()).stream()).toList());
-    undecided = survey.isUndecided();
-    return survey.isInUse() && !answers.isEmpty()
-        ? Optional.of(survey.facts(List.copyOf(nodes.keySet()), electionTalks))
-        : Optional.empty();
+  /**
+   * Reads the registers, adds the nodes that only the record names, and removes former addresses.
+   */
+  private ElectionSurvey election(Map<NodeAddress, NodeFacts> nodes, boolean settingsToo) {
+    Set<NodeAddress> discovered = new LinkedHashSet<>(nodes.keySet());
+    ElectionSearch search =
+        new ElectionSearch(
+            wanted -> {
+              List<NodeAddress> more = wanted.stream().filter(a -> !nodes.containsKey(a)).toList();
+              nodes.putAll(together(more, a -> node(a, settingsToo)));
+              return registers(wanted.stream().map(nodes::get).toList());
+            });
+    ElectionSurvey survey = search.from(target, discovered);
+    discovered.removeIf(survey.located()::isFormer);
+    discovered.addAll(survey.located().addresses());
+    nodes.keySet().retainAll(discovered);
+    return survey;
+  }
+
+  /** Returns the group's address for a node that the operator has given by name or by address. */
+  public static NodeAddress identify(Facts facts, NodeAddress given) {
+    return facts.aliases().containsKey(given)
+        ? facts.identify(given)
+        : facts.nodes().stream()
+            .map(NodeFacts::address)
+            .filter(node -> HostLookup.isSame(given, node))
+            .findFirst()
+            .orElse(given);
   }
 
   private List<ElectionQuestions.Answer> registers(Collection<NodeFacts> nodes) {

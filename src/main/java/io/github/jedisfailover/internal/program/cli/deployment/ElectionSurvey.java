@@ -34,16 +34,21 @@ final class ElectionSurvey {
   /** The answers of the nodes that are not known to be foreign. */
   private final List<Answer> own;
 
+  private final RecordedNodes located;
   private final String name;
   private final Registers registers;
   private final Optional<ElectionRecord> record;
 
-  ElectionSurvey(DeploymentAccess target, List<Answer> answers) {
+  ElectionSurvey(DeploymentAccess target, List<Answer> answers, RecordedNodes located) {
+    this.located = located;
     this.target = target;
     this.answers = answers;
     List<NodeReport> reports = answers.stream().flatMap(a -> a.report().stream()).toList();
     name = target.groupNamed() || !target.monitors().isEmpty() ? target.group() : name(reports);
-    registers = new Registers(reports, name, target.nodes(), null);
+    // At an address that the record lacks, a node would seem to have a copy of another group's
+    // state.
+    List<NodeAddress> seeds = target.nodes().stream().filter(n -> !located.hasMoved(n)).toList();
+    registers = new Registers(reports, name, seeds, null);
     record = registers.proven().or(registers::newest);
     own = answers.stream().filter(answer -> whyForeign(answer).isEmpty()).toList();
   }
@@ -91,11 +96,17 @@ final class ElectionSurvey {
     return own.stream().flatMapToLong(answer -> answer.participants().stream()).max();
   }
 
-  /** The nodes that the record names; none if it does not apply. */
-  List<NodeAddress> nodes() {
-    return isInUse() && !isManaged()
-        ? record.map(ElectionRecord::nodes).map(List::copyOf).orElse(List.of())
-        : List.of();
+  /** The newest record; empty if it does not apply. */
+  Optional<ElectionRecord> record() {
+    return record.filter(any -> isInUse() && !isManaged());
+  }
+
+  RecordedNodes located() {
+    return located;
+  }
+
+  boolean hasAnswers() {
+    return !answers.isEmpty();
   }
 
   /**
@@ -153,12 +164,13 @@ final class ElectionSurvey {
 
   private ElectionFacts.Stored stored(ElectionRecord stored) {
     return new ElectionFacts.Stored(
-        stored.master(),
+        located.moved().getOrDefault(stored.master(), stored.master()),
         registers.committed().isPresent(),
         stored.group().configEpoch(),
         stored.term(),
-        List.copyOf(stored.members().all()),
-        List.copyOf(stored.nodes()),
+        located.current(stored.members().all()),
+        located.addresses(),
+        located.names(),
         stored.group().nodes().level(),
         stored.copies(),
         stored.downAfterMillis());
@@ -168,7 +180,8 @@ final class ElectionSurvey {
     if (registers.proven().isPresent() || own.stream().anyMatch(a -> a.report().isEmpty())) {
       return List.of();
     }
-    Set<NodeAddress> required = registers.required(new CoreInput.Seeds(name, known, Map.of()));
+    Set<NodeAddress> required =
+        registers.required(new CoreInput.Seeds(name, known, located.names()));
     own.forEach(answer -> required.remove(answer.node()));
     return List.copyOf(required);
   }

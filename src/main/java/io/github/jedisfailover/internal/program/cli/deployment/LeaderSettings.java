@@ -6,9 +6,11 @@ import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -73,14 +75,30 @@ public final class LeaderSettings {
         .stored()
         .ifPresent(
             stored -> {
-              nodes.addAll(stored.members());
+              // Another server may have the former address of a member.
+              stored.members().stream().filter(stored.nodes()::contains).forEach(nodes::add);
+              nodes.addAll(stored.names().values());
               // A client needs three addresses.
               stored.nodes().stream().filter(any -> nodes.size() < 3).forEach(nodes::add);
               settings.put("downAfter", stored.downAfterMillis() + "ms");
               settings.put("copies", Integer.toString(stored.copies()));
             });
+    Collection<NodeAddress> names =
+        election
+            .stored()
+            .<Collection<NodeAddress>>map(s -> s.names().keySet())
+            .orElse(target.nodes());
     settings.put(
-        "nodes", nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(",")));
+        "nodes",
+        nodes.stream().map(node -> named(node, names).toString()).collect(Collectors.joining(",")));
     return settings;
+  }
+
+  /** Returns the node's host name, if that name leads to the node on this host too. */
+  private static NodeAddress named(NodeAddress node, Collection<NodeAddress> names) {
+    return names.stream()
+        .filter(name -> HostLookup.address(name).equals(Optional.of(node)))
+        .findFirst()
+        .orElse(node);
   }
 }

@@ -28,26 +28,27 @@ public final class ReplicaCatchUp {
    * @return the nodes that do not replicate from the master, including unreachable ones
    */
   public static List<NodeAddress> missing(
-      Collector collector, List<NodeAddress> known, NodeAddress master) {
+      Collector collector, List<NodeAddress> known, NodeAddress chosen) {
     long start = MonotonicClock.SYSTEM.nanos();
     while (true) {
       Facts facts = collector.look(known);
+      NodeAddress master = Collector.identify(facts, chosen);
       boolean all =
           facts.answering().stream()
               .filter(n -> !n.address().equals(master) && !facts.isForeign(n.address()))
               .allMatch(
                   n ->
-                      replicates(n, master)
+                      replicates(facts, n, master)
                           && isSeenByMonitors(facts, n, master)
                           && isSeenByLeader(facts, n));
       boolean timedOut = MonotonicClock.SYSTEM.nanos() - start > TIMEOUT.toNanos();
       if (all || timedOut || !DaemonThreads.pause(POLL_MILLIS)) {
-        Set<NodeAddress> missing = new TreeSet<>(known);
+        Set<NodeAddress> missing = new TreeSet<>();
         facts.nodes().forEach(n -> missing.add(n.address()));
         missing.remove(master);
         missing.removeIf(facts::isForeign);
         facts.nodes().stream()
-            .filter(n -> replicates(n, master))
+            .filter(n -> replicates(facts, n, master))
             .forEach(n -> missing.remove(n.address()));
         return List.copyOf(missing);
       }
@@ -59,7 +60,7 @@ public final class ReplicaCatchUp {
     return facts.watching().stream()
         .allMatch(
             m ->
-                m.masterAddress().equals(Optional.of(master))
+                m.masterAddress().map(facts::identify).equals(Optional.of(master))
                     && m.replicas().stream()
                         .filter(r -> replica.info().runId().equals(r.get("runid")))
                         .allMatch(r -> "ok".equals(r.get("master-link-status"))));
@@ -73,9 +74,13 @@ public final class ReplicaCatchUp {
         .isEmpty();
   }
 
-  private static boolean replicates(NodeFacts node, NodeAddress master) {
+  /** A link to a host name may still lead to the vanished process that had the name before. */
+  private static boolean replicates(Facts facts, NodeFacts node, NodeAddress master) {
     return node.replica()
         && node.info().linkUp()
-        && node.info().masterAddress().equals(Optional.of(master));
+        && facts.masterOf(node).equals(Optional.of(master))
+        && facts.answering().stream()
+            .filter(n -> n.address().equals(master))
+            .allMatch(n -> n.info().history().equals(node.info().history()));
   }
 }

@@ -52,7 +52,7 @@ final class DivergedDatasets {
       return false;
     }
     return a.history().equals(b.history())
-        ? offset(one) >= offset(other)
+        ? a.master() && b.linkUp() || offset(one) >= offset(other)
         : a.formerHistory().equals(b.history())
             && offset(other) < a.formerUntil().orElse(Long.MIN_VALUE);
   }

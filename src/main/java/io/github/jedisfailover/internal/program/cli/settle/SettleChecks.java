@@ -45,11 +45,11 @@ final class SettleChecks {
 
   /** An objection that {@code --force} overrides: the current master seems to be running. */
   static Optional<String> objection(Facts facts, NodeFacts next) {
-    Optional<NodeAddress> master = facts.named().or(() -> next.info().masterAddress());
+    Optional<NodeAddress> master = facts.named().or(() -> facts.masterOf(next));
     boolean masterResponds = facts.master().isPresent();
     Optional<NodeAddress> linked =
         facts.replicas().stream()
-            .filter(r -> r.info().linkUp() && r.info().masterAddress().equals(master))
+            .filter(r -> r.info().linkUp() && facts.masterOf(r).equals(master))
             .filter(r -> !masterResponds || r == next)
             .map(NodeFacts::address)
             .findFirst();

@@ -105,6 +105,7 @@ public final class SettleCommand implements Callable<Integer> {
         show(target, facts);
         return Exit.FINE;
       }
+      next = facts.identify(next);
       check(facts, next);
       List<String> risks = new ArrayList<>(SettleChecks.risks(facts));
       List<DataFile.Saved> saved = save(target, facts, next, risks);
@@ -237,10 +238,11 @@ public final class SettleCommand implements Callable<Integer> {
                     ReplicaCatchUp.missing(collector, known(before), next))
                 .print(cli.terminal(), json);
     if (target.monitors().isEmpty()) {
+      List<NodeAddress> given = target.nodes().stream().map(before::identify).toList();
       boolean isNew = before.election().orElseThrow().stored().isEmpty();
       List<NodeAddress> nodes =
           known(SettleChecks.withoutForeign(before)).stream()
-              .filter(node -> isNew || node.equals(next) || target.nodes().contains(node))
+              .filter(node -> isNew || node.equals(next) || given.contains(node))
               .toList();
       try (TemporaryLeader leader =
           new TemporaryLeader(LeaderSettings.of(target, before.election().orElseThrow(), nodes))) {

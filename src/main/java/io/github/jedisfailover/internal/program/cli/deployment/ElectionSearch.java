@@ -1,0 +1,53 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.program.cli.deployment.ElectionQuestions.Answer;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/** Follows election records to the nodes that they name, which may have a newer record. */
+@NullMarked
+final class ElectionSearch {
+  private static final int ROUNDS = 3;
+
+  private final Function<List<NodeAddress>, List<Answer>> query;
+  private final Set<NodeAddress> queried = new HashSet<>();
+  private final List<Answer> answers = new ArrayList<>();
+
+  /**
+   * @param query returns the answers of the reachable nodes, and is given each address once
+   */
+  ElectionSearch(Function<List<NodeAddress>, List<Answer>> query) {
+    this.query = query;
+  }
+
+  /**
+   * @param discovered the nodes that were given, or found through monitors and replication links
+   */
+  ElectionSurvey from(DeploymentAccess target, Set<NodeAddress> discovered) {
+    ElectionSurvey survey = new ElectionSurvey(target, answers(discovered), RecordedNodes.NONE);
+    for (int i = 0; i < ROUNDS && survey.record().isPresent(); i++) {
+      RecordedNodes located = RecordedNodes.locate(survey.record().get(), this::reports);
+      Set<NodeAddress> nodes = new HashSet<>(discovered);
+      nodes.removeIf(located::isFormer);
+      nodes.addAll(located.addresses());
+      survey = new ElectionSurvey(target, answers(nodes), located);
+    }
+    return survey;
+  }
+
+  private List<NodeReport> reports(Set<NodeAddress> nodes) {
+    return answers(nodes).stream().flatMap(answer -> answer.report().stream()).toList();
+  }
+
+  private List<Answer> answers(Set<NodeAddress> nodes) {
+    answers.addAll(query.apply(nodes.stream().filter(node -> !queried.contains(node)).toList()));
+    queried.addAll(nodes);
+    return answers.stream().filter(answer -> nodes.contains(answer.node())).toList();
+  }
+}

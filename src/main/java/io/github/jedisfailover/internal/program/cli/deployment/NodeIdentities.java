@@ -1,0 +1,98 @@
+package io.github.jedisfailover.internal.program.cli.deployment;
+
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/** Reduces the host names and addresses that were queried to one address for each node. */
+@NullMarked
+final class NodeIdentities {
+  /** A running replica acknowledges every second. */
+  private static final long LIVE_LAG_SECONDS = 1;
+
+  private final List<NodeFacts> nodes = new ArrayList<>();
+  private final Map<NodeAddress, NodeAddress> aliases = new HashMap<>();
+  private final Set<NodeAddress> managed;
+
+  /**
+   * @param managed the addresses that the monitors or the record use, which take precedence
+   * @param names the record's address for each host name
+   */
+  NodeIdentities(
+      List<NodeFacts> queried, Set<NodeAddress> managed, Map<NodeAddress, NodeAddress> names) {
+    this.managed = managed;
+    aliases.putAll(names);
+    Comparator<NodeFacts> preferred =
+        Comparator.comparing((NodeFacts n) -> !n.answered())
+            .thenComparing(n -> !managed.contains(n.address()))
+            .thenComparing(n -> !n.announced());
+    for (NodeFacts node : queried.stream().sorted(preferred).toList()) {
+      Optional<NodeFacts> same =
+          nodes.stream().filter(kept -> isSame(node, kept, names)).findFirst();
+      aliases.put(node.address(), same.orElse(node).address());
+      if (same.isEmpty()) {
+        nodes.add(node);
+      }
+    }
+  }
+
+  /**
+   * With TLS, a node may answer only under its name. The name of a stopped pod does not resolve.
+   */
+  private static boolean isSame(
+      NodeFacts node, NodeFacts kept, Map<NodeAddress, NodeAddress> names) {
+    String runId = node.info().runId();
+    return runId.isEmpty()
+        ? kept.address().equals(names.get(node.address()))
+            || HostLookup.isSame(node.address(), kept.address())
+        : runId.equals(kept.info().runId());
+  }
+
+  /**
+   * Omits the unreachable addresses that only a dead replication link refers to. A master lists a
+   * vanished replica until {@code repl-timeout}, even if it is back at another address.
+   */
+  void omitAbandoned(Collection<NodeAddress> given) {
+    Set<NodeAddress> used = new HashSet<>(managed);
+    used.addAll(given);
+    for (NodeFacts node : nodes) {
+      node.info().masterAddress().filter(any -> node.info().linkUp()).ifPresent(used::add);
+      node.info().replicas().stream()
+          .filter(replica -> replica.lagSeconds() <= LIVE_LAG_SECONDS)
+          .forEach(replica -> used.add(replica.address()));
+    }
+    List<NodeAddress> kept = used.stream().map(node -> aliases.getOrDefault(node, node)).toList();
+    nodes.removeIf(n -> !n.answered() && !n.refuses() && !kept.contains(n.address()));
+  }
+
+  /** Monitors report no host names, so names that do not resolve are taken for their lost nodes. */
+  void omitUnresolved() {
+    List<NodeFacts> lost = nodes.stream().filter(n -> !n.answered()).toList();
+    List<NodeFacts> unresolved =
+        lost.stream()
+            .filter(
+                n -> !managed.contains(n.address()) && HostLookup.address(n.address()).isEmpty())
+            .toList();
+    if (unresolved.size()
+        <= lost.stream().map(NodeFacts::address).filter(managed::contains).count()) {
+      nodes.removeAll(unresolved);
+    }
+  }
+
+  List<NodeFacts> nodes() {
+    return nodes;
+  }
+
+  Map<NodeAddress, NodeAddress> aliases() {
+    return aliases;
+  }
+}
