@@ -81,7 +81,7 @@ final class Announcer {
   }
 
   void awaitNode(NodeAddress node) {
-    if (!settled) {
+    if (!settled || context.now - unsettledAt < ORDER_MILLIS) {
       unexamined.add(node);
     }
   }
