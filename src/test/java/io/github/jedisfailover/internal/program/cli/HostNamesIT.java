@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
@@ -124,6 +125,28 @@ class HostNamesIT {
 
   private static NodeAddress local(RedisNode node) {
     return new NodeAddress("localhost", node.port());
+  }
+
+  @Test
+  void aRestoredServerIsRecordedByItsAddressAndBecomesNoMember() {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      RedisFailoverClient client = stage.client(Map.of("downAfter", "20s"));
+      stage.awaitHealthy(client);
+      RedisNode master = stage.group().master();
+      RedisNode restored = stage.servers().start();
+      restored.command("SET", "order", "restored");
+
+      assertChanged(
+          Printed.here(words("settle " + local(restored) + nodes(local(master)))), restored);
+
+      assertThat(record(master).master()).isEqualTo(restored.address());
+      assertThat(record(master).members().all())
+          .containsExactlyInAnyOrder(stage.group().addresses());
+      assertThat(client.setGet("order", "shipped")).isEqualTo("restored");
+      assertChanged(
+          Printed.here(words("switchover --to " + local(master) + nodes(restored.address()))),
+          master);
+    }
   }
 
   @Test

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
+import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -19,6 +20,9 @@ import org.jspecify.annotations.NullMarked;
 /** The settings with which a command leads node election for a few seconds. */
 @NullMarked
 public final class LeaderSettings {
+  /** A client needs this many addresses. */
+  public static final int FEWEST_NODES = 3;
+
   private LeaderSettings() {}
 
   /**
@@ -78,8 +82,9 @@ public final class LeaderSettings {
               // Another server may have the former address of a member.
               stored.members().stream().filter(stored.nodes()::contains).forEach(nodes::add);
               nodes.addAll(stored.names().values());
-              // A client needs three addresses.
-              stored.nodes().stream().filter(any -> nodes.size() < 3).forEach(nodes::add);
+              stored.nodes().stream()
+                  .filter(any -> nodes.size() < FEWEST_NODES)
+                  .forEach(nodes::add);
               settings.put("downAfter", stored.downAfterMillis() + "ms");
               settings.put("copies", Integer.toString(stored.copies()));
             });
@@ -92,6 +97,11 @@ public final class LeaderSettings {
         "nodes",
         nodes.stream().map(node -> named(node, names).toString()).collect(Collectors.joining(",")));
     return settings;
+  }
+
+  /** Returns the node as a leader stores it: by its IP address, or with TLS by its name. */
+  public static NodeAddress address(DeploymentAccess target, NodeAddress node) {
+    return TlsLayer.isAskedFor(target.nodeLogin()) ? node : HostLookup.address(node).orElse(node);
   }
 
   /** Returns the node's host name, if that name leads to the node on this host too. */

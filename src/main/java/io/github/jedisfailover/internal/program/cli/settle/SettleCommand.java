@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
 import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -238,15 +239,13 @@ public final class SettleCommand implements Callable<Integer> {
                     ReplicaCatchUp.missing(collector, known(before), next))
                 .print(cli.terminal(), json);
     if (target.monitors().isEmpty()) {
-      List<NodeAddress> given = target.nodes().stream().map(before::identify).toList();
-      boolean isNew = before.election().orElseThrow().stored().isEmpty();
-      List<NodeAddress> nodes =
-          known(SettleChecks.withoutForeign(before)).stream()
-              .filter(node -> isNew || node.equals(next) || given.contains(node))
-              .toList();
+      ElectionFacts election = before.election().orElseThrow();
       try (TemporaryLeader leader =
-          new TemporaryLeader(LeaderSettings.of(target, before.election().orElseThrow(), nodes))) {
-        ExitDelay.during(cli.terminal(), "change of the master", () -> leader.settle(next));
+          new TemporaryLeader(LeaderSettings.of(target, election, joining(target, before, next)))) {
+        ExitDelay.during(
+            cli.terminal(),
+            "change of the master",
+            () -> leader.settle(LeaderSettings.address(target, next)));
         report.run();
       }
     } else {
@@ -254,6 +253,24 @@ public final class SettleCommand implements Callable<Integer> {
           .send(before.watching().stream().map(MonitorFacts::address).toList(), next);
       report.run();
     }
+  }
+
+  /**
+   * Returns the nodes that must become members. A group with a majority needs no further member for
+   * a new master, which may be a temporary server.
+   */
+  private static List<NodeAddress> joining(DeploymentAccess target, Facts facts, NodeAddress next) {
+    List<NodeAddress> nodes = known(SettleChecks.withoutForeign(facts));
+    ElectionFacts.Stored stored = facts.election().orElseThrow().stored().orElse(null);
+    if (stored == null) {
+      return nodes;
+    }
+    List<NodeAddress> given = target.nodes().stream().map(facts::identify).toList();
+    boolean intact = stored.committed() && stored.nodes().size() >= LeaderSettings.FEWEST_NODES;
+    return nodes.stream()
+        .filter(node -> node.equals(next) || given.contains(node))
+        .filter(node -> !intact || !node.equals(next) && !stored.nodes().contains(node))
+        .toList();
   }
 
   private static List<NodeAddress> known(Facts facts) {
