@@ -9,8 +9,13 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NamedGroup;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -26,39 +31,74 @@ class ElectionUpgradeIT {
   private static final String HEALTHY_LEADER = "leader []";
   private static final String HEALTHY_FOLLOWER = "follower []";
 
+  @BeforeEach
+  void needsAReleaseWithNodeElection() {
+    assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
+    assumeTrue(Version.RELEASED.supports("election"), "the release has no node election");
+  }
+
   @ParameterizedTest(name = "copies {0}")
   @ValueSource(ints = {0, 1})
   void bothVersionsLeadInTurn(int copies) throws IOException {
-    assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
-    assumeTrue(Version.RELEASED.supports("election"), "the release has no node election");
+    try (RedisServers servers = RedisServers.open();
+        VersionedClients clients = new VersionedClients(servers, servers.group(2), copies > 0)) {
+      leadInTurn(
+          clients, copies, () -> failOver(clients, RedisNode::kill, RedisNode::startAsReplicaOf));
+    }
+  }
+
+  @Test
+  void eachCrashedMasterReturnsUnderItsHostNameAtANewAddress() throws IOException {
     try (RedisServers servers = RedisServers.open()) {
-      RedisGroup group = servers.group(2);
-      try (VersionedClients clients = new VersionedClients(servers, group, copies > 0)) {
-        LoadProcess leader = clients.start(Version.RELEASED);
-        await().until(leader::status, HEALTHY_LEADER::equals);
-        String groupId = ElectionStage.record(group.master()).groupId();
-
-        for (Version next : List.of(Version.PRESENT, Version.RELEASED, Version.PRESENT)) {
-          LoadProcess follower = startFollower(clients, leader, next);
-          failOver(group, clients);
-          awaitHealthy(leader, follower);
-          ElectionRecord before = ElectionStage.record(group.master());
-
-          clients.stop(leader, CRASHES);
-          leader = follower;
-          await().until(leader::status, HEALTHY_LEADER::equals);
-          clients.awaitWrites();
-
-          ElectionRecord after = ElectionStage.record(group.master());
-          assertThat(after.groupId()).isEqualTo(groupId);
-          assertThat(after.hasSameMaster(before)).as("%s continues %s", after, before).isTrue();
-          assertThat(after.members()).isEqualTo(before.members());
-          assertThat(after.copies()).isEqualTo(copies);
-        }
-        clients.stop(leader, 1);
-        clients.checkWrites();
+      NamedGroup pods = new NamedGroup(servers);
+      try (VersionedClients clients = new VersionedClients(servers, pods, true)) {
+        leadInTurn(
+            clients,
+            1,
+            () -> {
+              failOver(clients, pods::delete, (old, master) -> pods.recreate(old));
+              awaitRecorded(pods);
+            });
       }
     }
+  }
+
+  private static void awaitRecorded(NamedGroup pods) {
+    await()
+        .untilAsserted(
+            () -> {
+              ElectionRecord record = ElectionStage.record(pods.group().master());
+              assertThat(record.group().nodes().names()).isEqualTo(pods.addresses());
+              assertThat(record.members().all())
+                  .containsExactlyInAnyOrder(pods.group().addresses());
+            });
+  }
+
+  private static void leadInTurn(VersionedClients clients, int copies, Runnable failOver)
+      throws IOException {
+    LoadProcess leader = clients.start(Version.RELEASED);
+    await().until(leader::status, HEALTHY_LEADER::equals);
+    String groupId = ElectionStage.record(clients.group().master()).groupId();
+
+    for (Version next : List.of(Version.PRESENT, Version.RELEASED, Version.PRESENT)) {
+      LoadProcess follower = startFollower(clients, leader, next);
+      failOver.run();
+      awaitHealthy(leader, follower);
+      ElectionRecord before = ElectionStage.record(clients.group().master());
+
+      clients.stop(leader, CRASHES);
+      leader = follower;
+      await().until(leader::status, HEALTHY_LEADER::equals);
+      clients.awaitWrites();
+
+      ElectionRecord after = ElectionStage.record(clients.group().master());
+      assertThat(after.groupId()).isEqualTo(groupId);
+      assertThat(after.hasSameMaster(before)).as("%s continues %s", after, before).isTrue();
+      assertThat(after.members()).isEqualTo(before.members());
+      assertThat(after.copies()).isEqualTo(copies);
+    }
+    clients.stop(leader, 1);
+    clients.checkWrites();
   }
 
   /** A new client takes over if its startup delays the leader's heartbeats. It is then replaced. */
@@ -85,13 +125,17 @@ class ElectionUpgradeIT {
                     .containsExactlyInAnyOrder(HEALTHY_LEADER, HEALTHY_FOLLOWER));
   }
 
-  private static void failOver(RedisGroup group, VersionedClients clients) {
-    RedisNode old = group.master();
+  private static void failOver(
+      VersionedClients clients,
+      Consumer<RedisNode> crash,
+      BiConsumer<RedisNode, RedisNode> restart) {
+    RedisNode old = clients.group().master();
     long epoch = ElectionStage.record(old).group().configEpoch();
-    old.kill();
-    RedisNode master = group.awaitMasterOtherThan(old);
+    crash.accept(old);
+    RedisNode master = clients.group().awaitMasterOtherThan(old);
     clients.awaitWrites();
-    old.startAsReplicaOf(master);
+    restart.accept(old, master);
+    RedisGroup group = clients.group();
     group.awaitInSync(master);
     await()
         .untilAsserted(

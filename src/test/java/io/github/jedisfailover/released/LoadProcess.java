@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -45,22 +46,23 @@ final class LoadProcess implements AutoCloseable {
    * @param directory takes what it prints; its name must be unique among the clients
    */
   LoadProcess(
-      Version version, NodeAddress[] nodes, NodeAddress[] voters, Path directory, boolean durable) {
+      Version version,
+      NodeAddress[] nodes,
+      NodeAddress[] voters,
+      Path directory,
+      boolean durable,
+      String... jvmOptions) {
     this.version = version;
     this.prefix = directory.getFileName() + ":" + version + ":";
     this.output = directory.resolve("load-" + version);
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(jvmOptions));
+    command.addAll(List.of("-Xmx128m", "-cp", version.classPath(), LoadMain.class.getName()));
+    command.addAll(List.of(list(nodes), list(voters), prefix, Boolean.toString(durable)));
     try {
       process =
-          new ProcessBuilder(
-                  Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                  "-Xmx128m",
-                  "-cp",
-                  version.classPath(),
-                  LoadMain.class.getName(),
-                  list(nodes),
-                  list(voters),
-                  prefix,
-                  Boolean.toString(durable))
+          new ProcessBuilder(command)
               .redirectErrorStream(true)
               .redirectOutput(new File(output.toString()))
               .start();

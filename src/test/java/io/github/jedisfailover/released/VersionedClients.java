@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NamedGroup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -13,13 +14,15 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /** Runs clients of either version against one group, and checks the outcome of their calls. */
 final class VersionedClients implements AutoCloseable {
   private final RedisServers servers;
-  private final RedisGroup group;
+  private final Supplier<RedisGroup> group;
   private final boolean durable;
-  private final NodeAddress[] voters;
+  private final BiFunction<Version, Path, LoadProcess> launcher;
   private final List<LoadProcess> running = new ArrayList<>();
   private final Set<String> acknowledged = new HashSet<>();
   private int started;
@@ -27,21 +30,38 @@ final class VersionedClients implements AutoCloseable {
   /** Without voters, the clients use node election. */
   VersionedClients(RedisServers servers, RedisGroup group, boolean durable, NodeAddress... voters) {
     this.servers = servers;
-    this.group = group;
+    this.group = () -> group;
     this.durable = durable;
-    this.voters = voters;
+    launcher =
+        (version, directory) ->
+            new LoadProcess(version, group.addresses(), voters, directory, durable);
+  }
+
+  /** The clients use node election, and know the nodes by their host names. */
+  VersionedClients(RedisServers servers, NamedGroup pods, boolean durable) {
+    this.servers = servers;
+    this.group = pods::group;
+    this.durable = durable;
+    launcher =
+        (version, directory) ->
+            new LoadProcess(
+                version, pods.names(), new NodeAddress[0], directory, durable, pods.jvmOptions());
+  }
+
+  RedisGroup group() {
+    return group.get();
   }
 
   LoadProcess start(Version version) {
     Path directory = servers.scratch("client-" + started++);
-    LoadProcess client = new LoadProcess(version, group.addresses(), voters, directory, durable);
+    LoadProcess client = launcher.apply(version, directory);
     running.add(client);
     return client;
   }
 
   /** Waits until the master has a new write of every running client. */
   void awaitWrites() {
-    RedisNode master = group.master();
+    RedisNode master = group().master();
     String before = master.command("LLEN", LoadMain.WRITES).toString();
     await("writes of " + running)
         .until(
@@ -72,7 +92,7 @@ final class VersionedClients implements AutoCloseable {
    * Checks that no write was applied twice, and that no durable write of a stopped client was lost.
    */
   void checkWrites() {
-    List<?> written = (List<?>) group.master().command("LRANGE", LoadMain.WRITES, "0", "-1");
+    List<?> written = (List<?>) group().master().command("LRANGE", LoadMain.WRITES, "0", "-1");
     System.out.printf("[rolling] The master has %d writes%n", written.size());
     Set<?> distinct = new HashSet<>(written);
     assertThat(distinct).as("distinct writes").hasSameSizeAs(written);
