@@ -62,6 +62,7 @@ final class Accidents {
     w.tell("%s %s: %s", node, clean ? "is shut down" : "is killed", node.data);
 
     node.end(w.now, clean);
+    w.names.ended(node);
     w.connections.changed(node.address);
     return true;
   }
@@ -80,6 +81,7 @@ final class Accidents {
 
   void start(SimRedis node, int loadingMillis) {
     if (!node.alive && !node.removed && w.nodes.get(node.address) == node) {
+      w.names.starting(node);
       node.start(w.now);
       node.loadingUntil = node.data.keys() > 0 ? w.now + loadingMillis : 0;
       String role = node.master() ? "a master" : "a replica of " + node.masterAddress.host();
@@ -138,6 +140,7 @@ final class Accidents {
     SimRedis next =
         new SimRedis(node.address, null, Timeline.first(20 + dice.nextInt(200), Workload.GROWING));
     next.foreign = true;
+    next.name = node.name;
     next.data.id = next.newHistory();
     next.incarnation = node.incarnation;
     next.version = node.version;

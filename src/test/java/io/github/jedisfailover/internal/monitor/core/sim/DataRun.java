@@ -18,9 +18,13 @@ final class DataRun {
 
   final SimWorld w;
   private final DataGoals goals;
+  private final boolean recreatesAll;
 
-  DataRun(long seed, Departures departures, Story story) {
-    w = new SimWorld(seed, departures, story, DataRun::settings);
+  DataRun(long seed, Departures departures, boolean names, Story story) {
+    w =
+        new SimWorld(
+            seed, departures, story, DataRun::settings, names && departures.equals(Departures.ALL));
+    recreatesAll = names && seed % 7 == 0;
     w.audit.checks = departures.equals(Departures.ALL);
     goals = new DataGoals(w);
   }
@@ -46,6 +50,9 @@ final class DataRun {
     // After some seconds each voter has a memory.
     w.runFor(dice.nextInt(10) == 0 ? 1_500 : 5_000);
     Accidents accidents = new Accidents(w);
+    if (recreatesAll) {
+      recreateAll(accidents);
+    }
     if (w.seed % 2 == 0) {
       playAccidents(accidents, dice);
     } else {
@@ -55,10 +62,34 @@ final class DataRun {
       w.runFor(accidents.busyUntil - w.now);
     }
     accidents.end();
-    for (long limit = w.now + LONGEST_END; !goals.whole() && w.now < limit; ) {
+    for (long limit = w.now + LONGEST_END;
+        !(goals.whole() && w.names.problem().isEmpty()) && w.now < limit; ) {
       w.runFor(500);
     }
+    w.invariants.check(goals.master() == null || w.names.problem().isEmpty(), w.names.problem());
     return this;
+  }
+
+  /** The whole deployment restarts from its AOFs. The master has stopped last. */
+  private void recreateAll(Accidents accidents) {
+    w.runFor(3_500);
+    List<SimRedis> nodes = w.nodeOrder.stream().map(w.nodes::get).toList();
+    SimRedis master = goals.master();
+    if (master == null) {
+      return;
+    }
+    nodes.forEach(node -> node.disk.kind = SimDisk.Kind.AOF);
+    nodes.stream().filter(node -> node != master).forEach(node -> accidents.end(node, true));
+    w.runFor(1_500);
+    DataSet last = master.data.copy();
+    accidents.end(master, true);
+    accidents.stopMonitors(2_100, false);
+    nodes.forEach(node -> accidents.start(node, 0));
+    w.runFor(12_000);
+    SimRedis next = goals.master();
+    w.invariants.check(
+        !w.audit.checks || w.faults || next != null && last.in(next.data) == last.writes,
+        "the master " + next + " lacks writes on the last master's disk");
   }
 
   private void playAccidents(Accidents accidents, Random dice) {

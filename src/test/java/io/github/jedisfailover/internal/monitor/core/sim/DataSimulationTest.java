@@ -32,7 +32,18 @@ class DataSimulationTest {
 
   @Test
   void isNeverWorseThanSentinelExceptWhereDocumented() {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(this::compare);
+    compareAll(false);
+  }
+
+  /** Sentinel's nodes keep their addresses, so a move must cost no more than a restart. */
+  @Test
+  void followsHostNamesToOtherAddresses() {
+    compareAll(true);
+    assertThat(totals.get("moves")).isGreaterThanOrEqualTo(SEEDS / 2);
+  }
+
+  private void compareAll(boolean names) {
+    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> compare(seed, names));
 
     System.out.printf("simulation of data: %d seeds from %d, %s%n", SEEDS, FIRST, totals);
     histories.forEach(
@@ -43,7 +54,8 @@ class DataSimulationTest {
     if (!failures.isEmpty()) {
       long first = failures.firstKey();
       throw new AssertionError(
-          "seeds " + failures.keySet() + " fail. The first:\n" + story(first), failures.get(first));
+          "seeds " + failures.keySet() + " fail. The first:\n" + story(first, names),
+          failures.get(first));
     }
     if (SEEDS >= ENOUGH) {
       assertThat(totals.get("decisions")).isGreaterThan(SEEDS / 2);
@@ -52,10 +64,10 @@ class DataSimulationTest {
     }
   }
 
-  private void compare(long seed) {
+  private void compare(long seed, boolean names) {
     try {
-      DataRun sentinel = new DataRun(seed, Departures.NONE, null).play();
-      DataRun ours = new DataRun(seed, Departures.ALL, null).play();
+      DataRun sentinel = new DataRun(seed, Departures.NONE, names, null).play();
+      DataRun ours = new DataRun(seed, Departures.ALL, names, null).play();
       count(ours.comparedWith(sentinel), ours, sentinel);
     } catch (AssertionError | RuntimeException e) {
       System.out.println("seed " + seed + " fails: " + e);
@@ -69,6 +81,7 @@ class DataSimulationTest {
       exceptions.merge(exception, 1L, Long::sum);
       histories.putIfAbsent(exception, 0L);
     }
+    totals.merge("moves", (long) ours.w.names.moves, Long::sum);
     totals.merge("decisions", (long) ours.w.audit.decisions, Long::sum);
     totals.merge("writes lost", (long) ours.lost().cardinality(), Long::sum);
     totals.merge("writes lost by Sentinel", (long) sentinel.lost().cardinality(), Long::sum);
@@ -76,9 +89,9 @@ class DataSimulationTest {
     totals.merge("operator needed by Sentinel", sentinel.needsOperator() ? 1L : 0, Long::sum);
   }
 
-  static String story(long seed) {
+  static String story(long seed, boolean names) {
     Story story = new Story();
-    DataRun run = new DataRun(seed, Departures.ALL, story);
+    DataRun run = new DataRun(seed, Departures.ALL, names, story);
     try {
       run.play();
     } catch (AssertionError | RuntimeException e) {

@@ -177,7 +177,9 @@ final class DecisionAudit {
   /** Whether a quorum ran for {@code downAfter} before this master answered PING again. */
   private boolean quorumMissed(SimRedis old) {
     boolean back = old.answersSince(w.now) && old.incarnation > incarnation;
-    long since = (back ? old.startedAt : w.now) - (w.settings.downAfterMillis() - 100);
+    long since =
+        (back ? Math.max(old.startedAt, old.foundAt) : w.now)
+            - (w.settings.downAfterMillis() - 100);
     return w.monitors.stream().filter(m -> m.startedAt <= since).count() >= w.settings.quorum();
   }
 

@@ -7,6 +7,8 @@ public final class NodeData {
   /** The number of different kinds of persistence. */
   public static final int DISK_KINDS = SimDisk.Kind.values().length;
 
+  public static final int AOF = SimDisk.Kind.AOF.ordinal();
+
   private final SimDisk disk = new SimDisk();
   private final Timeline root;
   private final boolean sinceSeven;
@@ -46,6 +48,11 @@ public final class NodeData {
   /** Returns the data of an empty node that is installed like this one. */
   public NodeData sibling() {
     return new NodeData(root, disk.kind, sinceSeven);
+  }
+
+  /** Returns the saved data of another application, which share no write with this group's. */
+  public NodeData foreign(String replicationId) {
+    return new NodeData(AOF, sinceSeven, replicationId);
   }
 
   public Write write() {

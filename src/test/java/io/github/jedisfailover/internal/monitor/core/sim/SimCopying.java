@@ -91,13 +91,13 @@ final class SimCopying {
    */
   boolean step(SimRedis master, long now) {
     boolean feeds = master != null && now >= cutUntil && !master.loading(now) && master.feeds();
-    if (!feeds || process != master.incarnation) {
+    if (!feeds || process != master.process()) {
       stop(now);
     }
     if (!feeds) {
       return false;
     }
-    process = master.incarnation;
+    process = master.process();
     if (copiedAt == NEVER) {
       if (knowsHowFar && master.data.continues(node.data)) {
         if (!up || now >= lagsUntil) {

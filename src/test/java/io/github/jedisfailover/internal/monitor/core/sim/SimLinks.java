@@ -25,7 +25,7 @@ final class SimLinks {
 
   private int farEnd(Target t) {
     if (t instanceof Target.Redis r) {
-      return w.nodes.get(r.address()).incarnation;
+      return w.nodes.get(r.address()).process();
     }
     SimMonitor peer = w.peers.at(t.address());
     return peer == null ? -1 : peer.life;
@@ -43,7 +43,8 @@ final class SimLinks {
             ? !w.nodes.get(r.address()).alive
             : w.peers.at(t.address()) == null || !w.peers.at(t.address()).alive;
     boolean refused = w.refuses(m.address, t.address());
-    boolean told = refused || w.connected(m.address, t.address());
+    boolean silent = dead && t instanceof Target.Redis && w.nodes.get(t.address()).silent;
+    boolean told = refused || w.connected(m.address, t.address()) && !silent;
     boolean another = up && !m.farEnds.get(t).equals(farEnd(t));
     if (up && (refused || dead || another)) {
       m.links.put(t, false);

@@ -26,6 +26,11 @@ final class SimMonitor {
   /** How far its clock has jumped ahead. */
   long skew;
 
+  SimResolver resolver;
+
+  /** The result of its last lookup. */
+  CoreInput.Seeds seeds;
+
   SentinelCore core;
   String id;
   PersistentState disk;

@@ -5,7 +5,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.BitSet;
 import java.util.List;
 
-/** The server at one address: its process, its role, and what INFO says of it. */
+/** One server: its process, its role, and what INFO says of it. */
 final class SimRedis {
   /** Who told it whom to copy. */
   enum Order {
@@ -16,7 +16,22 @@ final class SimRedis {
 
   private static final int SEVEN = 7;
 
-  final NodeAddress address;
+  NodeAddress address;
+
+  /** The host name that the monitors list, or else the address. */
+  NodeAddress name;
+
+  /** Whether its address answers nothing while it is down. */
+  boolean silent;
+
+  /** Since when the DNS answers of all monitors lead to its address. */
+  long foundAt;
+
+  /** The host name by which it knows its master; {@code null} if it was given an address. */
+  NodeAddress masterName;
+
+  private NodeAddress configuredName;
+
   final SimDisk disk = new SimDisk();
   final SimCopying copying = new SimCopying(this);
   private final Timeline root;
@@ -69,6 +84,7 @@ final class SimRedis {
 
   SimRedis(NodeAddress address, NodeAddress masterAddress, Timeline line) {
     this.address = address;
+    this.name = address;
     this.masterAddress = masterAddress;
     this.configured = masterAddress;
     this.root = line;
@@ -94,13 +110,14 @@ final class SimRedis {
   void start(long now) {
     alive = true;
     incarnation++;
-    runId = address + "#" + incarnation;
+    runId = name + "#" + incarnation;
 
     startedAt = now;
     frozenUntil = 0;
     pausedUntil = 0;
     loadingUntil = 0;
     masterAddress = configured;
+    masterName = configuredName;
     ordered(Order.ITS_FILE, now);
     boolean replica = masterAddress != null;
     data = disk.load(data, root.fork(0), newHistory(), replica, version >= SEVEN);
@@ -125,7 +142,12 @@ final class SimRedis {
 
   String newHistory() {
     histories++;
-    return address.host() + (foreign ? "/foreign/" : "/") + histories;
+    return name.host() + (foreign ? "/foreign/" : "/") + histories;
+  }
+
+  /** Distinguishes the processes that have had one address. */
+  int process() {
+    return 31 * 31 * name.hashCode() + incarnation;
   }
 
   boolean frozen(long now) {
@@ -173,7 +195,7 @@ final class SimRedis {
 
   /** When it could take orders first. */
   long readyAt() {
-    return Math.max(startedAt, loadingUntil);
+    return Math.max(foundAt, Math.max(startedAt, loadingUntil));
   }
 
   boolean master() {
@@ -186,7 +208,7 @@ final class SimRedis {
   }
 
   void follow(NodeAddress master, Order by, long now) {
-    if (master.equals(masterAddress) || master.equals(address)) {
+    if (master.equals(masterAddress) && masterName == null || master.equals(address)) {
       return;
     }
     if (masterAddress == null) {
@@ -195,12 +217,14 @@ final class SimRedis {
       copying.stop(now);
     }
     masterAddress = master;
+    masterName = null;
     ordered(by, now);
   }
 
   void lead(Order by, long now) {
     if (masterAddress != null) {
       masterAddress = null;
+      masterName = null;
       copying.start(false);
       data.lead(newHistory());
       ordered(by, now);
@@ -212,20 +236,28 @@ final class SimRedis {
     orderedAt = now;
   }
 
+  void nameMaster(NodeAddress host) {
+    masterName = host;
+    configuredName = host;
+  }
+
   /** It was told whom to copy, and that is written nowhere. */
   void forgetMaster() {
     configured = null;
+    configuredName = null;
   }
 
   /** {@code --replicaof 127.0.0.1 1} on the command line counts more than the file. */
   void startsAsNobodysReplica() {
     configured = Goals.NOBODY;
+    configuredName = null;
     hasFile = false;
   }
 
   /** {@code CONFIG REWRITE}. */
   void rewrite() {
     if (hasFile) {
+      configuredName = masterName;
       configured = masterAddress;
     }
   }
@@ -254,7 +286,7 @@ final class SimRedis {
         runId,
         master,
         replicas,
-        masterAddress,
+        masterName == null ? masterAddress : masterName,
         copying.up,
         copying.transfers(now),
         master ? 0 : copying.downSeconds(now),

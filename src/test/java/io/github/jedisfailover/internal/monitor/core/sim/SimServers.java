@@ -45,6 +45,8 @@ final class SimServers {
     } else if (action instanceof CoreAction.AskSavePoints a) {
       target = a.target();
 
+    } else if (action instanceof CoreAction.AskUpstream a) {
+      target = a.target();
     } else if (action instanceof CoreAction.PauseWrites a) {
       target = a.target();
     } else if (action instanceof CoreAction.ResumeWrites a) {
@@ -54,7 +56,15 @@ final class SimServers {
     } else {
       return;
     }
-    w.send(m.address, target.address(), () -> arrive(m, life, target, action));
+    NodeAddress addressee = w.nodes.get(target.address()).name;
+    w.send(
+        m.address,
+        target.address(),
+        () -> {
+          if (w.nodes.get(target.address()).name.equals(addressee)) {
+            arrive(m, life, target, action);
+          }
+        });
   }
 
   private void arrive(SimMonitor m, int life, Target.Redis target, CoreAction action) {
@@ -74,6 +84,8 @@ final class SimServers {
     } else if (action instanceof CoreAction.AskSavePoints) {
       boolean configured = node.disk.kind == SimDisk.Kind.RDB;
       reply(node, m, life, new CoreInput.SavePointsRead(target, configured));
+    } else if (action instanceof CoreAction.AskUpstream && node.copying.up) {
+      reply(node, m, life, new CoreInput.UpstreamRead(target, node.masterAddress));
     } else if (!node.loading(w.now)) {
       obey(node, m, life, target, action);
     }
@@ -104,6 +116,7 @@ final class SimServers {
     if (action instanceof CoreAction.MakeMaster) {
       w.tell("%s makes %s the master: %s", m, node, node.data);
 
+      w.names.checkNotForeign(node, "promoted");
       w.audit.promoting(node, m);
       if (w.copies != null) {
         w.copies.promoting(node);
@@ -130,6 +143,7 @@ final class SimServers {
 
   private void follow(SimRedis node, SimMonitor m, NodeAddress master) {
     w.tell("%s tells %s, %s, to copy %s", m, node, node.data, master);
+    w.names.checkNotForeign(node, "overwritten");
     node.follow(master, SimRedis.Order.MONITOR, w.now);
   }
 
@@ -137,13 +151,13 @@ final class SimServers {
   private void answerInOrder(
       SimRedis node, SimMonitor m, int life, Target.Redis target, CoreInput first) {
     InfoReport info = node.info(replicasOf(node), w.now);
-    int process = node.incarnation;
+    int process = node.process();
     w.send(
         node.address,
         m.address,
         () -> {
           boolean stands = m.links.getOrDefault(target, false) && m.farEnds.get(target) == process;
-          if (node.incarnation == process && node.alive || stands) {
+          if (node.process() == process && node.alive || stands) {
             w.input(m, life, first);
             w.input(m, life, new CoreInput.InfoRead(target, info));
           }
@@ -163,7 +177,7 @@ final class SimServers {
   /** INFO of all nodes that answer this monitor. */
   Map<NodeAddress, InfoReport> infos(SimMonitor m) {
     Map<NodeAddress, InfoReport> answers = new HashMap<>();
-    for (NodeAddress a : w.nodeOrder) {
+    for (NodeAddress a : m.seeds.seeds()) {
       SimRedis node = w.nodes.get(a);
       if (node.alive && !node.frozen(w.now) && w.connected(m.address, a)) {
         answers.put(a, node.info(replicasOf(node), w.now));
@@ -238,6 +252,7 @@ final class SimServers {
       }
     }
     if (w.histories) {
+      w.names.look();
       w.clients.write();
       w.audit.look();
     }
@@ -248,7 +263,7 @@ final class SimServers {
   }
 
   private void copy(SimRedis node) {
-    SimRedis master = w.nodes.get(node.masterAddress);
+    SimRedis master = w.names.masterOf(node);
     boolean reach =
         master != null
             && master.alive

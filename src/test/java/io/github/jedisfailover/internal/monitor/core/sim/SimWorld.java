@@ -52,6 +52,7 @@ final class SimWorld extends SimNet {
   private final Story story;
 
   private final List<NodeAddress> voters = new ArrayList<>();
+  final SimNames names;
   final SimPeers peers = new SimPeers(this);
   final SimLinks connections = new SimLinks(this);
   private final SimServers servers = new SimServers(this);
@@ -81,16 +82,16 @@ final class SimWorld extends SimNet {
   }
 
   SimWorld(long seed, boolean mixed, Story story) {
-    this(seed, mixed, false, Departures.ALL, story, 0, USUAL);
+    this(seed, mixed, false, Departures.ALL, story, 0, USUAL, false);
   }
 
   /** Data sets with histories. */
   SimWorld(long seed, Departures departures, Story story) {
-    this(seed, departures, story, USUAL);
+    this(seed, departures, story, USUAL, false);
   }
 
-  SimWorld(long seed, Departures departures, Story story, Settings settings) {
-    this(seed, false, true, departures, story, 0, settings);
+  SimWorld(long seed, Departures departures, Story story, Settings settings, boolean named) {
+    this(seed, false, true, departures, story, 0, settings, named);
   }
 
   /**
@@ -99,7 +100,7 @@ final class SimWorld extends SimNet {
    * @param count how many replicas confirm a write
    */
   static SimWorld counting(long seed, int count, Story story) {
-    return new SimWorld(seed, false, true, Departures.ALL, story, count, USUAL);
+    return new SimWorld(seed, false, true, Departures.ALL, story, count, USUAL, false);
   }
 
   private SimWorld(
@@ -109,7 +110,8 @@ final class SimWorld extends SimNet {
       Departures departures,
       Story story,
       int copyCount,
-      Settings chosen) {
+      Settings chosen,
+      boolean named) {
     super(seed);
     this.mixed = mixed;
     this.histories = histories;
@@ -148,6 +150,7 @@ final class SimWorld extends SimNet {
         monitors.get(i).departures = Departures.NONE;
       }
     }
+    names = new SimNames(this, named);
     monitors.forEach(m -> start(m, false));
     at(50, servers::replicate);
   }
@@ -178,17 +181,14 @@ final class SimWorld extends SimNet {
         new SentinelCore(
             m.id, m.address, voters, stored, remembers, m.departures, random.nextLong());
     int life = m.life;
+    names.start(m);
     Optional<NodeAddress> known = stored.group(GROUP).map(PersistentState.Group::master);
     if (known.isPresent() || !histories) {
-      watch(m, life, known.orElseGet(this::bootMaster), true);
+      names.watch(m, known.orElseGet(this::bootMaster), true);
     } else {
       scan(m, life);
     }
     at(random.nextInt(25), () -> tick(m, life));
-  }
-
-  private void watch(SimMonitor m, int life, NodeAddress master, boolean certain) {
-    input(m, life, new CoreInput.Watch(settings, master, nodeOrder, certain));
   }
 
   /** Asks the seeds until they tell the master. */
@@ -196,6 +196,7 @@ final class SimWorld extends SimNet {
     if (!m.alive || m.life != life) {
       return;
     }
+    names.lookUp(m);
     BootRule.Decision found = BootRule.decide(servers.infos(m));
     if (found.master() == null) {
       found = BootRule.fromVoters(peers.mastersKnownToOthers(m), monitors.size(), found);
@@ -205,7 +206,7 @@ final class SimWorld extends SimNet {
       at(1_000, () -> scan(m, life));
     } else {
       tell("%s finds the master %s: %s", m, found.master(), found.reason());
-      watch(m, life, found.master(), found.certain());
+      names.watch(m, found.master(), found.certain());
     }
   }
 

@@ -2,12 +2,14 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -20,6 +22,10 @@ final class ElectionFaults {
 
   private final ElectionWorld world;
   private final SimClock clock;
+  private final Moves moves;
+
+  /** Processes that still run although their name has moved. */
+  private final List<SimNode> abandoned = new ArrayList<>();
 
   /** Whether crashes may go beyond the protocol's assumption. */
   private final boolean reckless;
@@ -32,18 +38,28 @@ final class ElectionFaults {
   ElectionFaults(ElectionWorld world) {
     this.world = world;
     clock = world.clock;
+    moves = new Moves(world);
     reckless = clock.oneIn(10);
     listsDiffer = clock.oneIn(3);
   }
 
   void startClient() {
-    world.addClient(seeds(), clock.oneIn(3));
+    if (world.setup.hasNames()) {
+      world.addClient(
+          seeds(), clock.oneIn(3), SimResolver.any(world.dns, new Random(clock.random.nextLong())));
+    } else {
+      world.addClient(seeds(), clock.oneIn(3));
+    }
   }
 
   private List<NodeAddress> seeds() {
-    List<NodeAddress> seeds = new ArrayList<>(world.addresses());
+    List<NodeAddress> seeds = new ArrayList<>(world.names());
     while (listsDiffer && !ended && seeds.size() > 3 && !clock.oneIn(4)) {
-      seeds.remove(clock.anyOf(seeds));
+      NodeAddress omitted = clock.anyOf(seeds);
+      // A client resolves only the names that it lists, and the replicas use this one.
+      if (!omitted.host().equals("redis-0")) {
+        seeds.remove(omitted);
+      }
     }
     return seeds;
   }
@@ -93,7 +109,7 @@ final class ElectionFaults {
     SimNode node = clock.oneIn(2) ? world.master() : clock.anyOf(world.installed());
     List<SimClient> leaders = world.leaders();
     SimClient client = clock.anyOf(leaders.isEmpty() || clock.oneIn(4) ? world.clients : leaders);
-    switch (clock.random.nextInt(18)) {
+    switch (clock.random.nextInt(world.setup.hasNames() ? 22 : 18)) {
       case 0, 1, 2 -> restart(node);
       case 3 -> stop(node);
       case 4 -> node.isolate(until(node + " is isolated"));
@@ -113,6 +129,8 @@ final class ElectionFaults {
         addNode();
         clock.after(clock.between(0, 1_000), () -> removeNode(node));
       }
+      case 18, 19, 20 -> restart(node);
+      case 21 -> abandon(node);
       default -> world.installed().stream().filter(any -> !clock.oneIn(3)).forEach(this::restart);
     }
   }
@@ -175,10 +193,16 @@ final class ElectionFaults {
 
   /** Returns whether the node has crashed. */
   boolean crash(SimNode node, boolean notifies) {
-    boolean tolerated = world.records.tolerates(node);
-    if (ended || !node.alive || !tolerated && !reckless) {
+    if (ended || !node.alive || node.removed || !world.records.tolerates(node) && !reckless) {
       return false;
     }
+    kill(node, notifies);
+    return true;
+  }
+
+  /** Ends the process, even if that goes beyond the protocol's assumption. */
+  void kill(SimNode node, boolean notifies) {
+    boolean tolerated = world.records.tolerates(node);
     if (!tolerated && world.guaranteed) {
       world.log("a majority of the members lacks a valid register");
       world.guaranteed = false;
@@ -189,7 +213,6 @@ final class ElectionFaults {
     }
     node.crash(notifies);
     crashed.add(node);
-    return true;
   }
 
   void restart(SimNode node) {
@@ -200,7 +223,36 @@ final class ElectionFaults {
       if (clock.oneIn(6)) {
         node.data.loseDisk();
       }
-      clock.after(until - clock.now, () -> start(node));
+      NodeAddress name = node.name;
+      boolean recreated = world.setup.hasNames() && !clock.oneIn(4);
+      if (recreated) {
+        moves.delete(node);
+      }
+      clock.after(
+          until - clock.now, () -> start(recreated ? move(world.node(name)) : world.node(name)));
+    }
+  }
+
+  private SimNode move(SimNode from) {
+    if (from.alive || from.removed) {
+      return from;
+    }
+    SimNode to = moves.move(from, moves.anyTarget(from));
+    crashed.add(to);
+    if (clock.oneIn(4)) {
+      clock.after(clock.between(0, 3_000), () -> moves.startStranger(from));
+    }
+    return to;
+  }
+
+  /** A machine is cut off, and its node is recreated elsewhere although it still runs. */
+  private void abandon(SimNode node) {
+    if (node.alive && !node.removed && world.records.tolerates(node)) {
+      split(clock.anyOf(world.clients), node);
+      SimNode next = moves.abandon(node);
+      abandoned.add(node);
+      crashed.add(next);
+      start(next);
     }
   }
 
@@ -226,8 +278,11 @@ final class ElectionFaults {
   }
 
   private void addNode() {
-    if (world.nodes.size() < MAX_NODES) {
-      world.addNode(world.master().address).start(0);
+    if (world.nodes.stream()
+            .filter(n -> !world.setup.hasNames() || world.dns.isName(n.name))
+            .count()
+        < MAX_NODES) {
+      world.addNode(world.master().name).start(0);
       rollOutSeeds();
     }
   }
@@ -236,6 +291,9 @@ final class ElectionFaults {
     if (world.installed().size() > 3 && crash(node, true)) {
       world.log("%s is removed for good", node);
       node.removed = true;
+      if (world.setup.hasNames()) {
+        world.dns.set(node.name, null, clock.now);
+      }
       rollOutSeeds();
     }
   }
@@ -247,12 +305,16 @@ final class ElectionFaults {
   /** Ends all faults. Delayed commands still arrive, and half-open connections remain. */
   void end() {
     world.log("the faults end");
+    abandoned.forEach(node -> kill(node, true));
     ended = true;
     ambushes = 0;
     world.rough = false;
     world.nodes.forEach(Host::mend);
     world.clients.forEach(Host::mend);
-    world.nodes.forEach(this::start);
-    world.clients.forEach(client -> client.configure(world.addresses()));
+    for (NodeAddress name : world.names()) {
+      SimNode node = world.node(name);
+      start(world.setup.hasNames() && clock.oneIn(2) ? move(node) : node);
+    }
+    world.clients.forEach(client -> client.configure(world.names()));
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import java.util.List;
 
 /** One seed: a group starts, suffers faults, and must work again once they have ended. */
@@ -10,14 +11,23 @@ final class ElectionRun {
   final ElectionWorld world;
 
   private final SimClock clock;
+  private final boolean recreatesAll;
   private final ElectionFaults faults;
 
   /**
    * @param story receives the events, unless it is {@code null}
    */
-  ElectionRun(long seed, StringBuilder story) {
+  ElectionRun(long seed, boolean names, StringBuilder story) {
     clock = new SimClock(seed);
-    world = new ElectionWorld(clock, Setup.random(clock), story);
+    Setup setup = Setup.random(clock);
+    recreatesAll = names && seed % 10 == 0;
+    while (recreatesAll && (setup.copies() > 0 || setup.diskKind() != NodeData.AOF)) {
+      setup = Setup.random(clock);
+    }
+    if (names) {
+      setup = setup.with(clock.oneIn(2) ? Setup.Naming.WITHOUT_ROLE : Setup.Naming.REPLICA_OF_NAME);
+    }
+    world = new ElectionWorld(clock, setup, story);
     faults = new ElectionFaults(world);
   }
 
@@ -25,7 +35,9 @@ final class ElectionRun {
     for (int i = clock.anyOf(List.of(1, 2, 2, 3)); i > 0; i--) {
       faults.startClient();
     }
-    if (!clock.oneIn(5)) {
+    if (recreatesAll) {
+      recreateAll();
+    } else if (!clock.oneIn(5)) {
       new Ending(world, faults.crashed).awaitHealth();
       if (clock.oneIn(100)) {
         loseMemberForLong();
@@ -40,6 +52,32 @@ final class ElectionRun {
     faults.end();
     new Ending(world, faults.crashed).awaitHealthOrOperator();
     world.count(Tally.SIMULATED_MILLIS, clock.now);
+  }
+
+  /** All nodes return from their AOFs at other addresses. The master has stopped last. */
+  private void recreateAll() {
+    world.clients.forEach(client -> client.configure(world.names()));
+    new Ending(world, faults.crashed).awaitHealth();
+    clock.run(1_000);
+    SimNode master = world.master();
+    Moves moves = new Moves(world);
+    world.installed().stream()
+        .filter(node -> node != master)
+        .forEach(node -> faults.kill(node, true));
+    NodeData.Write last = master.data.write();
+    faults.kill(master, true);
+    world.installed().forEach(moves::delete);
+    for (SimNode node : world.installed()) {
+      clock.run(clock.between(0, 500));
+      SimNode next = moves.move(node, world.addVacancy());
+      faults.crashed.add(next);
+      faults.start(next);
+    }
+    new Ending(world, faults.crashed).awaitHealth();
+    world.check(
+        world.master().data.has(last),
+        "IDENTITY: %s lacks a write on the last master's disk",
+        world.master());
   }
 
   private void loseMemberForLong() {

@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
- * {@link FenceCheck}, {@link WriteCheck} and {@link Ending} state what must hold. A failure prints
- * the events of its run, and {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
+ * {@link FenceCheck}, {@link WriteCheck}, {@link IdentityCheck} and {@link Ending} state what must
+ * hold. A failure prints the events of its run, and {@code -Dsimulation.first=SEED
+ * -Dsimulation.seeds=1} replays it.
  */
 class ElectionSimulationTest {
   private static final long FIRST = Long.getLong("simulation.first", 1);
@@ -20,13 +21,25 @@ class ElectionSimulationTest {
 
   @Test
   void staysSafeUnderFaultsAndRecoversAfterThem() {
+    play(false);
+  }
+
+  @Test
+  void followsHostNamesToOtherAddresses() {
+    Map<Tally, Long> sums = play(true);
+    if (SEEDS >= DEFAULT_SEEDS) {
+      assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
+    }
+  }
+
+  private static Map<Tally, Long> play(boolean names) {
     Map<Tally, Long> sums = new ConcurrentSkipListMap<>();
     SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
     LongStream.range(FIRST, FIRST + SEEDS)
         .parallel()
         .forEach(
             seed -> {
-              ElectionRun run = new ElectionRun(seed, null);
+              ElectionRun run = new ElectionRun(seed, names, null);
               try {
                 run.play();
               } catch (AssertionError | RuntimeException e) {
@@ -41,11 +54,13 @@ class ElectionSimulationTest {
     if (!failures.isEmpty()) {
       long first = failures.firstKey();
       throw new AssertionError(
-          "seeds " + failures.keySet() + " fail. The first:\n" + story(first), failures.get(first));
+          "seeds " + failures.keySet() + " fail. The first:\n" + story(first, names),
+          failures.get(first));
     }
     if (SEEDS >= DEFAULT_SEEDS) {
       assertEnoughHasHappened(sums);
     }
+    return sums;
   }
 
   private static void assertEnoughHasHappened(Map<Tally, Long> sums) {
@@ -72,13 +87,14 @@ class ElectionSimulationTest {
 
   @Test
   void aSeedAlwaysGivesTheSameRun() {
-    assertThat(story(FIRST)).isEqualTo(story(FIRST));
+    assertThat(story(FIRST, false)).isEqualTo(story(FIRST, false));
+    assertThat(story(FIRST, true)).isEqualTo(story(FIRST, true));
   }
 
-  private static String story(long seed) {
+  private static String story(long seed, boolean names) {
     StringBuilder story = new StringBuilder();
     try {
-      new ElectionRun(seed, story).play();
+      new ElectionRun(seed, names, story).play();
     } catch (AssertionError | RuntimeException e) {
       story.append(e.getMessage());
     }

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.core.sim.SimDns;
+import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -18,6 +20,8 @@ final class ElectionWorld {
   final RecordCheck records = new RecordCheck(this);
   final FenceCheck fence = new FenceCheck(this);
   final WriteCheck writes = new WriteCheck(this);
+  final SimDns dns = new SimDns();
+  final IdentityCheck identities = new IdentityCheck(this);
   final long[] counts = new long[Tally.values().length];
 
   Trap trap = (connection, command) -> {};
@@ -60,9 +64,10 @@ final class ElectionWorld {
     log("%s", setup);
     NodeData first = new NodeData(setup.diskKind(), setup.sinceSeven(), clock.newId());
     nodes.add(new SimNode(this, address(0), first, null));
+    register(nodes.get(0));
     nodes.get(0).startEarlier();
     while (nodes.size() < setup.nodes()) {
-      addNode(address(0)).startEarlier();
+      addNode(nodes.get(0).name).startEarlier();
     }
     clock.after(REPLICATION_MILLIS, this::replicate);
   }
@@ -73,15 +78,43 @@ final class ElectionWorld {
 
   /** Installs a replica, and does not start it. */
   SimNode addNode(NodeAddress master) {
-    SimNode node = new SimNode(this, address(nodes.size()), nodes.get(0).data.sibling(), master);
+    SimNode node = addMachine(master);
+    register(node);
+    return node;
+  }
+
+  /** Returns an address that was never used. */
+  SimNode addVacancy() {
+    SimNode node = addMachine(null);
+    node.removed = true;
+    return node;
+  }
+
+  private SimNode addMachine(NodeAddress master) {
+    SimNode node =
+        new SimNode(this, address(nodes.size()), installed().get(0).data.sibling(), master);
     nodes.add(node);
     return node;
   }
 
+  private void register(SimNode node) {
+    if (setup.hasNames()) {
+      node.name = new NodeAddress("redis-" + nodes.indexOf(node), node.address.port());
+      dns.set(node.name, node.address, clock.now);
+    }
+  }
+
   SimClient addClient(List<NodeAddress> seeds, boolean usesLease) {
-    SimClient client = new SimClient(this, "client " + ++startedClients, usesLease);
+    return addClient(seeds, usesLease, new SimResolver(dns, 0, () -> 0));
+  }
+
+  SimClient addClient(List<NodeAddress> seeds, boolean usesLease, SimResolver resolver) {
+    SimClient client = new SimClient(this, "client " + ++startedClients, usesLease, resolver);
     clients.add(client);
     client.configure(seeds);
+    if (setup.hasNames()) {
+      client.watchNames();
+    }
     useLease(client);
     return client;
   }
@@ -96,7 +129,7 @@ final class ElectionWorld {
   /** Returns {@code null} for an address without a server. */
   SimNode node(NodeAddress address) {
     for (SimNode node : nodes) {
-      if (node.address.equals(address)) {
+      if (node.address.equals(address) || node.name.equals(address)) {
         return node;
       }
     }
@@ -110,6 +143,11 @@ final class ElectionWorld {
 
   List<NodeAddress> addresses() {
     return installed().stream().map(node -> node.address).toList();
+  }
+
+  /** What a complete list of nodes contains. */
+  List<NodeAddress> names() {
+    return installed().stream().map(node -> node.name).toList();
   }
 
   /** The master of the newest committed record. */
@@ -127,6 +165,7 @@ final class ElectionWorld {
         node.replication.advance();
       }
     }
+    identities.advance();
     writes.advance();
     clock.after(REPLICATION_MILLIS, this::replicate);
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -55,7 +56,8 @@ final class Ending {
   /** Returns whether the group has become healthy. */
   private boolean await(BooleanSupplier asksForOperator) {
     long asked = 0;
-    for (int waited = 0; waited < LIMIT_MILLIS && asked < PATIENCE_MILLIS; waited += LOOK_MILLIS) {
+    long patience = PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
+    for (int waited = 0; waited < LIMIT_MILLIS && asked < patience; waited += LOOK_MILLIS) {
       world.clock.run(LOOK_MILLIS);
       if (problem().isEmpty()) {
         return true;
@@ -173,6 +175,6 @@ final class Ending {
         problem = node + " does not replicate from the master";
       }
     }
-    return problem;
+    return problem.isEmpty() && world.setup.hasNames() ? world.identities.problem() : problem;
   }
 }

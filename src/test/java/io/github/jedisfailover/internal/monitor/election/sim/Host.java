@@ -8,6 +8,9 @@ class Host {
   /** The process does nothing until this time. */
   long stoppedUntil;
 
+  /** Whether packets to this address vanish, because no machine has it. */
+  boolean silent;
+
   private final Map<Host, Long> cutUntil = new HashMap<>();
   private long isolatedUntil;
 
@@ -22,6 +25,9 @@ class Host {
 
   /** The time from which this host's packets reach the other host. */
   long reachesAt(Host to) {
+    if (to.silent) {
+      return Long.MAX_VALUE;
+    }
     long isolated = Math.max(isolatedUntil, to.isolatedUntil);
     return cutUntil.isEmpty() ? isolated : Math.max(isolated, cutUntil.getOrDefault(to, 0L));
   }

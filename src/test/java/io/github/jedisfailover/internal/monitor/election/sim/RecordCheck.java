@@ -73,6 +73,7 @@ final class RecordCheck {
         connection.client);
     boolean before = isQuorum(record, holders);
     holders.add(node.address);
+    holders.add(connection.address);
     if (!before && isQuorum(record, holders)) {
       commit(record);
     }
@@ -82,7 +83,12 @@ final class RecordCheck {
     ElectionRecord parent =
         written.headMap(first, false).descendingKeySet().stream()
             .filter(r -> r.group().equals(first.group()) && r.suspect() == first.suspect())
-            .filter(r -> r.members().all().equals(first.members().all()))
+            .filter(
+                r ->
+                    r.members().all().equals(first.members().all())
+                        || world.setup.hasNames()
+                            && !first.confirmed()
+                            && r.members().all().size() <= first.members().all().size())
             .findFirst()
             .orElse(null);
     return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
@@ -102,6 +108,7 @@ final class RecordCheck {
         before,
         record);
     long epoch = record.group().configEpoch();
+
     check(
         masters.computeIfAbsent(epoch, any -> record.master()).equals(record.master()),
         "CHAIN: epoch %d has two masters",

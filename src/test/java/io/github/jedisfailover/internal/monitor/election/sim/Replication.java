@@ -81,6 +81,13 @@ final class Replication {
     }
   }
 
+  /** The master closes this replica's connection. */
+  void dropFrom(SimNode other) {
+    if (isConnectedTo(other)) {
+      sourceGeneration--;
+    }
+  }
+
   private void reconnect() {
     downSince = up ? clock.now : downSince;
     up = false;
@@ -102,6 +109,11 @@ final class Replication {
     return node.alive && source == other && sourceGeneration == other.replication.generation;
   }
 
+  /** The peer of the master link; {@code null} unless the link is up. */
+  NodeAddress upstream() {
+    return up ? source.address : null;
+  }
+
   boolean isSyncing() {
     return source != null && !up;
   }
@@ -116,7 +128,7 @@ final class Replication {
     }
     noticeClosedLink();
     if (source == null) {
-      connect(world.node(master));
+      connect(world.node(world.dns.resolve(master, clock.now)));
     } else if (source.isRunning() && source.reachesAt(node) <= clock.now) {
       if (up && !node.data.continueFrom(source.data)) {
         reconnect();

@@ -50,7 +50,7 @@ final class Scene {
   }
 
   SimClient startClient() {
-    return world.addClient(world.addresses(), false);
+    return world.addClient(world.names(), false);
   }
 
   SimClient startLeader() {
@@ -110,6 +110,18 @@ final class Scene {
     node.crash(true);
     node.start(0);
     node.setting = setting;
+  }
+
+  /** Ends the processes together. The protocol's guarantees end if too few registers remain. */
+  void crash(SimNode... nodes) {
+    for (SimNode node : nodes) {
+      world.guaranteed &= world.records.tolerates(node);
+      node.crash(true);
+    }
+  }
+
+  List<SimNode> members() {
+    return world.records.committed.members().all().stream().map(world::node).toList();
   }
 
   long term() {

@@ -11,6 +11,7 @@ import java.util.List;
  * @param latency the longest usual delay of a message, in milliseconds
  * @param hasFiles whether {@code CONFIG REWRITE} works, so that restarts restore old registers
  * @param operatorWords the operator's own value of {@link Register#SETTING}
+ * @param naming whether host names are used, and how servers learn their role
  */
 record Setup(
     int nodes,
@@ -20,9 +21,53 @@ record Setup(
     int diskKind,
     boolean sinceSeven,
     boolean hasFiles,
-    String operatorWords) {
+    String operatorWords,
+    Naming naming) {
   static final String GROUP = "orders";
   static final int FAILOVER_TIMEOUT = 2_000;
+
+  enum Naming {
+    /** Everything is configured by IP address. */
+    NONE,
+    /** The clients list host names, and the replicas start with the first master's name. */
+    REPLICA_OF_NAME,
+    /** The clients list host names, and all servers start with {@code --replicaof 127.0.0.1 1}. */
+    WITHOUT_ROLE
+  }
+
+  Setup(
+      int nodes,
+      int copies,
+      int downAfter,
+      int latency,
+      int diskKind,
+      boolean sinceSeven,
+      boolean hasFiles,
+      String operatorWords) {
+    this(
+        nodes,
+        copies,
+        downAfter,
+        latency,
+        diskKind,
+        sinceSeven,
+        hasFiles,
+        operatorWords,
+        Naming.NONE);
+  }
+
+  Setup with(Naming other) {
+    return new Setup(
+        nodes, copies, downAfter, latency, diskKind, sinceSeven, hasFiles, operatorWords, other);
+  }
+
+  boolean hasNames() {
+    return naming != Naming.NONE;
+  }
+
+  boolean startsWithoutRole() {
+    return copies > 0 || naming == Naming.WITHOUT_ROLE;
+  }
 
   static Setup random(SimClock clock) {
     int nodes = clock.anyOf(List.of(3, 3, 3, 4, 4, 5));

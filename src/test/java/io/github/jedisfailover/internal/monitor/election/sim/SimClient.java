@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.Participant;
@@ -28,6 +29,13 @@ final class SimClient extends Host {
   final Deque<OrderResult> answers = new ArrayDeque<>();
   final boolean usesLease;
   final int copies;
+  final SimResolver resolver;
+
+  /** The configured nodes, and the result of their last lookup. */
+  List<NodeAddress> listed;
+
+  CoreInput.Seeds seeds;
+
   ElectionAction.Status status = ElectionAction.Status.STARTING;
 
   /** The master of the last topology; {@code null} without one. */
@@ -59,7 +67,8 @@ final class SimClient extends Host {
   /** The term of {@link #sentRegister}. */
   private long term;
 
-  SimClient(ElectionWorld world, String name, boolean usesLease) {
+  SimClient(ElectionWorld world, String name, boolean usesLease, SimResolver resolver) {
+    this.resolver = resolver;
     this.world = world;
     this.name = name;
     this.usesLease = usesLease;
@@ -73,9 +82,24 @@ final class SimClient extends Host {
             clock.random.split()::nextLong);
   }
 
-  void configure(List<NodeAddress> seeds) {
-    world.log("%s has the seeds %s", this, seeds);
-    feed(new ElectionInput.Nodes(new CoreInput.Seeds(Setup.GROUP, seeds, Map.of()), Map.of()));
+  void configure(List<NodeAddress> nodes) {
+    listed = nodes;
+    seeds = null;
+    lookUp();
+  }
+
+  void watchNames() {
+    lookUp();
+    after(SimResolver.PERIOD_MILLIS, this::watchNames);
+  }
+
+  private void lookUp() {
+    CoreInput.Seeds next = resolver.lookUp(Setup.GROUP, listed, clock.now);
+    if (!next.equals(seeds)) {
+      seeds = next;
+      world.log("%s has the seeds %s %s", this, next.seeds(), new TreeMap<>(next.names()));
+      feed(new ElectionInput.Nodes(next, resolver.found()));
+    }
   }
 
   /** Runs an action of one of this JVM's threads, which waits while the JVM is paused. */
@@ -149,8 +173,7 @@ final class SimClient extends Host {
 
   private void carryOut(ElectionAction action) {
     if (action instanceof ElectionAction.Connect connect) {
-      links.put(
-          connect.link(), new SimLink(world, this, world.node(connect.node()), connect.link()));
+      links.put(connect.link(), new SimLink(world, this, connect.node(), connect.link()));
     } else if (action instanceof ElectionAction.Send send) {
       noteTerm(send.commands().get(0));
       links.get(send.link()).offer(action, term);
@@ -188,7 +211,7 @@ final class SimClient extends Host {
       }
     }
     for (NodeAddress node : nodes) {
-      subscriptions.computeIfAbsent(node, a -> new SimSubscription(world, this, world.node(a)));
+      subscriptions.computeIfAbsent(node, a -> new SimSubscription(world, this, a));
     }
   }
 

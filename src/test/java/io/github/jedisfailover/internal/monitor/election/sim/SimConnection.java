@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -11,7 +12,11 @@ final class SimConnection {
   private static final long CONNECT_MILLIS = 2_000;
 
   final SimClient client;
+  final NodeAddress address;
+
+  /** {@code null} if the host name did not resolve. */
   final SimNode node;
+
   final Pipe requests;
   final Pipe replies;
 
@@ -32,16 +37,25 @@ final class SimConnection {
   private boolean openAtClient = true;
   private boolean openAtNode;
 
-  SimConnection(ElectionWorld world, SimClient client, SimNode node, Consumer<Sign> onLoss) {
+  SimConnection(ElectionWorld world, SimClient client, NodeAddress address, Consumer<Sign> onLoss) {
     this.world = world;
     this.client = client;
-    this.node = node;
+    this.address = address;
+    node =
+        world.node(
+            world.dns.isName(address)
+                ? client.resolver.resolve(address, world.clock.now)
+                : address);
     this.onLoss = onLoss;
     requests = new Pipe(world.clock, client, node);
     replies = new Pipe(world.clock, node, client);
   }
 
   void open(Runnable then) {
+    if (node == null) {
+      client.after(1, () -> lose(Sign.NONE));
+      return;
+    }
     client.connections.add(this);
     requests.send(world.delay(), () -> accept(then));
     client.after(
@@ -116,7 +130,7 @@ final class SimConnection {
   }
 
   void closeAtClient(boolean notifies) {
-    if (openAtClient && notifies) {
+    if (openAtClient && notifies && node != null) {
       requests.send(world.delay(), () -> closeAtNode(false));
     }
     openAtClient = false;

@@ -29,17 +29,18 @@ final class SimLink {
   private boolean busy = true;
   private long term;
 
-  SimLink(ElectionWorld world, SimClient client, SimNode node, long link) {
+  SimLink(ElectionWorld world, SimClient client, NodeAddress address, long link) {
     this.world = world;
     this.client = client;
-    this.node = node;
+
     this.link = link;
     connection =
         new SimConnection(
             world,
             client,
-            node,
+            address,
             sign -> client.feed(new ElectionInput.LinkLost(link, "it is " + sign, sign)));
+    node = connection.node;
     connection.open(this::next);
   }
 
@@ -106,6 +107,16 @@ final class SimLink {
       ask(() -> new CoreInput.InfoRead(target, node.info(), question.number()));
     } else if (action instanceof CoreAction.AskSavePoints) {
       ask(() -> new CoreInput.SavePointsRead(target, node.data.hasSavePoints()));
+    } else if (action instanceof CoreAction.AskUpstream) {
+      connection.ask(
+          node.replication::upstream,
+          peer -> {
+            if (peer == null) {
+              next();
+            } else {
+              finish(fromNode(new CoreInput.UpstreamRead(target, peer)));
+            }
+          });
     } else if (action instanceof CoreAction.TryOrders) {
       ask(() -> new CoreInput.OrdersTried(target, Map.of()));
     } else {
@@ -149,6 +160,8 @@ final class SimLink {
       node.dismissClients(connection);
     } else if (order instanceof CoreAction.DropMasterLink) {
       node.replication.killLink();
+    } else if (order instanceof CoreAction.DropReplica drop) {
+      world.node(drop.replica()).replication.dropFrom(node);
     } else if (!(order instanceof CoreAction.TakeWrites)) {
       throw new AssertionError("The simulated nodes do not know " + order);
     }
@@ -156,6 +169,7 @@ final class SimLink {
   }
 
   private void changeRole(NodeAddress master, boolean saves, boolean dismisses) {
+    world.identities.checkNotForeign(node, client, "changes the role of");
     node.replication.follow(master);
     if (saves) {
       node.rewrite();
@@ -186,6 +200,7 @@ final class SimLink {
     } else if (order instanceof CoreAction.ResumeWrites
         || order instanceof CoreAction.DismissClients
         || order instanceof CoreAction.DropMasterLink
+        || order instanceof CoreAction.DropReplica
         || order instanceof CoreAction.TakeWrites) {
       next();
     } else {

@@ -10,10 +10,14 @@ import java.util.List;
 /** The Redis server at one address: its process, its configuration and its clients. */
 final class SimNode extends Host {
   final NodeAddress address;
-  final NodeData data;
+
   final Replication replication;
   final List<SimConnection> connections = new ArrayList<>();
 
+  /** What the clients list: a host name, or else the address. */
+  NodeAddress name;
+
+  NodeData data;
   boolean alive;
   boolean removed;
   String runId = "";
@@ -38,6 +42,7 @@ final class SimNode extends Host {
     this.world = world;
     this.address = address;
     this.data = data;
+    name = address;
     clock = world.clock;
     replication = new Replication(world, this);
     savedMaster = master;
@@ -56,13 +61,17 @@ final class SimNode extends Host {
 
   /** With {@code copies}, servers start with {@code --replicaof 127.0.0.1 1}, as documented. */
   void start(long loadingMillis) {
+    silent = false;
+    if (!removed && world.dns.isName(name)) {
+      world.dns.set(name, address, clock.now);
+    }
     alive = true;
     runId = clock.newId();
     startedAt = clock.now;
     loadingUntil = clock.now + loadingMillis;
     lastClientId = 0;
     setting = savedSetting;
-    NodeAddress master = world.setup.copies() > 0 ? CoreAction.Detach.NOBODY : savedMaster;
+    NodeAddress master = world.setup.startsWithoutRole() ? CoreAction.Detach.NOBODY : savedMaster;
     replication.start(master, data.load(clock.newId(), master != null));
     world.log("%s starts as a replica of %s, with %s", this, master, data);
   }
@@ -77,6 +86,32 @@ final class SimNode extends Host {
     writesPausedUntil = 0;
     List.copyOf(connections).forEach(connection -> connection.closeAtNode(notifies));
     replication.dropReplicas();
+  }
+
+  /** Exchanges everything that follows a pod to its next address. */
+  void swapWith(SimNode other) {
+    SimNode spare = new SimNode(world, address, data, null);
+    spare.takeOver(this);
+    takeOver(other);
+    other.takeOver(spare);
+  }
+
+  void takeOver(SimNode other) {
+    name = world.dns.isName(other.name) ? other.name : address;
+    data = other.data;
+    removed = other.removed;
+    savedSetting = other.savedSetting;
+    savedMaster = other.savedMaster;
+  }
+
+  /** Starts another application's master at this vacant address. */
+  void startForeign() {
+    data = data.foreign(clock.newId());
+    savedSetting = world.setup.operatorWords();
+    savedMaster = null;
+    start(0);
+    replication.start(null, false);
+    world.log("%s is a foreign master", this);
   }
 
   long accept(SimConnection connection) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.topology.NodeAddress;
 
 /** Does the work of {@code ElectionSubscription}: keeps one client subscribed on one node. */
 final class SimSubscription {
@@ -10,12 +11,12 @@ final class SimSubscription {
 
   private final ElectionWorld world;
   private final SimClient client;
-  private final SimNode node;
+  private final NodeAddress node;
   private SimConnection connection;
   private boolean subscribed;
   private boolean closed;
 
-  SimSubscription(ElectionWorld world, SimClient client, SimNode node) {
+  SimSubscription(ElectionWorld world, SimClient client, NodeAddress node) {
     this.world = world;
     this.client = client;
     this.node = node;
@@ -29,15 +30,14 @@ final class SimSubscription {
     SimConnection next = new SimConnection(world, client, node, sign -> lost());
     connection = next;
     next.subscriber =
-        text ->
-            client.feed(new ElectionInput.Message(node.address, ElectionChannels.HEARTBEAT, text));
+        text -> client.feed(new ElectionInput.Message(node, ElectionChannels.HEARTBEAT, text));
     next.open(
         () ->
             next.ask(
                 () -> next.channels = ElectionChannels.of(client.copies),
                 any -> {
                   subscribed = true;
-                  client.feed(new ElectionInput.Subscribed(node.address, ""));
+                  client.feed(new ElectionInput.Subscribed(node, ""));
                 }));
   }
 
@@ -46,7 +46,7 @@ final class SimSubscription {
     subscribed = false;
     client.after(worked ? CoreInput.LinkDown.SOON_MILLIS : RETRY_MILLIS, this::connect);
     if (worked) {
-      client.feed(new ElectionInput.SubscriptionLost(node.address));
+      client.feed(new ElectionInput.SubscriptionLost(node));
     }
   }
 

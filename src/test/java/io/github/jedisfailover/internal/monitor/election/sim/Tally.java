@@ -14,6 +14,12 @@ enum Tally {
   ACKNOWLEDGED_WRITES,
   BLANK_RESTARTS,
   OLD_REGISTER_RESTARTS,
+  /** Nodes that returned at another address. */
+  MOVES,
+  /** Foreign servers that started at a former address. */
+  STRANGERS,
+  /** Strangers that a client could take for a restarted node, because of its DNS answers. */
+  MISTAKABLE_STRANGERS,
   /** Runs in which a majority of the members lacked a valid register at the same time. */
   BEYOND_ASSUMPTION,
   /** Runs that needed an operator, because a member was gone and too few others had a register. */

@@ -43,6 +43,7 @@ final class WriteCheck {
       }
       return;
     }
+    world.identities.checkNotForeign(master, client, "writes to");
     if (master == world.master()) {
       checkHasAcknowledged(master);
     }

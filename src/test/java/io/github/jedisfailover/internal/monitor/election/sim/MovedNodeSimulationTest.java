@@ -1,0 +1,110 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Host names move. {@link WriteCheck} fails if a lease or a replicated write is violated. */
+class MovedNodeSimulationTest {
+  static Stream<Setup> setups() {
+    return IntStream.range(0, 4)
+        .mapToObj(
+            i ->
+                new Setup(
+                    3,
+                    i / 3,
+                    Scene.DOWN_AFTER,
+                    1,
+                    i == 0 ? 1 : 2,
+                    true,
+                    true,
+                    "",
+                    i < 2 ? Setup.Naming.REPLICA_OF_NAME : Setup.Naming.WITHOUT_ROLE));
+  }
+
+  @ParameterizedTest
+  @MethodSource("setups")
+  void anIsolatedMasterIsFencedWhenItsNameMoves(Setup setup) {
+    Scene.play(setup, s -> abandonMaster(s, false));
+  }
+
+  @ParameterizedTest
+  @MethodSource("setups")
+  void aMasterThatKeepsAReplicaIsFencedWhenItsNameMoves(Setup setup) {
+    Scene.play(setup, s -> abandonMaster(s, true));
+  }
+
+  /** The writer still reaches all registers, so only a commit can end its lease. */
+  private static void abandonMaster(Scene s, boolean keepsReplica) {
+    SimClient leader = s.startLeader();
+    SimClient writer = s.world.addClient(s.world.names(), true);
+    SimNode old = s.node(0);
+    writer.resolver.pin(old.name, old.address, s.clock.now + 20_000);
+    s.clock.run(2_000);
+    assertThat(writer.leaseUntil).isGreaterThan(s.clock.now);
+    s.cut(old, leader, s.node(1));
+    if (!keepsReplica) {
+      s.cut(old, s.node(2));
+    }
+    new Moves(s.world).abandon(old).start(0);
+    s.clock.run(15_000);
+    assertThat(writer.hasWritableMaster()).isTrue();
+    assertThat(keepsReplica || writer.master != old).isTrue();
+    s.world.nodes.forEach(Host::mend);
+    leader.mend();
+    s.clock.run(10_000);
+    s.crash(old);
+  }
+
+  @ParameterizedTest
+  @MethodSource("setups")
+  void aSuccessorDoesNotInheritTheVoteOfARunningMaster(Setup setup) {
+    Scene.play(
+        setup,
+        s -> {
+          SimClient leader = s.world.addClient(s.world.names(), true);
+          s.clock.run(2_000);
+          s.node(0).rewrite();
+          SimNode next = new Moves(s.world).abandon(s.node(0));
+          next.start(0);
+          SimClient other = s.startClient();
+          Stream.of(leader, s.node(0), s.node(1))
+              .forEach(host -> s.cut(host, other, next, s.node(2)));
+          s.clock.run(10_000);
+          assertThat(s.world.leaders()).containsExactly(leader);
+          assertThat(s.world.master()).isSameAs(s.node(0));
+          s.world.nodes.forEach(Host::mend);
+          s.world.clients.forEach(Host::mend);
+          s.clock.run(3_000);
+          s.crash(s.node(0));
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCandidateWaitsWhileTwoNamesLeadToOneAddress(boolean masterRestarts) {
+    Scene.play(
+        new Setup(3, 0, Scene.DOWN_AFTER, 1, 2, true, true, "", Setup.Naming.WITHOUT_ROLE),
+        s -> {
+          SimClient client = s.startLeader();
+          long term = s.term();
+          client.resolver.pin(s.node(2).name, s.node(2).address, s.clock.now + 10_000);
+          s.crash(s.node(1), s.node(2));
+          if (masterRestarts) {
+            s.crash(s.node(0));
+            s.node(0).start(0);
+          }
+          Moves moves = new Moves(s.world);
+          moves.move(s.node(2), s.world.addVacancy()).start(0);
+          moves.move(s.node(1), s.node(2)).start(0);
+          s.clock.run(9_000);
+          assertThat(client.seeds.seeds()).hasSize(2);
+          assertThat(s.term()).isEqualTo(term);
+          assertThat(s.members()).hasSize(3);
+        });
+  }
+}
