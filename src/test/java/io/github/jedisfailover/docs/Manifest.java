@@ -9,16 +9,11 @@ import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 
 /** The resources of the page about Kubernetes, and what a pod gets from them. */
-record Manifest(List<Map<?, ?>> resources) {
+public record Manifest(List<Map<?, ?>> resources) {
   static Manifest ofThePage() {
-    return with("StatefulSet");
-  }
-
-  /** The manifest that contains a resource of this kind. */
-  static Manifest with(String kind) {
     List<Map<?, ?>> resources = new ArrayList<>();
     PageCommands.blocks("yaml").stream()
-        .filter(text -> text.startsWith("apiVersion:") && text.contains("kind: " + kind))
+        .filter(text -> text.startsWith("apiVersion:"))
         .forEach(text -> new Yaml().loadAll(text).forEach(r -> resources.add((Map<?, ?>) r)));
     return new Manifest(resources);
   }
@@ -29,7 +24,7 @@ record Manifest(List<Map<?, ?>> resources) {
 
   /** What is found below, by names and by numbers in lists. */
   @SuppressWarnings("unchecked")
-  static <T> T at(Object from, Object... path) {
+  public static <T> T at(Object from, Object... path) {
     Object found = from;
     for (Object step : path) {
       found = step instanceof Integer i ? ((List<?>) found).get(i) : ((Map<?, ?>) found).get(step);

@@ -29,23 +29,6 @@ class ManifestTest {
   }
 
   @Test
-  void theDeploymentGetsItsConfigurationAndPassword() {
-    Manifest plain = Manifest.with("Deployment");
-    Map<?, ?> spec = at(plain.resource("Deployment"), "spec");
-    Object labels = at(spec, "template", "metadata", "labels");
-    assertThat(labels).isEqualTo(at(spec, "selector", "matchLabels"));
-    Map<?, ?> pod = at(spec, "template", "spec");
-    String mounted = at(pod, "volumes", 0, "configMap", "name");
-    assertThat(mounted).isEqualTo(at(plain.resource("ConfigMap"), "metadata", "name"));
-    String file = at(plain.resource("ConfigMap"), "data", "application.yml");
-    Map<String, String> settings = at(new Yaml().load(file), "jedis-failover");
-    String variable = at(pod, "containers", 0, "env", 0, "name");
-    assertThat(settings)
-        .containsEntry("election", "nodes")
-        .containsEntry("password", "${" + variable + "}");
-  }
-
-  @Test
   void bothPasswordsComeFromSecrets() {
     String file = at(manifest.resource("ConfigMap"), "data", "application.yml");
     Map<String, String> settings = at(new Yaml().load(file), "jedis-failover");

@@ -1,0 +1,15 @@
+jedis-failover:
+  nodes: redis-0:6379, redis-1:6379, redis-2:6379
+  election: nodes
+  password: ${REDIS_PASSWORD}
+  down-after: 2s
+  start-timeout: 0ms                    # The application may start before Redis.
+  read-from: replica-preferred
+  retry.repeats: read, last-write-wins
+
+management:
+  endpoints.web.exposure.include: health, prometheus
+  endpoint.health:
+    show-details: always
+    probes.enabled: true
+  health.redis.enabled: false           # Boot's own check blocks during a failover.

@@ -1,0 +1,14 @@
+apiVersion: kustomize.config.k8s.io/v1beta1
+kind: Kustomization
+resources: [redis.yaml, app.yaml]
+images:
+  - {name: shop, newName: registry.example.com/shop, newTag: "1.0"}
+configMapGenerator:
+  - name: redis
+    files: [redis/redis.conf, redis/start.sh, redis/first-master.sh, redis/ready.sh]
+  - name: shop
+    files: [app/application.yml, app/dns.properties]
+secretGenerator:
+  # In a running group, change the password in the three steps that README.md describes.
+  - name: redis
+    literals: [password=change-me, extra-password=]

@@ -1,0 +1,88 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: redis
+spec:
+  clusterIP: None                       # Each pod gets a DNS name, such as redis-0.redis.
+  publishNotReadyAddresses: true        # A pod becomes ready only after the leader has found it by that name.
+  selector:
+    app: redis
+  ports:
+    - {name: redis, port: 6379}
+---
+apiVersion: apps/v1
+kind: StatefulSet
+metadata:
+  name: redis
+spec:
+  serviceName: redis
+  replicas: 3
+  podManagementPolicy: Parallel         # At the first start, no pod is ready until all of them run.
+  selector:
+    matchLabels:
+      app: redis
+  template:
+    metadata:
+      labels:
+        app: redis
+    spec:
+      securityContext:                  # 999 is the user "redis" of the official image.
+        runAsUser: 999
+        runAsGroup: 999
+        fsGroup: 999
+      terminationGracePeriodSeconds: 60
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: DoNotSchedule
+          nodeTaintsPolicy: Honor
+          labelSelector:
+            matchLabels:
+              app: redis
+      containers:
+        - name: redis
+          image: redis:8
+          command: [sh, /etc/redis/start.sh]
+          env:
+            - name: REDIS_HOSTS
+              value: redis-0.redis redis-1.redis redis-2.redis
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: redis, key: password}
+            - name: REDIS_EXTRA_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: redis, key: extra-password, optional: true}
+          ports:
+            - {name: redis, containerPort: 6379}
+          readinessProbe:               # A rollout waits until the replaced pod has synchronized.
+            exec:
+              command: [sh, /etc/redis/ready.sh]
+            periodSeconds: 2
+            timeoutSeconds: 2
+          resources:
+            requests: {cpu: 100m, memory: 768Mi}
+          volumeMounts:
+            - {name: config, mountPath: /etc/redis}
+            - {name: data, mountPath: /data}
+      volumes:
+        - name: config
+          configMap:
+            name: redis
+  volumeClaimTemplates:
+    - metadata:
+        name: data
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests:
+            storage: 4Gi
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: redis
+spec:
+  maxUnavailable: 1                     # A failover needs a majority of the servers.
+  selector:
+    matchLabels:
+      app: redis

@@ -1,0 +1,148 @@
+package io.github.jedisfailover.acceptance.samples;
+
+import static io.github.jedisfailover.docs.Manifest.at;
+
+import com.google.gson.Gson;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.yaml.snakeyaml.Yaml;
+
+/** Reads the Kubernetes sample, and translates its pods into Compose services. */
+final class KubernetesSample {
+  static final Path DIRECTORY = Path.of("samples/kubernetes").toAbsolutePath();
+
+  private final Map<?, ?> kustomization = new Yaml().load(read("kustomization.yaml"));
+  private final List<Object> resources = new ArrayList<>();
+
+  KubernetesSample() {
+    List<String> files = at(kustomization, "resources");
+    files.forEach(file -> new Yaml().loadAll(read(file)).forEach(resources::add));
+  }
+
+  static String read(String file) {
+    try {
+      return Files.readString(DIRECTORY.resolve(file));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  Map<String, Object> spec(String kind, String name) {
+    List<Object> ofKind = resources.stream().filter(r -> kind.equals(at(r, "kind"))).toList();
+    return at(find(ofKind, name, "metadata", "name"), "spec");
+  }
+
+  Map<String, Object> redis() {
+    return spec("StatefulSet", "redis");
+  }
+
+  Map<String, Object> app() {
+    return spec("Deployment", "shop");
+  }
+
+  static Map<String, Object> container(Map<String, Object> workload) {
+    return at(workload, "template", "spec", "containers", 0);
+  }
+
+  /** The application's image must have the name of the Compose project. */
+  String composeFile() {
+    Map<String, Object> services = new HashMap<>();
+    Map<String, Object> volumes = new HashMap<>();
+    for (String name : SampleDeployment.SERVERS) {
+      Map<String, Object> service = service(redis(), name);
+      service.put("image", "${REDIS_IMAGE:-" + container(redis()).get("image") + "}");
+      service.put(
+          "networks",
+          Map.of("default", Map.of("aliases", List.of(name + "." + redis().get("serviceName")))));
+      services.put(name, service);
+      volumes.put(name, Map.of());
+    }
+    int port = at(container(app()), "readinessProbe", "httpGet", "port");
+    for (String name : SampleDeployment.APPS) {
+      Map<String, Object> service = service(app(), name);
+      service.put("image", "${COMPOSE_PROJECT_NAME}");
+      service.put("ports", List.of("127.0.0.1:${" + variable(name) + "_PORT}:" + port));
+      services.put(name, service);
+    }
+    return new Gson().toJson(Map.of("services", services, "volumes", volumes));
+  }
+
+  private Map<String, Object> service(Map<String, Object> workload, String name) {
+    Map<String, Object> pod = at(workload, "template", "spec");
+    Map<String, Object> security = at(pod, "securityContext");
+    Map<String, Object> service = new HashMap<>();
+    service.put("hostname", name);
+    service.put("user", security.get("runAsUser") + ":" + security.get("runAsGroup"));
+    service.put("stop_grace_period", pod.getOrDefault("terminationGracePeriodSeconds", 30) + "s");
+    service.put("entrypoint", container(workload).get("command"));
+    service.put("environment", environment(workload));
+    service.put("volumes", mounts(workload, name));
+    return service;
+  }
+
+  /** Compose variables such as {@code SECRET_PASSWORD} override the values of the Secret. */
+  Map<String, String> environment(Map<String, Object> workload) {
+    Map<String, String> environment = new HashMap<>();
+    List<Map<?, ?>> variables = at(container(workload), "env");
+    variables.forEach(
+        v ->
+            environment.put(
+                at(v, "name"),
+                v.containsKey("value")
+                    ? at(v, "value")
+                    : secret(at(v, "valueFrom", "secretKeyRef"))));
+    return environment;
+  }
+
+  private String secret(Map<String, String> reference) {
+    List<String> literals =
+        at(find(at(kustomization, "secretGenerator"), reference.get("name"), "name"), "literals");
+    String key = reference.get("key");
+    String literal =
+        literals.stream().filter(l -> l.startsWith(key + "=")).findFirst().orElseThrow();
+    return "${SECRET_" + variable(key) + "-" + literal.substring(key.length() + 1) + "}";
+  }
+
+  List<String> mounts(Map<String, Object> workload, String pod) {
+    List<String> mounts = new ArrayList<>();
+    List<Map<String, String>> declared = at(container(workload), "volumeMounts");
+    List<?> claims = (List<?>) workload.getOrDefault("volumeClaimTemplates", List.of());
+    for (Map<String, String> mount : declared) {
+      String name = mount.get("name");
+      Path target = Path.of(mount.get("mountPath"));
+      if (claims.stream().anyMatch(claim -> name.equals(at(claim, "metadata", "name")))) {
+        mounts.add(pod + ":" + target);
+      } else {
+        String map =
+            at(
+                find(at(workload, "template", "spec", "volumes"), name, "name"),
+                "configMap",
+                "name");
+        List<String> files =
+            at(find(at(kustomization, "configMapGenerator"), map, "name"), "files");
+        files.stream()
+            .map(DIRECTORY::resolve)
+            .forEach(file -> mounts.add(file + ":" + target.resolve(file.getFileName()) + ":ro"));
+      }
+    }
+    return mounts;
+  }
+
+  private static String variable(String name) {
+    return name.toUpperCase(Locale.ROOT).replace('-', '_');
+  }
+
+  private static Object find(List<?> items, String value, Object... path) {
+    return items.stream()
+        .filter(item -> value.equals(at(item, path)))
+        .findFirst()
+        .orElseThrow(() -> new AssertionError(value + " is not in " + items));
+  }
+}
