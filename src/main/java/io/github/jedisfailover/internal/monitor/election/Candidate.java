@@ -273,7 +273,7 @@ final class Candidate implements Seizure.Owner {
     boolean merged =
         members.removeIf(
             node -> !processes.add(Objects.requireNonNull(seizures.get(node)).report().runId()));
-    int before = registers.newest().map(record -> record.members().current().size()).orElse(0);
+    int before = registers.newest().map(record -> record.members().size()).orElse(0);
     if (merged && members.size() < before && forcedMaster().isEmpty()) {
       failure =
           "two members lead to the same server. Correct their host names, or " + Readiness.SETTLE;

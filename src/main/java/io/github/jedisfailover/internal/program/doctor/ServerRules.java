@@ -204,7 +204,7 @@ final class ServerRules {
         facts.nodes(
             n -> !n.before7() && !n.info().field("config_file").isEmpty() && loadsModules(n)),
         Rule.MODULES_REWRITTEN,
-        "Each failover runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart.",
+        "Each role change runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart.",
         "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. If that is done, use --ignore modules-rewritten.");
   }
 

@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Pairs absent named replicas with members that have just started at addresses without a name,
- * while DNS is outdated. This is a guess, so it never decides which node is promoted or
- * overwritten.
+ * while DNS is outdated. This is a guess. It only hides the address from clients, and starts its
+ * removal from the counted replicas, which has its own checks.
  */
 @NullMarked
 public final class PresumedMoves {

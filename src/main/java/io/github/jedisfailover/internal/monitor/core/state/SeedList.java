@@ -53,8 +53,11 @@ public final class SeedList {
     return moves;
   }
 
+  /** The addresses that a later monitor must treat as former, unless its own lookup has them. */
   Set<NodeAddress> former() {
-    return Set.copyOf(former);
+    Set<NodeAddress> all = new HashSet<>(former);
+    moves.stream().map(Move::to).filter(to -> !bound.containsValue(to)).forEach(all::add);
+    return all;
   }
 
   public void restore(PersistentState.Nodes stored) {

@@ -34,6 +34,11 @@ public record Members(Set<NodeAddress> current, Set<NodeAddress> next) {
     return !current.equals(next);
   }
 
+  /** The size of the larger set. */
+  public int size() {
+    return Math.max(current.size(), next.size());
+  }
+
   public Set<NodeAddress> all() {
     Set<NodeAddress> all = new TreeSet<>(current);
     if (isChanging()) {

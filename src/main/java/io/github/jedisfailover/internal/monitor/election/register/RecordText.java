@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.stream.Collectors;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes an {@link ElectionRecord} as one word: lines of text, compressed and in Base64. Readers
@@ -31,12 +31,13 @@ final class RecordText {
   /** Several groups in one JVM must not keep evicting each other's records. */
   private static final int CACHE_SLOTS = 32;
 
-  /** Each node and each heartbeat carries the same record, which changes seldom. */
-  private static final AtomicReferenceArray<Encoded> ENCODED =
-      new AtomicReferenceArray<>(CACHE_SLOTS);
+  /**
+   * Each node and each heartbeat carries the same record, which changes seldom. The entries are
+   * immutable, so threads need no lock.
+   */
+  private static final @Nullable Encoded[] ENCODED = new Encoded[CACHE_SLOTS];
 
-  private static final AtomicReferenceArray<Encoded> DECODED =
-      new AtomicReferenceArray<>(CACHE_SLOTS);
+  private static final @Nullable Encoded[] DECODED = new Encoded[CACHE_SLOTS];
 
   private record Encoded(ElectionRecord record, String word) {}
 
@@ -44,10 +45,10 @@ final class RecordText {
 
   static String encode(ElectionRecord record) {
     int slot = Math.floorMod(System.identityHashCode(record), CACHE_SLOTS);
-    Encoded last = ENCODED.get(slot);
+    Encoded last = ENCODED[slot];
     if (last == null || last.record() != record) {
       last = new Encoded(record, write(record));
-      ENCODED.set(slot, last);
+      ENCODED[slot] = last;
     }
     return last.word();
   }
@@ -83,10 +84,10 @@ final class RecordText {
    */
   static ElectionRecord decode(String word) {
     int slot = Math.floorMod(word.hashCode(), CACHE_SLOTS);
-    Encoded last = DECODED.get(slot);
+    Encoded last = DECODED[slot];
     if (last == null || !last.word().equals(word)) {
       last = new Encoded(read(word), word);
-      DECODED.set(slot, last);
+      DECODED[slot] = last;
     }
     return last.record();
   }

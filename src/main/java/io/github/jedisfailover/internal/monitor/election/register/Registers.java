@@ -191,6 +191,9 @@ public final class Registers {
         });
     required.addAll(origins.keySet());
     required.addAll(ambiguous);
+    if (required.size() < newest().map(record -> record.members().size()).orElse(0)) {
+      required.addAll(members); // Only a leader reduces the number of members.
+    }
     Set<NodeAddress> answering =
         own().stream().map(NodeReport::address).collect(Collectors.toSet());
     boolean outdated =

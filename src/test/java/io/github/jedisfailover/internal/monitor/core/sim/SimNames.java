@@ -4,8 +4,10 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -32,6 +34,9 @@ final class SimNames {
   /** Foreign servers at former addresses, to which no monitor's DNS answers have led. */
   private final Set<SimRedis> strangers = new HashSet<>();
 
+  /** The addresses that DNS has given each monitor since it last lost its state. */
+  private final Map<SimMonitor, Set<NodeAddress>> resolved = new HashMap<>();
+
   SimNames(SimWorld world, boolean used) {
     w = world;
     this.used = used;
@@ -57,6 +62,9 @@ final class SimNames {
   }
 
   void start(SimMonitor m) {
+    if (stored(m).isEmpty()) {
+      resolved.remove(m);
+    }
     m.resolver = SimResolver.any(dns, dice);
     lookUp(m);
   }
@@ -79,6 +87,7 @@ final class SimNames {
   }
 
   private void reportHosts(SimMonitor m, int life) {
+    resolved.computeIfAbsent(m, any -> new HashSet<>()).addAll(m.seeds.names().values());
     m.resolver
         .found()
         .forEach((host, ip) -> w.input(m, life, new CoreInput.HostResolved(host, ip)));
@@ -193,8 +202,9 @@ final class SimNames {
   }
 
   /** Unless DNS shows that the name has left, a stranger looks like a restart from an AOF. */
-  private static boolean mistakes(SimMonitor m, SimRedis node) {
+  private boolean mistakes(SimMonitor m, SimRedis node) {
     return m.seeds.names().containsValue(node.address)
+        || !resolved.getOrDefault(m, Set.of()).contains(node.address)
         || stored(m).filter(g -> g.master().equals(node.address)).stream()
             .flatMap(g -> g.nodes().names().entrySet().stream())
             .anyMatch(

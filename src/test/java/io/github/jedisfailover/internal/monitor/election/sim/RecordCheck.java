@@ -88,7 +88,7 @@ final class RecordCheck {
                     r.members().all().equals(first.members().all())
                         || world.setup.hasNames()
                             && !first.confirmed()
-                            && r.members().all().size() <= first.members().all().size())
+                            && r.members().size() <= first.members().size())
             .findFirst()
             .orElse(null);
     return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
