@@ -76,7 +76,7 @@ public final class ReplicaRule {
       demote(g, n);
     } else if (n.isDetached() && s.departures.emptyMaster()) {
       reattach(g, n);
-    } else if (!master.equals(n.reportedMaster())) {
+    } else if (!master.equals(n.reportedMaster()) || isLinkedToPreviousAddress(g, n)) {
       redirect(g, n);
     } else if (aliases.needsListedAddress(g, n) && mayCommand(g, n, NEVER)) {
       command(g, n, g.master().listedAs(), "+fix-slave-config");
@@ -98,6 +98,16 @@ public final class ReplicaRule {
       command(g, n, g.master().address(), "+convert-to-slave");
       reportDiscarded(g, n);
     }
+  }
+
+  /** A replica resolves its master's name only when it connects, and never reports the address. */
+  private static boolean isLinkedToPreviousAddress(Group g, WatchedNode n) {
+    return n.info().linkUp()
+        && g.isMasterInUse()
+        && n.info().masterAddress() != null
+        && g.seeds.bound().containsKey(n.info().masterAddress())
+        && !n.info().data().sameHistory(g.master().info().data())
+        && !g.master().info().replicas().contains(n.address());
   }
 
   private void redirect(Group g, WatchedNode n) {

@@ -208,6 +208,7 @@ public final class CoreState {
     if (node == null) {
       node = new WatchedNode(new Target.Redis(g.name(), address), false, now);
       g.replicas.put(address, node);
+      g.seeds.recall(address);
       act(new CoreAction.OpenLink(node.target));
     }
     return node;

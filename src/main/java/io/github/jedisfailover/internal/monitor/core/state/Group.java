@@ -269,7 +269,10 @@ public final class Group {
 
   /** Whether another server may have taken the address that the master's host name has left. */
   public boolean hasForeignMaster() {
-    return !record.runId().isEmpty() && hasUnacceptedMaster() && seeds.hasLeft(master.address());
+    return hasUnacceptedMaster()
+        && (record.runId().isEmpty()
+            ? seeds.destinationOf(master.address()).isPresent()
+            : seeds.hasLeft(master.address()));
   }
 
   /** Whether the last INFO of the master is that of the process that clients write to. */

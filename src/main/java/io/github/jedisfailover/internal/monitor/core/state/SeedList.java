@@ -27,6 +27,9 @@ public final class SeedList {
   /** Addresses that the nodes have reported for names. They apply until the DNS answer changes. */
   private final Map<NodeAddress, NodeAddress> learned = new TreeMap<>();
 
+  /** The address that each name was bound to before its last move. */
+  private final Map<NodeAddress, NodeAddress> previous = new TreeMap<>();
+
   private final Set<NodeAddress> former = new HashSet<>();
   private List<NodeAddress> configured = List.of();
   private List<NodeAddress> current = List.of();
@@ -116,6 +119,7 @@ public final class SeedList {
 
   public void complete(Move move) {
     bound.put(move.name(), move.to());
+    previous.put(move.name(), move.from());
     refresh();
   }
 
@@ -187,6 +191,15 @@ public final class SeedList {
     return isFormer(address) || named && contains(address) && !isResolved(address);
   }
 
+  /**
+   * Another monitor may still report an address that was forgotten here. It is a former one again.
+   */
+  void recall(NodeAddress address) {
+    if (previous.containsValue(address) && !contains(address)) {
+      retire(address);
+    }
+  }
+
   public void retire(NodeAddress address) {
     former.add(address);
   }
@@ -204,5 +217,6 @@ public final class SeedList {
         a -> !contains(a) && !inUse.test(a) && destinationOf(a).isEmpty();
     bound.values().removeIf(unused);
     former.removeIf(unused);
+    previous.keySet().retainAll(bound.keySet());
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -167,11 +168,26 @@ final class DecisionAudit {
             ? excuseForLeaving(old, next, down, gone, tail)
             : excuseForPassingOver(old, next, theirs);
     exceptions.add(
-        exception.orElseThrow(
-            () ->
-                new AssertionError(
-                    "%s lacks %d acknowledged writes that Sentinel's choice %s has"
-                        .formatted(next, dropped.cardinality(), theirs))));
+        exception
+            .or(() -> excuseForMoves(old, theirs, by))
+            .orElseThrow(
+                () ->
+                    new AssertionError(
+                        "%s lacks %d acknowledged writes that Sentinel's choice %s has"
+                            .formatted(next, dropped.cardinality(), theirs))));
+  }
+
+  private Optional<Verdict> excuseForMoves(SimRedis old, SimRedis theirs, SimMonitor by) {
+    if (!w.names.used) {
+      return Optional.empty();
+    }
+    NodeAddress cached = by.resolver.lastAddress(old.name);
+    if (!cached.equals(old.address) && w.nodes.get(cached).alive) {
+      return Optional.of(Verdict.OUTDATED_DNS);
+    }
+    boolean unjoined = theirs != old && !theirs.data.id.equals(served.id);
+    return Optional.of(Verdict.EMPTY_REPLICA)
+        .filter(any -> unjoined && theirs.data.keys(w.now) == 0);
   }
 
   /** Whether a quorum ran for {@code downAfter} before this master answered PING again. */

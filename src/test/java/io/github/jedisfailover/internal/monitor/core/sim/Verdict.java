@@ -14,6 +14,8 @@ enum Verdict {
   MASTER_IS_REPLICA("worse e: two disks that nothing orders (row 9)"),
   UNPROVEN_SNAPSHOT("worse f: the unreplicated tail of a snapshot of unknown age (row 7)"),
   LATE_MONITORS("worse g: a replica fell behind unobserved"),
+  EMPTY_REPLICA("worse: a replica without keys that has not joined the last master looks blank"),
+  OUTDATED_DNS("worse: under an outdated DNS answer, another node is taken for the master"),
   NO_STATE("worse: monitors without state find several masters"),
   LEFT_ALONE("worse: a node looks foreign (rows C and D), or is not known as a member"),
   OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),

@@ -55,11 +55,7 @@ final class ElectionFaults {
   private List<NodeAddress> seeds() {
     List<NodeAddress> seeds = new ArrayList<>(world.names());
     while (listsDiffer && !ended && seeds.size() > 3 && !clock.oneIn(4)) {
-      NodeAddress omitted = clock.anyOf(seeds);
-      // A client resolves only the names that it lists, and the replicas use this one.
-      if (!omitted.host().equals("redis-0")) {
-        seeds.remove(omitted);
-      }
+      seeds.remove(clock.anyOf(seeds));
     }
     return seeds;
   }
