@@ -164,6 +164,9 @@ final class Candidate implements Seizure.Owner {
       if (!objection.isEmpty()) {
         failure = objection + lastLoss;
         return;
+      } else if (context.awaitsLookup(group.get().master())) {
+        failure = "the name of the master " + group.get().master() + " is not resolved yet";
+        return;
       }
     }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();

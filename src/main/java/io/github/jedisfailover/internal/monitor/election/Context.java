@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
@@ -87,6 +88,19 @@ final class Context {
                 seed.port() == told.port() && told.host().equals(nodes.hosts().get(seed.host())))
         .findFirst()
         .orElse(nodes.seeds().names().getOrDefault(told, told));
+  }
+
+  /**
+   * Requests the address of a host name that only the servers use, and returns whether it is
+   * outstanding. A record must not know some named nodes by address and others by name.
+   */
+  boolean awaitsLookup(NodeAddress node) {
+    boolean unknown =
+        !nodes.seeds().names().isEmpty() && !IpText.isIp(node.host()) && !seeds().contains(node);
+    if (unknown) {
+      actions.add(new ElectionAction.AddNode(node));
+    }
+    return unknown;
   }
 
   NodeChannel connect(NodeAddress node, Consumer<ElectionInput.LinkLost> onLoss) {

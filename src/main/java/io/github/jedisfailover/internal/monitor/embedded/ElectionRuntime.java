@@ -174,6 +174,8 @@ public final class ElectionRuntime implements AutoCloseable {
     if (action instanceof ElectionAction.Tell tell
         && !(tell.action() instanceof CoreAction.PublishTopology)) {
       tell(tell.action());
+    } else if (action instanceof ElectionAction.AddNode add) {
+      names.add(add.name());
     } else {
       links.carryOut(action);
       client.accept(action);

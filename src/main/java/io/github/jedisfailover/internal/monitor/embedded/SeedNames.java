@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
@@ -36,16 +37,16 @@ final class SeedNames {
   /** For each name, the addresses that were once used for it, and whether it has them now. */
   private final Map<String, Map<String, Boolean>> used = new ConcurrentHashMap<>();
 
-  private volatile List<NodeAddress> given;
+  private final AtomicReference<List<NodeAddress>> given = new AtomicReference<>();
 
   SeedNames(FailoverConfig group) {
     this(group, SeedNames::addresses);
-    DnsCacheWarning.check(given);
+    DnsCacheWarning.check(given.get());
   }
 
   SeedNames(FailoverConfig group, Lookup lookup) {
     tls = TlsLayer.isAskedFor(group.clientConfig());
-    given = group.nodes();
+    given.set(group.nodes());
     this.lookup = lookup;
   }
 
@@ -55,14 +56,18 @@ final class SeedNames {
 
   /** Counts from the next look-up on. */
   void replace(List<NodeAddress> seeds) {
-    given = List.copyOf(seeds);
-    DnsCacheWarning.check(given);
+    given.set(List.copyOf(seeds));
+    DnsCacheWarning.check(given.get());
+  }
+
+  void add(NodeAddress seed) {
+    given.updateAndGet(all -> Stream.concat(all.stream(), Stream.of(seed)).distinct().toList());
   }
 
   /** Looked up each time: a node that moved has another address under the same name. */
   List<NodeAddress> lookUp() {
-    List<NodeAddress> seeds = given.stream().map(this::address).toList();
-    return Stream.concat(seeds.stream(), given.stream().flatMap(this::returned))
+    List<NodeAddress> seeds = given.get().stream().map(this::address).toList();
+    return Stream.concat(seeds.stream(), given.get().stream().flatMap(this::returned))
         .distinct()
         .toList();
   }
@@ -93,7 +98,7 @@ final class SeedNames {
   /** The address of each host name that resolved in the last lookup; with TLS nodes have none. */
   Map<NodeAddress, NodeAddress> resolved() {
     Map<NodeAddress, NodeAddress> addresses = new HashMap<>();
-    for (NodeAddress seed : given) {
+    for (NodeAddress seed : given.get()) {
       String ip = found.get(seed.host());
       if (!tls && ip != null && !unresolved.contains(seed.host())) {
         addresses.put(seed, new NodeAddress(ip, seed.port()));

@@ -32,6 +32,14 @@ final class ElectionRun {
   }
 
   void play() {
+    try {
+      playFaults();
+    } catch (RecordCheck.SecondGroup e) {
+      world.count(Tally.SECOND_GROUPS, 1);
+    }
+  }
+
+  private void playFaults() {
     for (int i = clock.anyOf(List.of(1, 2, 2, 3)); i > 0; i--) {
       faults.startClient();
     }

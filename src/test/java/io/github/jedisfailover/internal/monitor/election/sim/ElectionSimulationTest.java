@@ -27,6 +27,7 @@ class ElectionSimulationTest {
   @Test
   void followsHostNamesToOtherAddresses() {
     Map<Tally, Long> sums = play(true);
+    assertThat(sums.get(Tally.SECOND_GROUPS)).isLessThanOrEqualTo(1 + SEEDS / 1_000);
     if (SEEDS >= DEFAULT_SEEDS) {
       assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
     }

@@ -54,6 +54,9 @@ final class RecordCheck {
       return;
     }
     world.log("%s stores %d.%d of %s", node, record.term(), record.sequence(), connection.client);
+    if (world.setup.hasNames() && foundsSecondGroup(connection.client, record)) {
+      throw new SecondGroup();
+    }
     Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
     boolean conflicts = written.containsKey(record) && !record.equals(written.ceilingKey(record));
     check(
@@ -77,6 +80,22 @@ final class RecordCheck {
     if (!before && isQuorum(record, holders)) {
       commit(record);
     }
+  }
+
+  /**
+   * Ends a run that has reached a documented limit, after which an operator must merge two groups.
+   */
+  static final class SecondGroup extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+
+  /** Whether a client founds a group because it lists no majority of the members. */
+  private boolean foundsSecondGroup(SimClient client, ElectionRecord first) {
+    return world.guaranteed
+        && committed != null
+        && !committed.groupId().equals(first.groupId())
+        && !client.listed.containsAll(world.names())
+        && !isQuorum(committed, Set.copyOf(client.seeds.seeds()));
   }
 
   private Term begin(SimClient leader, ElectionRecord first) {
@@ -110,8 +129,7 @@ final class RecordCheck {
     long epoch = record.group().configEpoch();
 
     check(
-        masters.computeIfAbsent(epoch, any -> record.master()).equals(record.master())
-            || epoch == 0 && "redis-0".equals(record.master().host()),
+        masters.computeIfAbsent(epoch, any -> record.master()).equals(record.master()),
         "CHAIN: epoch %d has two masters",
         epoch);
     if (before == null || ElectionRecord.AGE.compare(record, before) > 0 || !world.guaranteed) {

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** One JVM. It does the work of {@code ElectionRuntime} for a real {@link Participant}. */
 final class SimClient extends Host {
@@ -191,6 +192,8 @@ final class SimClient extends Host {
     } else if (action instanceof ElectionAction.Status next) {
       world.log("%s: %s %s %s", this, next.summary(), next.readiness().obstacles(), next.refusal());
       status = next;
+    } else if (action instanceof ElectionAction.AddNode add) {
+      listed = Stream.concat(listed.stream(), Stream.of(add.name())).distinct().toList();
     } else if (action instanceof ElectionAction.Tell tell) {
       tell(tell.action());
     }

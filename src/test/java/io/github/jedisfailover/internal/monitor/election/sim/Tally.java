@@ -5,6 +5,7 @@ enum Tally {
   ELECTIONS,
   /** Elections by all members together, because too few had a valid register. */
   RECOVERIES,
+  SECOND_GROUPS,
   FAILOVERS,
   MEMBER_CHANGES,
   /** Member changes that left fewer members. */

@@ -1,7 +1,6 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -9,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Warns once if the leader's failover settings differ from this client's. */
 @NullMarked
-final class SettingsWarning {
+public final class SettingsWarning {
   /** A switchover by the command line leads for less time, and may know only {@code downAfter}. */
   static final long BRIEF_LEAD_MILLIS = 10_000;
 
@@ -19,13 +18,13 @@ final class SettingsWarning {
   private long announcedSince;
   private boolean warned;
 
-  SettingsWarning(MasterSettings settings) {
+  public SettingsWarning(MasterSettings settings) {
     group = settings.name();
     own = AnnouncedSettings.of(settings);
   }
 
   /** Takes the settings of each heartbeat, and returns the warning when it is due. */
-  Optional<String> check(Map<String, String> leader, long now) {
+  public Optional<String> check(Map<String, String> leader, long now) {
     announcedSince = leader.equals(announced) ? announcedSince : now;
     announced = leader;
     if (warned || own.entrySet().containsAll(leader.entrySet())) {
