@@ -60,7 +60,8 @@ class DataSimulationTest {
     if (SEEDS >= ENOUGH) {
       assertThat(totals.get("decisions")).isGreaterThan(SEEDS / 2);
       assertThat(totals.get("writes lost")).isLessThan(totals.get("writes lost by Sentinel"));
-      assertThat(histories.get(Verdict.BETTER)).isGreaterThan(SEEDS / 10);
+      // With names, more nodes have an AOF and fewer refuse connections, so fewer decisions differ.
+      assertThat(histories.get(Verdict.BETTER)).isGreaterThan(SEEDS / (names ? 15 : 10));
     }
   }
 
