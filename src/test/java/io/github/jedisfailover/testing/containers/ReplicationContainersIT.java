@@ -110,7 +110,9 @@ class ReplicationContainersIT {
           Transferable.of("port 6379\nprotected-mode no\nloadmodule /loaded/at/each/start.so\n");
       node.container().copyFileToContainer(rewritten, ServerFiles.NODE);
       node.restart();
-      await("it runs").until(() -> group.master() == node);
+      await("it runs")
+          .ignoreException(IllegalStateException.class)
+          .until(() -> group.master() == node);
     }
   }
 
