@@ -7,10 +7,12 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
 import org.openqa.selenium.By;
 import org.openqa.selenium.StaleElementReferenceException;
 import org.openqa.selenium.WebElement;
@@ -81,6 +83,10 @@ final class Browser implements AutoCloseable {
 
   /** Text that is shown; empty if there is no such element now. */
   String text(String selector) {
+    return rereading(selector).until(() -> readText(selector), Objects::nonNull);
+  }
+
+  private String readText(String selector) {
     return driver.findElements(By.cssSelector(selector)).stream()
         .findFirst()
         .map(WebElement::getText)
@@ -88,10 +94,15 @@ final class Browser implements AutoCloseable {
   }
 
   void await(String what, Callable<Boolean> condition) {
-    Awaitility.await(what)
+    rereading(what).until(condition);
+  }
+
+  /** The page can replace an element between the requests that find it and read it. */
+  private static ConditionFactory rereading(String what) {
+    return Awaitility.await(what)
+        .pollDelay(Duration.ZERO)
         .pollInterval(Duration.ofMillis(50))
-        .ignoreException(StaleElementReferenceException.class)
-        .until(condition);
+        .ignoreException(StaleElementReferenceException.class);
   }
 
   /** Keeps what a desk and a phone show now, each from the top of the page to its end. */

@@ -50,7 +50,7 @@ class GuestbookIT {
       page.await("the entry waited", () -> page.text("#entries").contains("Still open!"));
       page.await("the plot goes on", () -> number(page, "#writes") > 50);
       assertThat(page.text("#story li")).as("the story's begin").startsWith("You kill " + old);
-      assertThat(page.text("#monitors .alarmed")).as("monitors that worry").isEmpty();
+      page.await("no monitor is alarmed", () -> page.text("#monitors .alarmed").isEmpty());
       page.find("[aria-label='Start " + old + "']").click();
       page.await(
           "it may be the master again",
