@@ -53,7 +53,7 @@ final class Acknowledgement {
     try {
       count = pending.answer(() -> rest(Long.MAX_VALUE));
       if (needsTrace && reaches(wanted)) {
-        waitAgain(false, wanted, Long.MAX_VALUE);
+        count = waitAgain(false, wanted, Long.MAX_VALUE);
       }
       onlyMaster = leased.getAsBoolean();
       int all = onlyMaster ? wanted : context.writes().replicasInsteadOfLease(context);
@@ -62,7 +62,11 @@ final class Acknowledgement {
           && all != Integer.MAX_VALUE
           && reaches(wanted)
           && spentMillis() < timeouts.serverMillis()) {
-        waitAgain(true, all, LEASE_CHECK_MILLIS);
+        Object latest = waitAgain(true, all, LEASE_CHECK_MILLIS);
+        // WAIT omits replicas that have disconnected since they acknowledged, as in a switchover.
+        if (!(latest instanceof Long connected && reaches(connected))) {
+          count = latest;
+        }
         onlyMaster = leased.getAsBoolean() || reaches(all);
       }
     } catch (JedisConnectionException e) {
@@ -70,9 +74,9 @@ final class Acknowledgement {
     }
   }
 
-  private void waitAgain(boolean traced, int replicas, long mostMillis) {
+  private @Nullable Object waitAgain(boolean traced, int replicas, long mostMillis) {
     WaitCommand wait = context.writes().waitCommand();
-    count = wait.ask(connection, traced, replicas, rest(mostMillis)).answer(() -> rest(mostMillis));
+    return wait.ask(connection, traced, replicas, rest(mostMillis)).answer(() -> rest(mostMillis));
   }
 
   private WaitCommand.Timeouts rest(long mostMillis) {
@@ -83,7 +87,7 @@ final class Acknowledgement {
     return TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - waitStart);
   }
 
-  private boolean reaches(int replicas) {
+  private boolean reaches(long replicas) {
     return count instanceof Long acknowledged && acknowledged >= replicas;
   }
 
