@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.durability;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -133,11 +134,7 @@ public final class QuorumPromotionRule {
         replicationId = replicationId.isEmpty() ? o.copies.replicationId() : replicationId;
       }
     }
-    List<WatchedNode> proven =
-        g.replicas.values().stream()
-            .filter(r -> isDetachedProcess(g, r))
-            .filter(r -> caughtUp.contains(r.runId()))
-            .toList();
+    List<WatchedNode> proven = proven(g, caughtUp, replicationId);
     Optional<WatchedNode> best = best(g, proven, replicationId);
     List<WatchedNode> covered = coveredBy(g, best, proven, replicationId);
     long responding = covered.stream().filter(r -> attached.contains(r.address())).count();
@@ -149,6 +146,32 @@ public final class QuorumPromotionRule {
       return Optional.empty();
     }
     return othersAnswer(g) ? best : Optional.empty();
+  }
+
+  /** Returns the detached replicas that still have each write that they have acknowledged. */
+  private static List<WatchedNode> proven(Group g, Set<String> caughtUp, String replicationId) {
+    return g.replicas.values().stream()
+        .filter(r -> isDetachedProcess(g, r) && caughtUp.contains(r.runId()))
+        .filter(r -> !wasOverwritten(g, r, replicationId))
+        .toList();
+  }
+
+  /**
+   * Whether the replica has copied another server at the master's address. A full resynchronization
+   * leaves no previous replication ID. A replica that has not joined this master yet has an ID from
+   * which the master's descends.
+   */
+  private static boolean wasOverwritten(Group g, WatchedNode replica, String replicationId) {
+    InfoReport.Data data = detachedInfo(g, replica).data();
+    if (replicationId.isEmpty()
+        || data.history().equals(replicationId)
+        || !data.former().isEmpty()) {
+      return false;
+    }
+    Set<String> earlier = g.lineage.ancestors(replicationId);
+    return earlier.isEmpty()
+        ? g.record().has(replica.runId(), GroupRecord.Role.REPLICA)
+        : !earlier.contains(data.history());
   }
 
   /**

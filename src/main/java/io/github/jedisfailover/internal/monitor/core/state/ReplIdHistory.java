@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.monitor.core.state;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -32,6 +34,16 @@ public final class ReplIdHistory {
     if (forks.size() > MAX_FORKS) {
       forks.remove(forks.keySet().iterator().next());
     }
+  }
+
+  /** Returns the IDs from which this one is known to descend. */
+  public Set<String> ancestors(String replicationId) {
+    Set<String> found = new HashSet<>();
+    Fork fork = forks.get(replicationId);
+    while (fork != null && found.add(fork.from())) {
+      fork = forks.get(fork.from());
+    }
+    return found;
   }
 
   /**

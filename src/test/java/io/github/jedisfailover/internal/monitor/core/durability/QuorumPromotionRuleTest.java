@@ -25,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whose word counts when a leader asks the replicas what they hold. */
 class QuorumPromotionRuleTest {
@@ -103,8 +104,25 @@ class QuorumPromotionRuleTest {
 
   @Test
   void aWitnessThatNeverCopiedThisMasterVouchesForOneThatDid() {
+    answers(
+        REPLICA_1,
+        process(REPLICA_1),
+        new Data("one", 7, false, 500, "zero", 400, Startup.UNKNOWN));
     answers(REPLICA_2, process(REPLICA_2), new Data("zero", 7, false, 400, "", 0, Startup.UNKNOWN));
     assertThat(promoted()).containsExactly(REPLICA_1);
+  }
+
+  @ParameterizedTest(name = "the master's previous ID: {0}")
+  @ValueSource(strings = {"", "zero"})
+  void aReplicaThatHasCopiedAnotherServerDoesNotCount(String previous) {
+    answers(
+        REPLICA_1,
+        process(REPLICA_1),
+        new Data("one", 7, false, 500, previous, 0, Startup.UNKNOWN));
+    answers(
+        REPLICA_2, process(REPLICA_2), new Data("foreign", 7, false, 400, "", 0, Startup.UNKNOWN));
+
+    assertThat(promoted()).isEmpty();
   }
 
   @ParameterizedTest(name = "restarts: {0}, history: {1}")

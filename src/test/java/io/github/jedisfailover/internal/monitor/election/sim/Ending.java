@@ -117,6 +117,7 @@ final class Ending {
     long proven =
         group.attached().stream()
             .map(world::node)
+            .filter(node -> !node.replication.hasCopiedStranger)
             .filter(node -> node.alive && group.nodes().level().contains(node.runId))
             .count();
     return proven > 0 && group.attached().size() - proven < world.setup.copies();

@@ -17,6 +17,9 @@ final class Replication {
   boolean up;
   boolean knowsOffset;
 
+  /** Whether its data are those of a server outside the group. */
+  boolean hasCopiedStranger;
+
   private final ElectionWorld world;
   private final SimClock clock;
   private final SimNode node;
@@ -161,6 +164,7 @@ final class Replication {
   private void finishFullSync() {
     world.log("%s (%s) copies %s (%s)", node, node.data, source, source.data);
     node.data.copyAll(source.data);
+    hasCopiedStranger = source.foreign || source.replication.hasCopiedStranger;
     up = true;
     knowsOffset = true;
     dropReplicas();

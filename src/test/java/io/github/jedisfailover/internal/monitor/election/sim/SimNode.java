@@ -20,6 +20,7 @@ final class SimNode extends Host {
   NodeData data;
   boolean alive;
   boolean removed;
+  boolean foreign;
   String runId = "";
 
   /** The value of {@link Register#SETTING}. */
@@ -62,6 +63,7 @@ final class SimNode extends Host {
   /** With {@code copies}, servers start with {@code --replicaof 127.0.0.1 1}, as documented. */
   void start(long loadingMillis) {
     silent = false;
+    foreign = false;
     if (!removed && world.dns.isName(name)) {
       world.dns.set(name, address, clock.now);
     }
@@ -111,6 +113,7 @@ final class SimNode extends Host {
     savedMaster = null;
     start(0);
     replication.start(null, false);
+    foreign = true;
     world.log("%s is a foreign master", this);
   }
 
