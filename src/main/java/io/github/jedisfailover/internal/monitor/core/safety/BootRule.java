@@ -102,12 +102,14 @@ public final class BootRule {
 
   private static Decision fromReplicas(Map<NodeAddress, InfoReport> answers) {
     Map<NodeAddress, Integer> named = new HashMap<>();
-    for (InfoReport words : answers.values()) {
-      if (words.masterAddress() != null
-          && !words.masterAddress().equals(CoreAction.Detach.NOBODY)) {
-        named.merge(words.masterAddress(), 1, Integer::sum);
-      }
-    }
+    answers.forEach(
+        (node, info) -> {
+          NodeAddress master = info.masterAddress();
+          // A replica that has received its master's address names itself.
+          if (master != null && !master.equals(CoreAction.Detach.NOBODY) && !master.equals(node)) {
+            named.merge(master, 1, Integer::sum);
+          }
+        });
     boolean aside =
         answers.values().stream().anyMatch(w -> CoreAction.Detach.NOBODY.equals(w.masterAddress()));
     if (named.isEmpty() && aside) {

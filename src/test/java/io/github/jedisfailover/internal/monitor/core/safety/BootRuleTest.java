@@ -100,4 +100,9 @@ class BootRuleTest {
   void nobodyAnswering() {
     assertThat(BootRule.decide(Map.of()).master()).isNull();
   }
+
+  @Test
+  void aReplicaOfItselfNamesNoMaster() {
+    assertThat(BootRule.decide(Map.of(A, replicaOf(A))).master()).isNull();
+  }
 }
