@@ -165,7 +165,7 @@ final class DataRun {
       return Verdict.NO_STATE;
     }
     SimMonitor monitor = w.monitors.get(0);
-    SimRedis recorded = w.nodes.get(monitor.master());
+    SimRedis recorded = w.audit.masterAt(monitor.master());
     w.invariants.check(recorded != null, "a monitor with state names no master");
     SimRedis theirs =
         recorded.alive && recorded.master()

@@ -22,6 +22,7 @@ final class DecisionAudit {
 
   private final SimWorld w;
   private SimRedis master;
+  private NodeAddress servedAt;
   private String process;
   private int incarnation;
   private long epoch;
@@ -78,6 +79,11 @@ final class DecisionAudit {
     epoch = 0;
   }
 
+  /** The node that a monitor means by its master's address, even if it has moved since. */
+  SimRedis masterAt(NodeAddress address) {
+    return master != null && servedAt.equals(address) ? master : w.nodes.get(address);
+  }
+
   /** With each moment of replication. */
   void look() {
     boolean available =
@@ -119,6 +125,14 @@ final class DecisionAudit {
   /** A monitor has told its clients which master to use. */
   void published(SimMonitor by) {
     SimRedis next = w.nodes.get(by.master());
+    if (master != null
+        && next != null
+        && w.monitors.stream()
+            .allMatch(m -> m.masterEpoch() == 0 && next.address.equals(m.master()))
+        && !next.alive) {
+      master = next; // Monitors without state have agreed on a master that is down.
+      servedAt = next.address;
+    }
     if (next == null || !by.admits(next) || !next.master() || by.masterEpoch() < epoch) {
       return;
     }
@@ -133,6 +147,7 @@ final class DecisionAudit {
       }
     }
     master = next;
+    servedAt = next.address;
     process = next.runId;
     incarnation = next.incarnation;
     epoch = by.masterEpoch();
@@ -184,6 +199,9 @@ final class DecisionAudit {
     NodeAddress cached = by.resolver.lastAddress(old.name);
     if (!cached.equals(old.address) && w.nodes.get(cached).alive) {
       return Optional.of(Verdict.OUTDATED_DNS);
+    }
+    if (w.names.hasMissed(by, old, servedAt)) {
+      return Optional.of(Verdict.MISSED_MOVE);
     }
     boolean unjoined = theirs != old && !theirs.data.id.equals(served.id);
     return Optional.of(Verdict.EMPTY_REPLICA)

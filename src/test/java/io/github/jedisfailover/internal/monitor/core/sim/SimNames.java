@@ -37,6 +37,11 @@ final class SimNames {
   /** The addresses that DNS has given each monitor since it last lost its state. */
   private final Map<SimMonitor, Set<NodeAddress>> resolved = new HashMap<>();
 
+  /** A monitor's DNS answer has led to a node while it ran at this address. */
+  private record Sighting(SimMonitor monitor, SimRedis node, NodeAddress address) {}
+
+  private final Set<Sighting> sightings = new HashSet<>();
+
   SimNames(SimWorld world, boolean used) {
     w = world;
     this.used = used;
@@ -106,7 +111,18 @@ final class SimNames {
       reportHosts(m, life);
       w.input(m, life, m.seeds);
     }
+    for (NodeAddress address : w.nodeOrder) {
+      SimRedis node = w.nodes.get(address);
+      if (node.alive && address.equals(m.seeds.names().get(node.name))) {
+        sightings.add(new Sighting(m, node, address));
+      }
+    }
     w.at(SimResolver.PERIOD_MILLIS, () -> poll(m, life));
+  }
+
+  /** Whether the node has left this address before DNS told the monitor that it was there. */
+  boolean hasMissed(SimMonitor m, SimRedis node, NodeAddress address) {
+    return !node.address.equals(address) && !sightings.contains(new Sighting(m, node, address));
   }
 
   /** Redis resolves its master's name at each attempt to connect, without a cache. */
@@ -172,6 +188,7 @@ final class SimNames {
   }
 
   private void place(SimRedis node, NodeAddress address) {
+    sightings.removeIf(earlier -> earlier.node() == node && earlier.address().equals(address));
     node.address = address;
     w.nodes.put(address, node);
     if (listed.contains(node.name)) {

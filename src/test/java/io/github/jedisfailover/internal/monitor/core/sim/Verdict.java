@@ -16,6 +16,7 @@ enum Verdict {
   LATE_MONITORS("worse g: a replica fell behind unobserved"),
   EMPTY_REPLICA("worse: a replica without keys that has not joined the last master looks blank"),
   OUTDATED_DNS("worse: under an outdated DNS answer, another node is taken for the master"),
+  MISSED_MOVE("worse: the master moved again before DNS showed its first move"),
   NO_STATE("worse: monitors without state find several masters"),
   LEFT_ALONE("worse: a node looks foreign (rows C and D), or is not known as a member"),
   OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),

@@ -18,6 +18,9 @@ final class IdentityCheck {
 
   private final Set<SimNode> strangers = new HashSet<>();
 
+  /** The addresses that a leader has received from DNS. Any other is an unlisted replica's. */
+  private final Set<NodeAddress> resolved = new HashSet<>();
+
   IdentityCheck(ElectionWorld world) {
     this.world = world;
   }
@@ -33,6 +36,10 @@ final class IdentityCheck {
   }
 
   void advance() {
+    if (!world.setup.hasNames()) {
+      return;
+    }
+    world.leaders().forEach(leader -> resolved.addAll(leader.seeds.names().values()));
     int before = strangers.size();
     strangers.removeIf(node -> world.clients.stream().anyMatch(client -> mistakes(client, node)));
     world.count(Tally.MISTAKABLE_STRANGERS, before - strangers.size());
@@ -41,6 +48,7 @@ final class IdentityCheck {
   /** Unless DNS shows that the name has left, a stranger looks like a restart from an AOF. */
   private boolean mistakes(SimClient client, SimNode node) {
     return client.seeds.names().containsValue(node.address)
+        || !resolved.contains(node.address)
         || !client.listed.containsAll(formerNames.get(node))
         || node == world.master()
             && !client.seeds.names().keySet().containsAll(formerNames.get(node));

@@ -161,12 +161,18 @@ final class RecordCheck {
     }
   }
 
-  /** A client that has seen no register does not know the epoch, and reports 0. */
+  /**
+   * A client that has seen no register does not know the epoch, and reports 0. It may know the
+   * first master by its name, but must admit no later process there.
+   */
   void published(SimClient client, long epoch) {
     check(
         client.master == null
             || client.master.address.equals(masters.get(epoch))
-            || epoch == 0 && masters.containsValue(client.master.address),
+            || epoch == 0 && masters.containsValue(client.master.address)
+            || epoch == 0
+                && client.master.name.equals(new NodeAddress("redis-0", 6379))
+                && !client.process.admits(client.master.runId),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,
         client.master,
