@@ -8,10 +8,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
@@ -29,7 +29,7 @@ public final class NodeLines {
   private final Map<NodeAddress, Member> members = new HashMap<>();
   private final Set<String> stale = new HashSet<>();
   private final Set<String> caughtUp = new HashSet<>();
-  private final Map<NodeAddress, NodeAddress> names = new HashMap<>();
+  private final Map<NodeAddress, NodeAddress> names = new LinkedHashMap<>();
   private final Set<NodeAddress> former = new HashSet<>();
   private String runId = "";
   private String replicationId = "";
@@ -58,7 +58,8 @@ public final class NodeLines {
     if (nodes.levelCopies() > 1) {
       lines.add("level-copies " + nodes.levelCopies());
     }
-    new TreeMap<>(nodes.names())
+    nodes
+        .names()
         .forEach((name, address) -> lines.add("seed " + hostAndPort(name) + " " + address.host()));
     new TreeSet<>(nodes.former()).forEach(a -> lines.add("unlisted " + hostAndPort(a) + " -"));
     return lines;

@@ -136,6 +136,11 @@ public final class Script {
     return new Script(new SentinelCore("me", ME, voters, stored, true, Departures.ALL, 1));
   }
 
+  /** A leader of node election, which watches no group yet. */
+  public static Script elected() {
+    return new Script(SentinelCore.elected(TestGroup.NO_STATE, true, "", Departures.ALL, 1));
+  }
+
   /** One of three voters, which watches no group yet. */
   public static Script idle(PersistentState stored, boolean remembers, Departures departures) {
     List<NodeAddress> voters = List.of(ME, PEER_1, PEER_2);

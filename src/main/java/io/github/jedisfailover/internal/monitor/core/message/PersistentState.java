@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.core.message;
 import io.github.jedisfailover.internal.monitor.core.settings.GlobalSettings;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,7 +98,8 @@ public record PersistentState(
    * @param level with {@code copies}, the run ids of the processes that have caught up
    * @param levelId the replication ID that they have caught up with; empty if it is not known
    * @param levelCopies how many replicas have each acknowledged write, which is at least 1
-   * @param names the address at which the group knows each node that is configured by host name
+   * @param names the address at which the group knows each node that is configured by host name. Of
+   *     several names with one address, the last has moved there most recently
    * @param former watched addresses that have left the seeds
    */
   public record Nodes(
@@ -112,7 +115,7 @@ public record PersistentState(
     public Nodes {
       level = Set.copyOf(level);
       levelCopies = Math.max(1, levelCopies);
-      names = Map.copyOf(names);
+      names = Collections.unmodifiableMap(new LinkedHashMap<>(names));
       former = Set.copyOf(former);
     }
 

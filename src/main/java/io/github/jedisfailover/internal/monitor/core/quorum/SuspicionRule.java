@@ -38,7 +38,10 @@ public final class SuspicionRule {
   static boolean permitsFailover(Group g) {
     WatchedNode m = g.master();
     boolean takesNoWrites =
-        g.term().hasExited() || m.hasFreshInfo() && (g.hasUnacceptedMaster() || !m.reportsMaster());
+        g.term().hasExited()
+            || m.hasFreshInfo()
+                && (g.hasUnacceptedMaster() || !m.reportsMaster())
+                && !g.mayHaveTwoMasters();
     boolean unreachable =
         !g.term().isSilent()
             || replicas(g).stream().allMatch(r -> hasResult(g, r) && !r.info().linkUp());
@@ -58,7 +61,7 @@ public final class SuspicionRule {
     } else if (!g.term().hasExited()) {
       askReplicas(g, lease / 4);
     }
-    boolean failed = g.master().sDown() && !g.term().isSilent();
+    boolean failed = g.master().sDown() && !g.term().isSilent() || g.mayHaveTwoMasters();
     store(g, !g.promotionSeen() && (g.failingOver() || failed || silence(g) >= downAfter - lease));
     if (g.suspicion.reachedAt == s.now && !g.failingOver()) {
       s.act(new CoreAction.YieldLeadership());

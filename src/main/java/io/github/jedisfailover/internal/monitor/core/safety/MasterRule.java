@@ -169,6 +169,9 @@ public final class MasterRule {
         members.add(r.status(record));
       }
     }
+    if (g.hasForeignMaster() && g.seeds.isResolved(m.address()) && m.hasFreshInfo() && !m.loads()) {
+      members.add(m.status(record)); // Another node has received the master's address.
+    }
     boolean known = m.info() != null && !m.process().isOutdated() && !g.hasForeignMaster();
     return new MasterTable(
         record,
@@ -253,7 +256,8 @@ public final class MasterRule {
         forAnother
             && vote.leaderEpoch() > g.configEpoch()
             && s.now - vote.votedAt() < Times.HELLO_DELAY_BOUND;
-    return !s.departures.emptyMaster() || !g.failingOver() && !open;
+    boolean leased = s.elected && g.mayHaveTwoMasters() && !g.suspicion.leasesExpired;
+    return !s.departures.emptyMaster() || !g.failingOver() && !open && !leased;
   }
 
   /** Accepts the process that runs at the master's address. */

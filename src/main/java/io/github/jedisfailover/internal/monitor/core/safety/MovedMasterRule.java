@@ -117,12 +117,6 @@ final class MovedMasterRule {
     WatchedNode old = g.master();
     List<ReplicationStatus> members = new ArrayList<>(table.members());
     members.removeIf(member -> member.address().equals(next.address()));
-    if (g.seeds.isResolved(old.address())
-        && g.hasForeignMaster()
-        && old.hasFreshInfo()
-        && !old.loads()) {
-      members.add(old.status(table.record())); // Another node has received the master's address.
-    }
     MasterTable.Reachability before = table.reachability();
     return new MasterTable(
         table.record(),

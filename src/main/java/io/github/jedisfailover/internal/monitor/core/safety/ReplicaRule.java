@@ -43,7 +43,7 @@ public final class ReplicaRule {
 
   /** Why a node that answers is not made a replica; empty if nothing prevents that. */
   public static String whyLeftAlone(CoreState s, Group g, WatchedNode n) {
-    if (n.aliasOf() != null || !n.usable() || !n.isKnownProcess() || n.loads()) {
+    if (n.aliasOf() != null || !n.link.up() || !n.isKnownProcess() || n.loads()) {
       return "";
     }
     if (g.isOutsideSeeds(n)) {

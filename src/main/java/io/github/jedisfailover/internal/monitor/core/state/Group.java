@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
@@ -142,6 +143,7 @@ public final class Group {
     replicas.put(master.address(), master);
     replicas.remove(next.address());
     master = next;
+    seeds.completeMovesTo(next.address());
     beginTerm(new MasterTerm(now, reason, now), now);
   }
 
@@ -231,12 +233,19 @@ public final class Group {
   /** The address under which this group knows the node with this one. */
   public NodeAddress known(Names names, NodeAddress given) {
     NodeAddress address = node(given) == null ? seeds.locate(given) : given;
-    if (names.same(master.address(), address)) {
+    if (isSame(names, master.address(), address)) {
       return master.address();
     }
     NodeAddress told = names.among(replicas.keySet(), address);
     WatchedNode node = replicas.get(told);
     return node == null || node.aliasOf() == null ? told : node.aliasOf();
+  }
+
+  /** The last IP address of a name that no longer resolves may be another node's by now. */
+  private boolean isSame(Names names, NodeAddress watched, NodeAddress address) {
+    return watched.equals(address)
+        || names.same(watched, address)
+            && (!seeds.isResolved(address) || seeds.resolves(watched, address));
   }
 
   /** Whether this is our master, by any of its addresses. */
@@ -273,6 +282,17 @@ public final class Group {
         && (record.runId().isEmpty()
             ? seeds.destinationOf(master.address()).isPresent()
             : seeds.hasLeft(master.address()));
+  }
+
+  /**
+   * Whether the accepted process may still run beside the one that answers now. A master that is
+   * watched under its host name, as with TLS, can move without a change of its address.
+   */
+  public boolean mayHaveTwoMasters() {
+    return hasUnacceptedMaster()
+        && !record.runId().isEmpty()
+        && !term.expectsRestart()
+        && !IpText.isIp(master.address().host());
   }
 
   /** Whether the last INFO of the master is that of the process that clients write to. */

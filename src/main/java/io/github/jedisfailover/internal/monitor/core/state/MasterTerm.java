@@ -143,6 +143,11 @@ public final class MasterTerm {
     restartSince = restartSince == NEVER ? since : restartSince;
   }
 
+  /** Whether the accepted process has closed its connection or has exited. */
+  boolean expectsRestart() {
+    return restartSince != NEVER;
+  }
+
   public void endRestart() {
     restartSince = NEVER;
   }

@@ -36,6 +36,11 @@ public final class Names {
     return ips.getOrDefault(host, host);
   }
 
+  /** Whether the last answer for some host name was this IP address. */
+  public boolean isAnswer(String ip) {
+    return ips.containsValue(ip);
+  }
+
   /** Same port, and the same name or the same resolved address. */
   boolean same(NodeAddress a, NodeAddress b) {
     return a.port() == b.port() && ip(a.host()).equals(ip(b.host()));

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -19,7 +20,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class SeedList {
-  private final Map<NodeAddress, NodeAddress> bound = new TreeMap<>();
+  /** In the order of binding, because a stopped node can lose its address to another node. */
+  private final Map<NodeAddress, NodeAddress> bound = new LinkedHashMap<>();
 
   /** The last DNS answer for each configured name, also if the name does not resolve now. */
   private final Map<NodeAddress, NodeAddress> answers = new TreeMap<>();
@@ -74,21 +76,22 @@ public final class SeedList {
    * @param names the address of each host name that resolves now
    */
   public void update(List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
-    names.forEach(
-        (name, address) -> {
-          if (!bound.containsKey(name)) {
-            bound.put(
-                name,
-                bound.keySet().stream()
-                    .filter(other -> !names.containsKey(other) && isSameName(name, other))
-                    .findFirst()
-                    .map(bound::remove)
-                    .orElse(address));
-          }
-          if (!address.equals(answers.put(name, address))) {
-            learned.remove(name);
-          }
-        });
+    new TreeMap<>(names)
+        .forEach(
+            (name, address) -> {
+              if (!bound.containsKey(name)) {
+                bound.put(
+                    name,
+                    bound.keySet().stream()
+                        .filter(other -> !names.containsKey(other) && isSameName(name, other))
+                        .findFirst()
+                        .map(bound::remove)
+                        .orElse(address));
+              }
+              if (!address.equals(answers.put(name, address))) {
+                learned.remove(name);
+              }
+            });
     answers.values().retainAll(seeds);
     configured = seeds;
     resolved = names;
@@ -118,9 +121,15 @@ public final class SeedList {
   }
 
   public void complete(Move move) {
+    bound.remove(move.name());
     bound.put(move.name(), move.to());
     previous.put(move.name(), move.from());
     refresh();
+  }
+
+  /** An election has confirmed the move to this address, even if this monitor cannot reach it. */
+  void completeMovesTo(NodeAddress master) {
+    moves.stream().filter(move -> resolves(move.name(), master)).forEach(this::complete);
   }
 
   private void refresh() {
@@ -148,27 +157,50 @@ public final class SeedList {
     return learned.getOrDefault(name, answers.getOrDefault(name, bound.getOrDefault(name, name)));
   }
 
+  /** The name of the node that was last known at this address. */
+  private Optional<NodeAddress> nameAt(NodeAddress address) {
+    NodeAddress name = null;
+    for (Map.Entry<NodeAddress, NodeAddress> e : bound.entrySet()) {
+      boolean better = e.getValue().equals(address) && (name == null || isListed(e.getKey()));
+      name = better ? e.getKey() : name;
+    }
+    return Optional.ofNullable(name);
+  }
+
+  /**
+   * Whether this monitor is configured with the name. Stored names may be those of other clients.
+   */
+  public boolean isListed(NodeAddress name) {
+    return answers.containsKey(name) || configured.contains(name);
+  }
+
+  /** Whether the name leads to this address now. */
+  public boolean resolves(NodeAddress name, NodeAddress address) {
+    return address.equals(learned.getOrDefault(name, resolved.get(name)));
+  }
+
   /** The address to which the name of the node at this address has moved. */
   public Optional<NodeAddress> destinationOf(NodeAddress address) {
-    return hasLeft(address)
-        ? moves.stream().filter(move -> move.from().equals(address)).map(Move::to).findFirst()
-        : Optional.empty();
+    return moves.isEmpty() || !hasLeft(address)
+        ? Optional.empty()
+        : nameAt(address).map(this::locate).filter(to -> !to.equals(address));
   }
 
   /** Whether the address is no longer configured, or is configured only for another node. */
   boolean hasLeft(NodeAddress address) {
     return isFormer(address)
-        || !moves.isEmpty()
-            && bound.containsValue(address)
-            && moves.stream().anyMatch(move -> move.to().equals(address))
-            && resolved.keySet().stream()
-                .noneMatch(name -> address.equals(bound.get(name)) && address.equals(locate(name)));
+        || nameAt(address)
+            .filter(name -> !resolves(name, address))
+            .filter(
+                name ->
+                    bound.keySet().stream()
+                        .anyMatch(other -> !other.equals(name) && locate(other).equals(address)))
+            .isPresent();
   }
 
   /** Whether the node at this address has a host name that does not resolve now. */
   public boolean hasUnresolvedName(NodeAddress address) {
-    return bound.entrySet().stream()
-        .anyMatch(e -> e.getValue().equals(address) && !resolved.containsKey(e.getKey()));
+    return nameAt(address).filter(name -> !resolved.containsKey(name)).isPresent();
   }
 
   /** Whether a host name resolves to this address now. */
@@ -214,7 +246,10 @@ public final class SeedList {
    */
   public void retain(Predicate<NodeAddress> inUse) {
     Predicate<NodeAddress> unused =
-        a -> !contains(a) && !inUse.test(a) && destinationOf(a).isEmpty();
+        a ->
+            !contains(a)
+                && !inUse.test(a)
+                && moves.stream().noneMatch(move -> move.from().equals(a));
     bound.values().removeIf(unused);
     former.removeIf(unused);
     previous.keySet().retainAll(bound.keySet());

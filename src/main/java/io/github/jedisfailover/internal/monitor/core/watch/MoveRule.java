@@ -30,7 +30,10 @@ public final class MoveRule {
   public void afterInput(Group g) {
     for (SeedList.Move move : g.seeds.moves()) {
       WatchedNode to = g.node(g.known(s.names, move.to()));
-      if (to != null && to.link.up() && to.isKnownProcess() && g.seeds.isResolved(move.to())) {
+      if (to != null
+          && to.link.up()
+          && to.isKnownProcess()
+          && g.seeds.resolves(move.name(), move.to())) {
         advance(g, move, g.node(g.known(s.names, move.from())), to);
       }
     }

@@ -43,6 +43,17 @@ public final class SeedRule {
         .filter(seed -> !s.names.ip(seed.host()).equals(seed.host()))
         .forEach(g.seeds::unbind);
     g.seeds.update(seeds, names);
+    stored.forEach(
+        (name, address) -> {
+          if (!g.seeds.isListed(name)
+              && seeds.contains(address)
+              && !s.names.isAnswer(address.host())) {
+            g.seeds.unbind(name); // This monitor lists the node by its address.
+          }
+        });
+    // A record that was taken from another monitor can have addresses that this one has forgotten.
+    g.forget(
+        g.seeds.moves().stream().map(SeedList.Move::to).filter(a -> g.node(a) == null).toList());
     watchSeeds(g);
     // An outdated DNS answer has made a restarted member look foreign.
     forgotten.stream().filter(g.seeds::isResolved).forEach(a -> watch(g, a).joinOnFirstInfo());
@@ -115,6 +126,11 @@ public final class SeedRule {
         .map(WatchedNode::address)
         .filter(g.attachments().nodes::contains)
         .forEach(g.attachments()::beginRemoval);
+    for (WatchedNode r : g.replicas.values()) {
+      if (r.sDown() && g.seeds.bound().containsKey(r.address())) {
+        g.seeds.retire(r.address()); // It was watched under its name before that resolved.
+      }
+    }
     if (g.seeds.hasFormer()) {
       List.copyOf(g.replicas.values()).stream()
           .filter(n -> isVacated(g, n))
