@@ -12,7 +12,10 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -125,6 +128,22 @@ class RestartedMasterIT {
       stage.callers.stayBlocked(write);
       assertThat(stage.master.calls("set")).isEqualTo(before);
       assertThat(redis.reading(ReadFrom.REPLICA_PREFERRED).get("k")).isEqualTo("old");
+      stage.source.judge(processOf(stage.master));
+      assertThat(Waits.resultOf(write)).isEqualTo("OK");
+    }
+  }
+
+  @Test
+  void openConnectionsAreNotUsedAfterAnotherProcessIsAcceptedUnderTheName() throws Exception {
+    stage.source.say(List.of(NodeView.master(new NodeAddress("localhost", stage.master.port()))));
+    try (RedisFailoverClient redis = stage.client()) {
+      redis.set("k", "old");
+
+      stage.source.judge(processOf(stage.one));
+      Future<String> write = stage.callers.submit(() -> redis.set("k", "new"));
+
+      stage.callers.stayBlocked(write);
+      assertThat(stage.master.command("GET", "k")).isEqualTo("old");
       stage.source.judge(processOf(stage.master));
       assertThat(Waits.resultOf(write)).isEqualTo("OK");
     }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
@@ -171,7 +172,7 @@ public final class NodePools implements AutoCloseable {
 
   private NodePool keptOrNew(NodeView node) {
     NodePool kept = pools.get(node.address());
-    if (kept != null && kept.role() == node.role()) {
+    if (kept != null && kept.role() == node.role() && !mayHaveMoved(node)) {
       kept.seenReachable(node.reachable());
       return kept;
     }
@@ -197,6 +198,15 @@ public final class NodePools implements AutoCloseable {
       WarmUp.start(made, warm, config.warmTimeout(), threads);
     }
     return made;
+  }
+
+  /**
+   * If the master's host name has moved, open connections can still lead to the previous process.
+   */
+  private boolean mayHaveMoved(NodeView node) {
+    return node.role() == NodeRole.MASTER
+        && gate.isOutdated()
+        && !IpText.isIp(node.address().host());
   }
 
   /** Not more than the last master's pool had: an idle client does not join the rush. */

@@ -18,6 +18,8 @@ final class RunIdGate {
   // The report under which a process was refused.
   private volatile @Nullable MasterProcess refusing;
 
+  private volatile String admitted = ""; // The run ID of the last connection.
+
   /**
    * Returns the gate for the next master's pool, which a late connection to the former master must
    * not shut.
@@ -32,6 +34,12 @@ final class RunIdGate {
     if (!report.equals(usable)) { // An equal report must not reopen the gate.
       usable = report;
     }
+  }
+
+  /** Whether the monitors have accepted another process than that of the open connections. */
+  boolean isOutdated() {
+    MasterProcess report = usable;
+    return !admitted.isEmpty() && !report.held() && !report.admits(admitted);
   }
 
   boolean isShut() {
@@ -54,6 +62,7 @@ final class RunIdGate {
       connect.run();
       String runId = report.judged() ? connection.server().process("") : "";
       if (runId.isEmpty() || report.admits(runId)) { // It is empty if INFO is denied.
+        admitted = runId;
         return;
       }
       refusing = report; // A report that has arrived meanwhile keeps the gate open.
