@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
@@ -51,6 +52,7 @@ final class Candidate implements Seizure.Owner {
   private @Nullable ElectionRecord first;
   private long inheritedLeaseMillis;
   private boolean needsAll;
+  private boolean foundedMeanwhile;
   private String failure = "";
   private String lastLoss = "";
   private String refusal = "";
@@ -95,7 +97,9 @@ final class Candidate implements Seizure.Owner {
 
   @Override
   public String objection(NodeReport node) {
-    return mandate.surveyed().whyForeign(node);
+    String foreign = mandate.surveyed().whyForeign(node);
+    foundedMeanwhile |= !foreign.isEmpty();
+    return foreign;
   }
 
   @Override
@@ -160,7 +164,9 @@ final class Candidate implements Seizure.Owner {
     }
     if (previous.isEmpty() && forcedMaster().isEmpty()) {
       String objection =
-          FoundingRule.objection(mandate.surveyed(), registers, group.get().master());
+          foundedMeanwhile
+              ? "another client has begun the first election"
+              : FoundingRule.objection(mandate.surveyed(), registers, group.get().master());
       if (!objection.isEmpty()) {
         failure = objection + lastLoss;
         return;
@@ -325,8 +331,10 @@ final class Candidate implements Seizure.Owner {
   }
 
   private PersistentState.Group newGroup(NodeAddress master, long epoch) {
+    Map<NodeAddress, NodeAddress> names = new TreeMap<>(context.nodes.seeds().names());
     return new PersistentState.Group(
-        context.settings.name(), master, epoch, epoch, List.of(), List.of());
+            context.settings.name(), master, epoch, epoch, List.of(), List.of())
+        .with(new PersistentState.Nodes(GroupRecord.NONE, Set.of(), "", 1, names, Set.of()));
   }
 
   /** Why the attempt has failed; empty while it continues. */
