@@ -51,7 +51,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void aMonitorThatListsAddressesIgnoresTheStoredNames() {
+  void aMonitorThatListsAddressesKeepsTheStoredNamesWithoutApplyingThem() {
     g = g.restartMonitor();
     g.watch(TestGroup.NODES, Map.of());
     g.script.listed = List.of(REPLICA_2);
@@ -60,6 +60,7 @@ class ReusedAddressTest {
     g.runConfirmed(10_000, 0, MASTER);
 
     assertThat(g.demoted()).containsOnly(REPLICA_1);
+    assertThat(g.storedGroup().nodes().names()).isEqualTo(names);
   }
 
   @Test
@@ -101,6 +102,63 @@ class ReusedAddressTest {
     g.script.hello(Script.PEER_1, 1, NEW_1, 1);
 
     assertThat(g.storedGroup().nodes().names()).containsEntry(nameOf(MASTER), NEW_1);
+  }
+
+  @Test
+  void anAddressThatANodeHadBetweenTwoDnsAnswersIsForgotten() {
+    g.disconnect(REPLICA_1);
+    g.script.data.put(NEW_1, TestGroup.SYNCED);
+    g.script.listed = List.of(NEW_1, REPLICA_2);
+    g.run(3_000);
+    assertThat(g.storedGroup().replicas()).contains(NEW_1);
+    g.disconnect(NEW_1);
+    g.script.listed = List.of(REPLICA_2);
+
+    startAt(REPLICA_1, NEW_2);
+    g.run(3_000);
+
+    assertThat(g.storedGroup().replicas()).containsOnly(NEW_2, REPLICA_2);
+  }
+
+  @Test
+  void aPromotionIsNotRepeatedAtAnAddressThatTheNodeHasLeft() {
+    g.loseMaster();
+    g.elect(1);
+    assertThat(g.promoted()).containsExactly(REPLICA_1);
+    g.disconnect(REPLICA_1);
+
+    startAt(REPLICA_1, NEW_1);
+    g.restartAsMaster(REPLICA_1, FROM_AOF);
+    g.run(500);
+
+    assertThat(g.promoted()).containsExactly(REPLICA_1, REPLICA_2);
+  }
+
+  @Test
+  void aStrangerIsNotTakenForAMasterThatWasElectedAtItsAddress() {
+    stopAll();
+    startAt(REPLICA_1, NEW_1);
+    g.run(1_500);
+    g.restartAsMaster(REPLICA_1, FROM_AOF);
+
+    g.runConfirmed(3_000, 1, REPLICA_1);
+
+    assertThat(g.clientsWait()).isTrue();
+  }
+
+  @Test
+  void aReplicaIsRedirectedIfItNamesThePreviousNodeAtTheMastersAddress() {
+    stopAll();
+    names.remove(nameOf(REPLICA_1));
+    startAt(REPLICA_2, REPLICA_1);
+    g.runConfirmed(3_000, 1, REPLICA_1);
+
+    g.script.reportMaster.remove(MASTER);
+    g.script.strays.put(MASTER, nameOf(REPLICA_1));
+    g.restart(MASTER, FROM_AOF);
+    g.runConfirmed(10_000, 1, REPLICA_1);
+
+    assertThat(g.demoted()).containsOnly(MASTER);
   }
 
   private void stopAll() {

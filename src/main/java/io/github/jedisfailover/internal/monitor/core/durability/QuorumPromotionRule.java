@@ -169,9 +169,13 @@ public final class QuorumPromotionRule {
       return false;
     }
     Set<String> earlier = g.lineage.ancestors(replicationId);
-    return earlier.isEmpty()
-        ? g.record().has(replica.runId(), GroupRecord.Role.REPLICA)
-        : !earlier.contains(data.history());
+    if (!earlier.isEmpty()) {
+      return !earlier.contains(data.history());
+    }
+    // A monitor that has started since the promotion may not know the earlier IDs.
+    InfoReport other = g.hasUnacceptedMaster() ? g.master().info() : null;
+    return g.record().has(replica.runId(), GroupRecord.Role.REPLICA)
+        || other != null && other.master() && data.sameHistory(other.data());
   }
 
   /**

@@ -354,7 +354,7 @@ public final class FailoverFlow {
       abort(g, "-failover-abort-not-elected"); // a later candidate has our vote: it leads now
     } else if (g.failover().handover() != null && s.now > g.failover().handover().orderUntil) {
       abort(g, "-failover-abort-slave-timeout");
-    } else if (hasToldBefore(g)) {
+    } else if (hasToldBefore(g) || mayHaveMoved(g)) {
       another(g); // its connection broke: it may be another process
     } else if (g.failover().promoted().link.up()) {
       WatchedNode next = g.failover().promoted();
@@ -365,6 +365,11 @@ public final class FailoverFlow {
     } else {
       abortAfterTimeout(g);
     }
+  }
+
+  private static boolean mayHaveMoved(Group g) {
+    return g.seeds.mayBeReused(g.failover().promoted().address())
+        && !g.failover().isChosenProcessConnected();
   }
 
   private static boolean hasToldBefore(Group g) {

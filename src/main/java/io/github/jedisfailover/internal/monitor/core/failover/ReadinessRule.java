@@ -234,7 +234,9 @@ public final class ReadinessRule {
           "%s%s may have replaced the stored master %s, and %s, or %s"
               .formatted(
                   CLIENTS_WAIT,
-                  StoredMasterRule.rivals(s, g),
+                  StoredMasterRule.rivals(s, g).isEmpty()
+                      ? "another node"
+                      : StoredMasterRule.rivals(s, g),
                   shown(g.master()),
                   s.elected
                       ? "the nodes have lost their latest state in a restart. Make all but one of them replicas"

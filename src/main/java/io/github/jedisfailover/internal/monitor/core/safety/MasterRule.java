@@ -118,8 +118,12 @@ public final class MasterRule {
         return MasterTable.Decision.of(MasterTable.Row.IN_USE);
       }
     }
-    if (m.hasFreshInfo() && g.hasForeignMaster()) {
-      records.consult(g); // A monitor with an older DNS answer may have accepted this process.
+    // A monitor with another DNS answer may have accepted this process.
+    if (m.hasFreshInfo()
+        && g.hasForeignMaster()
+        && !records.consult(g)
+        && g.record().runId().isEmpty()) {
+      return MasterTable.Decision.of(MasterTable.Row.UNDECIDED);
     }
     return moved.decide(g, table(g));
   }

@@ -76,7 +76,7 @@ public final class ReplicaRule {
       demote(g, n);
     } else if (n.isDetached() && s.departures.emptyMaster()) {
       reattach(g, n);
-    } else if (!master.equals(n.reportedMaster()) || isLinkedToPreviousAddress(g, n)) {
+    } else if (!master.equals(n.reportedMaster()) || followsOutdatedName(g, n)) {
       redirect(g, n);
     } else if (aliases.needsListedAddress(g, n) && mayCommand(g, n, NEVER)) {
       command(g, n, g.master().listedAs(), "+fix-slave-config");
@@ -101,13 +101,18 @@ public final class ReplicaRule {
   }
 
   /** A replica resolves its master's name only when it connects, and never reports the address. */
-  private static boolean isLinkedToPreviousAddress(Group g, WatchedNode n) {
+  private static boolean followsOutdatedName(Group g, WatchedNode n) {
+    NodeAddress name = n.info().masterAddress();
+    WatchedNode m = g.master();
+    if (name == null
+        || !g.seeds.bound().containsKey(name)
+        || !g.isMasterInUse()
+        || m.info().replicas().contains(n.address())) {
+      return false;
+    }
     return n.info().linkUp()
-        && g.isMasterInUse()
-        && n.info().masterAddress() != null
-        && g.seeds.bound().containsKey(n.info().masterAddress())
-        && !n.info().data().sameHistory(g.master().info().data())
-        && !g.master().info().replicas().contains(n.address());
+        ? !n.info().data().sameHistory(m.info().data())
+        : g.seeds.isResolved(m.address()) && !g.seeds.resolves(name, m.address());
   }
 
   private void redirect(Group g, WatchedNode n) {

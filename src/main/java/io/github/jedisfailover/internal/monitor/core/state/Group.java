@@ -279,7 +279,7 @@ public final class Group {
   /** Whether another server may have taken the address that the master's host name has left. */
   public boolean hasForeignMaster() {
     return hasUnacceptedMaster()
-        && (record.runId().isEmpty()
+        && (record.runId().isEmpty() && configEpoch == 0
             ? seeds.destinationOf(master.address()).isPresent()
             : seeds.hasLeft(master.address()));
   }

@@ -34,6 +34,10 @@ public final class SeedList {
 
   private final Set<NodeAddress> former = new HashSet<>();
   private List<NodeAddress> configured = List.of();
+
+  /** The seeds that this monitor lists by address. Their stored names serve other monitors. */
+  private List<NodeAddress> literal = List.of();
+
   private List<NodeAddress> current = List.of();
   private Map<NodeAddress, NodeAddress> resolved = Map.of();
   private List<Move> moves = List.of();
@@ -74,8 +78,10 @@ public final class SeedList {
    * Takes the result of a lookup.
    *
    * @param names the address of each host name that resolves now
+   * @param isAnswer whether an IP address came from a lookup, possibly before this monitor began
    */
-  public void update(List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names) {
+  public void update(
+      List<NodeAddress> seeds, Map<NodeAddress, NodeAddress> names, Predicate<String> isAnswer) {
     new TreeMap<>(names)
         .forEach(
             (name, address) -> {
@@ -94,6 +100,8 @@ public final class SeedList {
             });
     answers.values().retainAll(seeds);
     configured = seeds;
+    literal =
+        seeds.stream().filter(a -> !answers.containsValue(a) && !isAnswer.test(a.host())).toList();
     resolved = names;
     refresh();
   }
@@ -170,7 +178,7 @@ public final class SeedList {
   /**
    * Whether this monitor is configured with the name. Stored names may be those of other clients.
    */
-  public boolean isListed(NodeAddress name) {
+  private boolean isListed(NodeAddress name) {
     return answers.containsKey(name) || configured.contains(name);
   }
 
@@ -189,13 +197,15 @@ public final class SeedList {
   /** Whether the address is no longer configured, or is configured only for another node. */
   boolean hasLeft(NodeAddress address) {
     return isFormer(address)
-        || nameAt(address)
-            .filter(name -> !resolves(name, address))
-            .filter(
-                name ->
-                    bound.keySet().stream()
-                        .anyMatch(other -> !other.equals(name) && locate(other).equals(address)))
-            .isPresent();
+        || !literal.contains(address)
+            && nameAt(address)
+                .filter(name -> !resolves(name, address))
+                .filter(
+                    name ->
+                        bound.keySet().stream()
+                            .anyMatch(
+                                other -> !other.equals(name) && locate(other).equals(address)))
+                .isPresent();
   }
 
   /** Whether the node at this address has a host name that does not resolve now. */
@@ -220,7 +230,8 @@ public final class SeedList {
   /** Whether the address is a former one, or its host name does not resolve at the moment. */
   public boolean mayBeReused(NodeAddress address) {
     boolean named = bound.containsValue(address) || answers.containsValue(address);
-    return isFormer(address) || named && contains(address) && !isResolved(address);
+    return isFormer(address)
+        || named && contains(address) && !literal.contains(address) && !isResolved(address);
   }
 
   /**

@@ -65,10 +65,22 @@ public final class MoveRule {
         g.record(
             g.record().without(List.of(move.from()))); // Another node may receive this address.
       }
+      if (from != null) {
+        retireIntermediateAddresses(g, from);
+      }
       to.process().markAsOtherNode(false);
       s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());
       s.persist();
     }
+  }
+
+  /** An unlisted replica that came and went during the move may have been the same node. */
+  private void retireIntermediateAddresses(Group g, WatchedNode from) {
+    g.replicas.values().stream()
+        .filter(r -> r.process().since > from.infoAt() && (!r.link.up() || r.isAbsent(s.now)))
+        .map(WatchedNode::address)
+        .filter(address -> !g.seeds.contains(address))
+        .forEach(g.seeds::retire);
   }
 
   private static boolean runsAsRecorded(Group g, WatchedNode n) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.watch;
 
 import io.github.jedisfailover.internal.monitor.core.decision.MemberTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.quorum.MasterSwitch;
 import io.github.jedisfailover.internal.monitor.core.safety.ReplicaRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -42,15 +43,7 @@ public final class SeedRule {
     seeds.stream()
         .filter(seed -> !s.names.ip(seed.host()).equals(seed.host()))
         .forEach(g.seeds::unbind);
-    g.seeds.update(seeds, names);
-    stored.forEach(
-        (name, address) -> {
-          if (!g.seeds.isListed(name)
-              && seeds.contains(address)
-              && !s.names.isAnswer(address.host())) {
-            g.seeds.unbind(name); // This monitor lists the node by its address.
-          }
-        });
+    g.seeds.update(seeds, names, s.names::isAnswer);
     // A record that was taken from another monitor can have addresses that this one has forgotten.
     g.forget(
         g.seeds.moves().stream().map(SeedList.Move::to).filter(a -> g.node(a) == null).toList());
@@ -126,11 +119,7 @@ public final class SeedRule {
         .map(WatchedNode::address)
         .filter(g.attachments().nodes::contains)
         .forEach(g.attachments()::beginRemoval);
-    for (WatchedNode r : g.replicas.values()) {
-      if (r.sDown() && g.seeds.bound().containsKey(r.address())) {
-        g.seeds.retire(r.address()); // It was watched under its name before that resolved.
-      }
-    }
+    replaceResolvedNames(g);
     if (g.seeds.hasFormer()) {
       List.copyOf(g.replicas.values()).stream()
           .filter(n -> isVacated(g, n))
@@ -140,6 +129,21 @@ public final class SeedRule {
       g.attachments().nodes.stream()
           .filter(a -> g.seeds.isFormer(a) && g.node(a) == null)
           .forEach(g.attachments()::beginRemoval);
+    }
+  }
+
+  /** A name that has never resolved is watched in place of its node's address. */
+  private void replaceResolvedNames(Group g) {
+    for (WatchedNode r : g.replicas.values()) {
+      if (r.sDown() && g.seeds.bound().containsKey(r.address())) {
+        g.seeds.retire(r.address());
+      }
+    }
+    boolean guessed = !s.elected && g.configEpoch() == 0 && g.record().runId().isEmpty();
+    NodeAddress address = guessed ? g.seeds.bound().get(g.master().address()) : null;
+    if (address != null && !g.failingOver()) {
+      MasterSwitch.to(s, g, address);
+      s.persist();
     }
   }
 

@@ -175,6 +175,10 @@ final class DataRun {
     if (theirs == null) {
       return Verdict.CHANCE; // Sentinel finds no candidate in this state either.
     }
+    SimRedis source = theirs.copying.up ? w.nodes.get(theirs.masterAddress) : null;
+    if (source != null && source.foreign) {
+      return Verdict.LEFT_ALONE; // Sentinel would promote a copy of another application's data.
+    }
     boolean empty =
         theirs.data.keys(w.now) == 0
             && !w.settings.text(MasterOption.PROMOTE_UNCERTAIN).equals("1");

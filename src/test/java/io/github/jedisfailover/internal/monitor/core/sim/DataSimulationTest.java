@@ -40,6 +40,8 @@ class DataSimulationTest {
   void followsHostNamesToOtherAddresses() {
     compareAll(true);
     assertThat(totals.get("moves")).isGreaterThanOrEqualTo(SEEDS / 2);
+    assertThat(exceptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
+        .isLessThanOrEqualTo(1 + SEEDS / 1_000);
   }
 
   private void compareAll(boolean names) {

@@ -127,6 +127,7 @@ final class DecisionAudit {
     SimRedis next = w.nodes.get(by.master());
     if (master != null
         && next != null
+        && !servedAt.equals(next.address)
         && w.monitors.stream()
             .allMatch(m -> m.masterEpoch() == 0 && next.address.equals(m.master()))
         && !next.alive) {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,9 @@ final class SimNames {
   private record Sighting(SimMonitor monitor, SimRedis node, NodeAddress address) {}
 
   private final Set<Sighting> sightings = new HashSet<>();
+
+  /** One entry for each change of an address. */
+  private final List<SimRedis> moved = new ArrayList<>();
 
   SimNames(SimWorld world, boolean used) {
     w = world;
@@ -120,9 +124,11 @@ final class SimNames {
     w.at(SimResolver.PERIOD_MILLIS, () -> poll(m, life));
   }
 
-  /** Whether the node has left this address before DNS told the monitor that it was there. */
+  /** Whether the node has moved to this address and on before DNS told the monitor of it. */
   boolean hasMissed(SimMonitor m, SimRedis node, NodeAddress address) {
-    return !node.address.equals(address) && !sightings.contains(new Sighting(m, node, address));
+    return Collections.frequency(moved, node) > 1
+        && !node.address.equals(address)
+        && !sightings.contains(new Sighting(m, node, address));
   }
 
   /** Redis resolves its master's name at each attempt to connect, without a cache. */
@@ -189,6 +195,7 @@ final class SimNames {
 
   private void place(SimRedis node, NodeAddress address) {
     sightings.removeIf(earlier -> earlier.node() == node && earlier.address().equals(address));
+    moved.add(node);
     node.address = address;
     w.nodes.put(address, node);
     if (listed.contains(node.name)) {

@@ -1,12 +1,15 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
@@ -31,6 +34,13 @@ class ElectionSimulationTest {
     if (SEEDS >= DEFAULT_SEEDS) {
       assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
     }
+  }
+
+  /** Replicas copy a stranger, founders race, or the first leader ends after one commit. */
+  @ParameterizedTest
+  @ValueSource(longs = {2344, 3418, 4964, 7849, 7897, 12034, 12779})
+  void survivesRareHistoriesWithNames(long seed) {
+    assertThatCode(() -> new ElectionRun(seed, true, null).play()).doesNotThrowAnyException();
   }
 
   private static Map<Tally, Long> play(boolean names) {

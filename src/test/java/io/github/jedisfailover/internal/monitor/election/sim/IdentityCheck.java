@@ -18,7 +18,7 @@ final class IdentityCheck {
 
   private final Set<SimNode> strangers = new HashSet<>();
 
-  /** The addresses that a leader has received from DNS. Any other is an unlisted replica's. */
+  /** The addresses that the group has recorded under a name. Any other is an unlisted replica's. */
   private final Set<NodeAddress> resolved = new HashSet<>();
 
   IdentityCheck(ElectionWorld world) {
@@ -39,7 +39,9 @@ final class IdentityCheck {
     if (!world.setup.hasNames()) {
       return;
     }
-    world.leaders().forEach(leader -> resolved.addAll(leader.seeds.names().values()));
+    if (world.records.committed != null) {
+      resolved.addAll(world.records.committed.group().nodes().names().values());
+    }
     int before = strangers.size();
     strangers.removeIf(node -> world.clients.stream().anyMatch(client -> mistakes(client, node)));
     world.count(Tally.MISTAKABLE_STRANGERS, before - strangers.size());
