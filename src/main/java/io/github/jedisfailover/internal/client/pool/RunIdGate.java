@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.MasterProcess;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -18,7 +19,8 @@ final class RunIdGate {
   // The report under which a process was refused.
   private volatile @Nullable MasterProcess refusing;
 
-  private volatile String admitted = ""; // The run ID of the last connection.
+  // The first process that this pool is known to have used.
+  private final AtomicReference<@Nullable String> first = new AtomicReference<>();
 
   /**
    * Returns the gate for the next master's pool, which a late connection to the former master must
@@ -26,7 +28,7 @@ final class RunIdGate {
    */
   RunIdGate next() {
     RunIdGate next = new RunIdGate();
-    next.usable = usable;
+    next.update(usable);
     return next;
   }
 
@@ -34,12 +36,22 @@ final class RunIdGate {
     if (!report.equals(usable)) { // An equal report must not reopen the gate.
       usable = report;
     }
+    if (report.runIds().size() == 1) {
+      noteProcess(report.runIds().iterator().next());
+    }
   }
 
   /** Whether the monitors have accepted another process than that of the open connections. */
   boolean isOutdated() {
     MasterProcess report = usable;
-    return !admitted.isEmpty() && !report.held() && !report.admits(admitted);
+    String runId = first.get();
+    return runId != null && !report.held() && !report.admits(runId);
+  }
+
+  private void noteProcess(String runId) {
+    if (!runId.isEmpty()) {
+      first.compareAndSet(null, runId);
+    }
   }
 
   boolean isShut() {
@@ -62,7 +74,7 @@ final class RunIdGate {
       connect.run();
       String runId = report.judged() ? connection.server().process("") : "";
       if (runId.isEmpty() || report.admits(runId)) { // It is empty if INFO is denied.
-        admitted = runId;
+        noteProcess(runId);
         return;
       }
       refusing = report; // A report that has arrived meanwhile keeps the gate open.

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.net.Socket;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -134,5 +135,17 @@ class RunIdGateTest {
     apply(NodeView.replica(address));
     apply(NodeView.master(address)).borrow().close();
     assertThat(asked).hasValue(2);
+  }
+
+  @Test
+  void aPoolIsOutdatedOnceNoMonitorAcceptsItsFirstProcess() {
+    RunIdGate moved = new RunIdGate();
+    moved.update(MasterProcess.of("old"));
+    moved.update(new MasterProcess(true, Set.of("old", "new")));
+    assertThat(moved.isOutdated()).isFalse();
+
+    moved.update(MasterProcess.of("new"));
+    assertThat(moved.isOutdated()).isTrue();
+    assertThat(moved.next().isOutdated()).isFalse();
   }
 }
