@@ -164,8 +164,16 @@ public final class MasterRule {
     }
     MasterTable.Absent absent =
         forgotten ? MasterTable.Absent.UNREACHABLE : MasterTable.Absent.NONE;
+    // Another node has received the master's address, and is not missing at its previous one.
+    boolean taken =
+        g.hasForeignMaster() && g.seeds.isResolved(m.address()) && m.hasFreshInfo() && !m.loads();
     for (WatchedNode r : g.replicas.values()) {
       MasterTable.Absent state = absence(g, r);
+      if (taken
+          && state == MasterTable.Absent.UNREACHABLE
+          && g.seeds.destinationOf(r.address()).equals(Optional.of(m.address()))) {
+        continue;
+      }
       absent = state.compareTo(absent) > 0 ? state : absent;
       if (r.member()
           && state == MasterTable.Absent.NONE
@@ -173,8 +181,8 @@ public final class MasterRule {
         members.add(r.status(record));
       }
     }
-    if (g.hasForeignMaster() && g.seeds.isResolved(m.address()) && m.hasFreshInfo() && !m.loads()) {
-      members.add(m.status(record)); // Another node has received the master's address.
+    if (taken) {
+      members.add(m.status(record));
     }
     boolean known = m.info() != null && !m.process().isOutdated() && !g.hasForeignMaster();
     return new MasterTable(

@@ -101,11 +101,12 @@ public final class ReplicaRule {
   }
 
   /** A replica resolves its master's name only when it connects, and never reports the address. */
-  private static boolean followsOutdatedName(Group g, WatchedNode n) {
+  private boolean followsOutdatedName(Group g, WatchedNode n) {
     NodeAddress name = n.info().masterAddress();
     WatchedNode m = g.master();
     if (name == null
-        || !g.seeds.bound().containsKey(name)
+        || !g.seeds.bound().containsKey(name) && s.names.ip(name.host()).equals(name.host())
+        || !g.seeds.bound().containsValue(m.address())
         || !g.isMasterInUse()
         || m.info().replicas().contains(n.address())) {
       return false;

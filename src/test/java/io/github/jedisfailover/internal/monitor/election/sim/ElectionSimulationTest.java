@@ -36,9 +36,9 @@ class ElectionSimulationTest {
     }
   }
 
-  /** Replicas copy a stranger, founders race, or the first leader ends after one commit. */
+  /** Replicas copy a stranger, founders race, or a node receives the master's address. */
   @ParameterizedTest
-  @ValueSource(longs = {2344, 3418, 4964, 7849, 7897, 12034, 12779})
+  @ValueSource(longs = {2344, 3418, 3551, 4964, 5346, 7849, 7897, 12034, 12779})
   void survivesRareHistoriesWithNames(long seed) {
     assertThatCode(() -> new ElectionRun(seed, true, null).play()).doesNotThrowAnyException();
   }

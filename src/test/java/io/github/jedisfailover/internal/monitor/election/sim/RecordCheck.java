@@ -27,6 +27,7 @@ final class RecordCheck {
 
   private final Map<Long, Term> terms = new HashMap<>();
   private final Map<Long, NodeAddress> masters = new HashMap<>();
+  private final Set<NodeAddress> masterNames = new HashSet<>();
 
   /**
    * @param parent the newest earlier record with the state that the term began with, if any
@@ -36,6 +37,7 @@ final class RecordCheck {
   RecordCheck(ElectionWorld world) {
     this.world = world;
     masters.put(0L, new NodeAddress("10.0.0.0", 6379));
+    masterNames.add(new NodeAddress("redis-0", 6379));
   }
 
   /** Called after the connection has changed its node's register. */
@@ -126,6 +128,16 @@ final class RecordCheck {
         "CHAIN: neither of these committed records continues the other:%n%s%n%s",
         before,
         record);
+    record
+        .group()
+        .nodes()
+        .names()
+        .forEach(
+            (name, address) -> {
+              if (address.equals(record.master())) {
+                masterNames.add(name);
+              }
+            });
     long epoch = record.group().configEpoch();
 
     check(
@@ -162,8 +174,8 @@ final class RecordCheck {
   }
 
   /**
-   * A client that has seen no register does not know the epoch, and reports 0. It may know the
-   * first master by its name, but must admit no later process there.
+   * A client that has seen no register does not know the epoch, and reports 0. It knows a named
+   * master only by that name.
    */
   void published(SimClient client, long epoch) {
     check(
@@ -171,8 +183,8 @@ final class RecordCheck {
             || client.master.address.equals(masters.get(epoch))
             || epoch == 0 && masters.containsValue(client.master.address)
             || epoch == 0
-                && client.master.name.equals(new NodeAddress("redis-0", 6379))
-                && !client.process.admits(client.master.runId),
+                && masterNames.contains(client.master.name)
+                && !client.status.summary().contains("(term "),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,
         client.master,
