@@ -364,6 +364,11 @@ final class Leader implements LeaderLinks.Listener {
     } else if (action instanceof CoreAction.CloseLink close) {
       watched.remove(close.target().address());
       coreLinks.remove(close.target().address());
+    } else if (action instanceof CoreAction.CutLink cut
+        && record.group().nodes().names().containsKey(cut.target().address())) {
+      links
+          .carrier(cut.target().address())
+          .ifPresent(link -> link.seizure().channel.fail("its host name may have moved"));
     } else if (action instanceof CoreAction.YieldLeadership) {
       yieldOrReconnect();
     } else if (action instanceof CoreAction.AnswerOperator answer) {

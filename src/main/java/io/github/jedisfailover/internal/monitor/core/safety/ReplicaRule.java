@@ -113,7 +113,7 @@ public final class ReplicaRule {
     }
     return n.info().linkUp()
         ? !n.info().data().sameHistory(m.info().data())
-        : g.seeds.isResolved(m.address()) && !g.seeds.resolves(name, m.address());
+        : !g.seeds.resolves(name, m.address());
   }
 
   private void redirect(Group g, WatchedNode n) {

@@ -96,6 +96,7 @@ public final class SeedList {
               }
               if (!address.equals(answers.put(name, address))) {
                 learned.remove(name);
+                learned.values().remove(address);
               }
             });
     answers.values().retainAll(seeds);
@@ -116,9 +117,12 @@ public final class SeedList {
     bound.remove(name);
   }
 
+  /** A replica's link can be older than a DNS answer that gives the address to another name. */
   public void learn(NodeAddress name, NodeAddress address) {
-    learned.put(name, address);
-    refresh();
+    if (!resolved.containsValue(address)) {
+      learned.put(name, address);
+      refresh();
+    }
   }
 
   /** Returns to the DNS answers for the learned addresses that match. */

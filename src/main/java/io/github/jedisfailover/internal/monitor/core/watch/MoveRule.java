@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.watch;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.SeedList;
@@ -67,6 +68,9 @@ public final class MoveRule {
       }
       if (from != null) {
         retireIntermediateAddresses(g, from);
+      }
+      if (to.address().equals(move.name())) {
+        s.act(new CoreAction.CutLink(to.target)); // It may be connected to the previous address.
       }
       to.process().markAsOtherNode(false);
       s.log("Node " + move.name() + " has moved from " + move.from() + " to " + move.to());

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.List;
@@ -37,9 +38,18 @@ final class CopiedState {
         .filter(record -> runsOn(elsewhere, record) && areMostSeedsOutside(record));
   }
 
-  /** A single restarted node may have been left behind when the group moved. */
+  /**
+   * A single restarted node may have been left behind when the group moved, and a foreign server at
+   * a member's address may have received the register.
+   */
   private static boolean runsOn(List<NodeReport> nodes, ElectionRecord record) {
-    return nodes.stream().anyMatch(NodeReport::isValid) || record.members().hasMajority(nodes);
+    GroupRecord known = record.group().nodes().record();
+    return nodes.stream()
+            .filter(NodeReport::isValid)
+            .map(NodeReport::runId)
+            .anyMatch(
+                id -> known.runId().isEmpty() || known.accepts(id) || known.member(id).isPresent())
+        || record.members().hasMajority(nodes);
   }
 
   /** Beside a current member, unknown nodes are new ones unless they have a master of their own. */
