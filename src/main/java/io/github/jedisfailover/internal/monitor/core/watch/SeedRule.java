@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.watch;
 
 import io.github.jedisfailover.internal.monitor.core.decision.MemberTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterSwitch;
 import io.github.jedisfailover.internal.monitor.core.safety.ReplicaRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
@@ -139,10 +140,14 @@ public final class SeedRule {
         g.seeds.retire(r.address());
       }
     }
-    boolean guessed = !s.elected && g.configEpoch() == 0 && g.record().runId().isEmpty();
+    GroupRecord record = g.record(); // It may come from a monitor that has the address already.
+    boolean unreached =
+        record.runId().isEmpty() || g.master().sDown() && g.master().runId().isEmpty();
+    boolean guessed = !s.elected && g.configEpoch() == 0 && unreached;
     NodeAddress address = guessed ? g.seeds.bound().get(g.master().address()) : null;
     if (address != null && !g.failingOver()) {
       MasterSwitch.to(s, g, address);
+      g.record(record);
       s.persist();
     }
   }

@@ -10,6 +10,8 @@ import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Plays each history under the decision tables and under Sentinel's policy, with workloads that
@@ -42,6 +44,14 @@ class DataSimulationTest {
     assertThat(totals.get("moves")).isGreaterThanOrEqualTo(SEEDS / 2);
     assertThat(exceptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
         .isLessThanOrEqualTo(1 + SEEDS / 1_000);
+  }
+
+  /** Monitors without state start while the master's name does not resolve. */
+  @ParameterizedTest
+  @ValueSource(longs = {5336, 7496, 10744, 15684})
+  void replacesAnUnresolvedNameWithItsAddress(long seed) {
+    compare(seed, true);
+    assertThat(failures).isEmpty();
   }
 
   private void compareAll(boolean names) {
