@@ -13,6 +13,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.net.SocketException;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
+import org.awaitility.Awaitility;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Builder;
 import redis.clients.jedis.BuilderFactory;
@@ -92,6 +94,8 @@ public final class InjectedFaults {
 
   /** Returns what was wrong. */
   public static List<String> run() throws InterruptedException {
+    Awaitility.setDefaultTimeout(Waits.DEFAULT); // This class loader has its own Awaitility.
+
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(CONNECTIONS);
     try (RedisServers servers = RedisServers.open()) {
