@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.failover.HandoverRule;
 import io.github.jedisfailover.internal.monitor.core.failover.PrioritySwitchoverRule;
 import io.github.jedisfailover.internal.monitor.core.failover.ReadinessRule;
+import io.github.jedisfailover.internal.monitor.core.failover.ShutdownSwitchoverRule;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -17,10 +18,10 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.operator.GroupRule;
 import io.github.jedisfailover.internal.monitor.core.operator.OperatorRule;
 import io.github.jedisfailover.internal.monitor.core.operator.SettleRule;
-import io.github.jedisfailover.internal.monitor.core.quorum.CrashDetectionRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.Detection;
 import io.github.jedisfailover.internal.monitor.core.quorum.DuplicateIdRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.Election;
+import io.github.jedisfailover.internal.monitor.core.quorum.FailureRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.PeerRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.SuspicionRule;
@@ -62,7 +63,7 @@ public final class SentinelCore implements MonitorCore {
 
   private final CoreState s;
   private final Detection detection;
-  private final CrashDetectionRule evidence;
+  private final FailureRule failures;
   private final SuspicionRule suspicions;
   private final Election election;
   private final HelloRule hellos;
@@ -88,6 +89,7 @@ public final class SentinelCore implements MonitorCore {
   private final QuorumPromotionRule witnesses;
   private final EpochRenewalRule renewals;
   private final PrioritySwitchoverRule preferences;
+  private final ShutdownSwitchoverRule shutdowns;
   private boolean started;
 
   /**
@@ -187,7 +189,7 @@ public final class SentinelCore implements MonitorCore {
     masters = new MasterRule(s, records, watch);
     confirmations = new StoredMasterRule(s);
     detection = new Detection(s);
-    evidence = new CrashDetectionRule(s);
+    failures = new FailureRule(s);
     DuplicateIdRule identities = new DuplicateIdRule(s);
     election = new Election(s, identities);
     PeerRule peers = new PeerRule(s);
@@ -198,6 +200,7 @@ public final class SentinelCore implements MonitorCore {
     renewals = new EpochRenewalRule(s, election, hellos, witnesses);
     flow = new FailoverFlow(s, election, hellos, handovers, masters, records, witnesses, renewals);
     preferences = new PrioritySwitchoverRule(s, flow, masters);
+    shutdowns = new ShutdownSwitchoverRule(s, flow, masters);
     tilt = new TiltRule(s, detection, flow);
     aliases = new AddressAliasRule(s);
     seeds = new SeedRule(s);
@@ -332,9 +335,9 @@ public final class SentinelCore implements MonitorCore {
   private void advance(Group g) {
     boolean wasFailed = g.term().hasFailed();
     boolean hadMoved = g.term().hasMoved();
-    evidence.trackRestart(g);
+    failures.trackRestart(g);
     if (!s.tilt) {
-      evidence.afterInput(g);
+      failures.afterInput(g);
       if (g.term().isSilent() && g.master().link.answers()) {
         judge(g);
       }
@@ -394,6 +397,7 @@ public final class SentinelCore implements MonitorCore {
     attaching.onTick(g);
     renewals.onTick(g);
     preferences.onTick(g);
+    shutdowns.onTick(g);
     handovers.dismissIfDue(g);
     seeds.onTick(g);
     links.pingNodes(g);

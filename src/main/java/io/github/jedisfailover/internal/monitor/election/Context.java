@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -35,6 +36,10 @@ final class Context {
 
   final List<ElectionAction> actions = new ArrayList<>();
   final Map<Long, NodeChannel> channels = new TreeMap<>();
+
+  /** The state of each subscription. A new leader starts with what it has seen as a follower. */
+  final Map<NodeAddress, IdleConnection> subscriptions = new TreeMap<>();
+
   ElectionInput.Nodes nodes;
   long now;
   long wakeAt;

@@ -22,6 +22,9 @@ public sealed interface ElectionAction {
   /** Closes the connection, and discards what was not sent. */
   record Close(long link) implements ElectionAction {}
 
+  /** Tries a TCP handshake, which results in one {@link ElectionInput.Dialed}. */
+  record Dial(CoreAction.Dial dial) implements ElectionAction {}
+
   /** Adds a host name to the configured nodes, so that it is resolved like them. */
   record AddNode(NodeAddress name) implements ElectionAction {}
 

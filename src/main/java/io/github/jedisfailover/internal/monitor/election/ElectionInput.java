@@ -45,8 +45,16 @@ public sealed interface ElectionInput {
    */
   record Subscribed(NodeAddress node, String error) implements ElectionInput {}
 
-  /** A node has closed a subscription that worked. */
-  record SubscriptionLost(NodeAddress node) implements ElectionInput {}
+  /**
+   * A subscription that worked has ended, and this client has not ended it.
+   *
+   * @param closed whether the node has closed or reset it; otherwise its kernel has stopped
+   *     answering
+   */
+  record SubscriptionLost(NodeAddress node, boolean closed) implements ElectionInput {}
+
+  /** The result of an {@link ElectionAction.Dial}. */
+  record Dialed(CoreInput.Dialed result) implements ElectionInput {}
 
   /** A heartbeat or a hello message has arrived. */
   record Message(NodeAddress node, String channel, String text) implements ElectionInput {}

@@ -26,6 +26,7 @@ final class HeartbeatSubscriptions {
     if (!heardAt.keySet().equals(nodes)) {
       heardAt.keySet().retainAll(nodes);
       errors.keySet().retainAll(nodes);
+      context.subscriptions.keySet().retainAll(nodes);
       nodes.forEach(node -> heardAt.putIfAbsent(node, context.now));
       context.actions.add(new ElectionAction.Subscribe(nodes));
     }

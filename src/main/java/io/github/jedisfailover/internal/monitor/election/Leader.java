@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
@@ -174,6 +175,13 @@ final class Leader implements LeaderLinks.Listener {
             step(input);
           }
         });
+  }
+
+  void feedSubscription(NodeAddress node) {
+    IdleConnection state = context.subscriptions.get(node);
+    if (state != null) {
+      feed(new CoreInput.IdleChanged(new Target.Redis(name, node), state));
+    }
   }
 
   /** A subscription notices a crash at once, and the command connection only at its next use. */
@@ -361,6 +369,9 @@ final class Leader implements LeaderLinks.Listener {
       watched.add(open.target().address());
       announcer.awaitNode(open.target().address());
       linkUp(open.target().address());
+      feedSubscription(open.target().address());
+    } else if (action instanceof CoreAction.Dial dial) {
+      context.actions.add(new ElectionAction.Dial(dial));
     } else if (action instanceof CoreAction.CloseLink close) {
       watched.remove(close.target().address());
       coreLinks.remove(close.target().address());

@@ -95,7 +95,10 @@ final class LeaderLink {
     boolean refused = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
     if (failures >= CoreInput.LinkDown.SOON || refused && refuses) {
       connectAt =
-          context.now + (loss.sign() == CoreInput.LinkDown.Sign.NONE ? CHECK_MILLIS : RETRY_MILLIS);
+          context.now
+              + (refused || loss.sign() == CoreInput.LinkDown.Sign.CLOSED
+                  ? RETRY_MILLIS
+                  : CHECK_MILLIS);
     } else if (failures > 0 && !refused) {
       connectAt += CoreInput.LinkDown.SOON_MILLIS;
     }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -117,11 +119,16 @@ public final class Participant {
       message(in);
     } else if (input instanceof ElectionInput.Subscribed in) {
       follower.subscriptions.replied(in);
+      noteSubscription(
+          in.node(), in.error().isEmpty() ? IdleConnection.OPEN : IdleConnection.UNKNOWN);
       if (in.error().isEmpty() && !obstacle.isEmpty()) {
         follower.surveyIn(0); // A node is back, and may be empty.
       }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
+      noteSubscription(in.node(), in.closed() ? IdleConnection.CLOSED : IdleConnection.EXPIRED);
       own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), follower::subscriptionLost);
+    } else if (input instanceof ElectionInput.Dialed in) {
+      own.ifPresent(l -> l.feed(in.result()));
     } else if (input instanceof ElectionInput.Nodes in) {
       context.nodes = in;
       own.ifPresent(Leader::nodesChanged);
@@ -136,6 +143,13 @@ public final class Participant {
       own.ifPresent(l -> l.cancel(in.ticket()));
     }
     follower.needsSurvey(!orders.isEmpty());
+  }
+
+  private void noteSubscription(NodeAddress node, IdleConnection state) {
+    context.subscriptions.put(node, state);
+    if (leader != null) {
+      leader.feedSubscription(node);
+    }
   }
 
   private Optional<NodeChannel> channel(long link) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.link;
 
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
 import java.net.ConnectException;
 import java.net.SocketTimeoutException;
@@ -17,7 +18,9 @@ final class DisconnectCause {
 
   /** Classifies a failed attempt to connect. */
   static Sign ofAttempt(JedisException failure) {
-    return all(failure, DisconnectCause::isRefusal) ? Sign.REFUSED : Sign.NONE;
+    return all(failure, DisconnectCause::isRefusal)
+        ? Sign.REFUSED
+        : Sign.ofReply(Connections.reason(failure));
   }
 
   /**
@@ -27,7 +30,7 @@ final class DisconnectCause {
   static Sign ofLoss(JedisException failure) {
     boolean closed = failure instanceof JedisConnectionException;
     boolean timedOut = !all(failure, cause -> !(cause instanceof SocketTimeoutException));
-    return closed && !timedOut ? Sign.CLOSED : Sign.NONE;
+    return closed && !timedOut ? Sign.CLOSED : Sign.ofReply(Connections.reason(failure));
   }
 
   /**

@@ -89,7 +89,7 @@ final class ElectionSubscription implements Runnable {
     } catch (JedisException e) {
       log.debug("No subscription on {}: {}", node, Connections.reason(e));
       if (subscribed && !socket.isDropped()) {
-        participant.accept(new ElectionInput.SubscriptionLost(node));
+        participant.accept(new ElectionInput.SubscriptionLost(node, true));
       }
       // A change of roles closes the subscriptions that carry its announcement. The master's
       // subscription carries none, and all clients' attempts would delay its failover.

@@ -50,7 +50,7 @@ public record MasterTable(
     LOST_WITH_COPIES,
     /** Row 3: the master is down. */
     DOWN,
-    /** Row 4: the master's process has exited, and the best candidate is in sync. */
+    /** Row 4: the master has exited or is unreachable, and the best candidate is in sync. */
     EXITED,
     /** Row 5: the restarted master may have been in use for a long time. */
     IN_USE,
@@ -97,12 +97,12 @@ public record MasterTable(
    *
    * @param answers whether its last INFO describes the process that answers now
    * @param down whether it is silent, loads for too long, or cannot save
-   * @param exited whether connections are refused and its replicas have lost it too
+   * @param exited whether {@link FailureTable} has found it exited or unreachable
    * @param restarting whether it may be restarting, and {@code restartGrace} has not ended
    * @param mayReturn {@code false} if its host name has moved to another address
    * @param quorum whether an election can be won, or was won
    * @param downMillis how long it is subjectively down; 0 if it is not
-   * @param goneMillis how long ago the accepted process first refused a connection; 0 if it did not
+   * @param goneMillis how long ago the accepted process exited or became unreachable; otherwise 0
    * @param changedMillis how long ago it showed another process or role
    * @param offset an offset that the accepted process had reached; 0 if none was seen
    */

@@ -340,7 +340,7 @@ public final class FailoverFlow {
    * the pause.
    */
   private static long freshSince(Group g) {
-    if (g.term().hasExited()) {
+    if (g.term().isGone()) {
       return g.term().exitedSince();
     }
     if (g.master().sDown()) {

@@ -129,7 +129,7 @@ public final class HandoverRule {
   boolean steppedDown(Group g) {
     Handover h = g.failover().handover();
     boolean failed = g.master().sDown() || s.now > h.pausedUntil;
-    boolean leased = s.elected && !g.suspicion.leasesExpired && !g.term().hasExited();
+    boolean leased = s.elected && !g.suspicion.leasesExpired && !g.term().isGone();
     if (h.steppedDown || failed && !g.countsCopies() && !leased) {
       return true;
     }

@@ -201,6 +201,11 @@ public sealed interface CoreAction {
   /** The replicas reach the master and this monitor does not, so another monitor should lead. */
   record YieldLeadership() implements CoreAction {}
 
+  /** Tries a TCP handshake, and sends nothing. Dials overlap, so that a distant host can answer. */
+  record Dial(Target.Redis target, long startedAt) implements CoreAction {
+    public static final int TIMEOUT_MILLIS = 750;
+  }
+
   /** A quorum has called the master down, this monitor among them. */
   record CalledDown(Target.Redis master, Evidence by) implements Unconditional {
     /** What this monitor knows it by. */

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
@@ -91,12 +92,35 @@ public sealed interface CoreInput {
       CLOSED,
       /** Nobody listens at its address. */
       REFUSED,
-      /** Nothing: it was silent, or did not let us in, or we have cut the connection ourselves. */
-      NONE
+      /** The server has rejected the credentials, or has reached {@code maxclients}. */
+      REJECTED,
+      /** Nothing: it was silent, or we have cut the connection ourselves. */
+      NONE;
+
+      /** Classifies an error reply to one of the first commands of a connection. */
+      public static Sign ofReply(String error) {
+        ServerError kind = ServerError.of(error);
+        return kind == ServerError.NOAUTH
+                || kind == ServerError.WRONGPASS
+                || error.contains("max number of clients")
+            ? REJECTED
+            : NONE;
+      }
     }
 
     public LinkDown(Target target, String reason) {
       this(target, reason, Sign.NONE);
+    }
+  }
+
+  /** The idle connection to a node has opened or ended. */
+  record IdleChanged(Target.Redis target, IdleConnection state) implements FromLink {}
+
+  /** The result of a {@link CoreAction.Dial}. */
+  record Dialed(CoreAction.Dial dial, boolean connected) implements FromLink {
+    @Override
+    public Target target() {
+      return dial.target();
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
@@ -36,6 +37,18 @@ public record InfoReport(
     Data data) {
   public InfoReport {
     replicas = List.copyOf(replicas);
+  }
+
+  /** Whether it pauses writes until its replicas have caught up, and then exits. */
+  public boolean isShuttingDown() {
+    return raw.contains("shutdown_in_milliseconds:");
+  }
+
+  /** A count that grows while a replica receives data. Redis 6.2 reports only an offset. */
+  public long replicationInput() {
+    NodeInfo info = NodeInfo.parse(raw);
+    return info.number("total_net_repl_input_bytes")
+        .orElse(info.number("slave_read_repl_offset").orElse(offset));
   }
 
   public boolean isRedis6() {

@@ -79,7 +79,7 @@ public final class GroupRule {
             g.term().awaitConfirmation(false, s.now);
           }
           if (s.elected) {
-            g.master().link.inherit();
+            g.master().link.host.inherit();
           }
           g.election.skipEpochs(known.leaderEpoch());
           known.replicas().forEach(a -> s.watch(g, a).join());

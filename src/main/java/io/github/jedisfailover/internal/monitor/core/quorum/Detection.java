@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
-import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
-
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction.CalledDown.Evidence;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -31,12 +30,6 @@ public final class Detection {
   private void checkMaster(Group g) {
     WatchedNode m = g.master();
     long downAfter = g.settings.downAfterMillis();
-    long silence = m.link.silence(s.now);
-    if (s.departures.patience() && g.term().switchedAt != NEVER) {
-      // CLIENT KILL has just cut every connection to a fresh master, and all clients reconnect at
-      // once: one more period of patience, or a loaded machine fails over twice.
-      silence = Math.min(silence, s.now - g.term().switchedAt - downAfter);
-    }
     boolean claimsReplica =
         !m.reportsMaster()
             && s.now - m.progress().roleSince() > downAfter + 2 * s.period(Period.INFO);
@@ -44,8 +37,9 @@ public final class Detection {
     boolean unfit = claimsReplica && !s.departures.adoption(); // Else row 9 decides about it.
     g.term()
         .observe(
-            silence > downAfter, unfit || loadsTooLong || refusesWritesThatAnotherWouldTake(g));
-    boolean replaced = g.promotionSeen() && g.term().hasExited(); // The table no longer decides.
+            FailureRule.observe(s, g).isSilent(),
+            unfit || loadsTooLong || refusesWritesThatAnotherWouldTake(g));
+    boolean replaced = g.promotionSeen() && g.term().isGone(); // The table no longer decides.
     mark(
         g,
         m,
@@ -89,7 +83,7 @@ public final class Detection {
     if (node == g.master() && down) {
       // The offsets decide who is promoted: get them now, not when the choice is due.
       g.replicas.values().stream()
-          .filter(r -> !g.term().hasExited() || r.infoAt() < g.term().exitedSince())
+          .filter(r -> !g.term().isGone() || r.infoAt() < g.term().exitedSince())
           .forEach(s::askInfo);
     }
   }
@@ -134,8 +128,8 @@ public final class Detection {
   }
 
   private static Evidence evidence(MasterTerm term) {
-    if (term.hasExited()) {
-      return Evidence.ENDED;
+    if (term.isGone()) {
+      return term.goneBy() == FailureTable.Verdict.UNREACHABLE ? Evidence.SILENT : Evidence.ENDED;
     }
     return term.isSilent() ? Evidence.SILENT : Evidence.UNFIT;
   }

@@ -53,7 +53,9 @@ public final class HelloRule {
         !s.discovers
             && g.linkedReplicas().findAny().isEmpty()
             && g.replicas.values().stream().anyMatch(r -> r.member() && r.usable());
-    return unsynced || g.failover().handover() != null;
+    return unsynced
+        || s.departures.handover() && g.master().process().hasBegunShutdown()
+        || g.failover().handover() != null;
   }
 
   /** As Sentinel forces its hellos after a promotion. */

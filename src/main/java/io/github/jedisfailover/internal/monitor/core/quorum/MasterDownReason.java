@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
@@ -20,10 +21,13 @@ public final class MasterDownReason {
     String why = "";
     if (g.term().hasMoved()) {
       why = "has restarted at another address";
+    } else if (g.term().goneBy() == FailureTable.Verdict.UNREACHABLE) {
+      why = "is unreachable";
+      details.add("its host has not answered for unreachableAfter, and no replica reaches it");
     } else if (!m.link.up() || g.term().isSilent() || seemsSilent(s, g)) {
       why = "does not answer";
       details.add(m.link.up() ? "" : m.link.lostBy());
-      details.add(g.term().hasExited() ? "its replicas have lost their connections too" : "");
+      details.add(g.term().isGone() ? "its replicas have lost their connections too" : "");
     } else if (!ofRestart(g).isEmpty()) {
       why = ofRestart(g);
     } else if (m.isDetached() && g.failover().handover() == null) {

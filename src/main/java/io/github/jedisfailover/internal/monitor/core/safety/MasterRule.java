@@ -73,7 +73,7 @@ public final class MasterRule {
         m.hasFreshInfo()
             && m.reportsMaster()
             && !g.term().isDown()
-            && !g.term().hasExited()
+            && !g.term().isGone()
             && g.seeds.moves().isEmpty();
     for (WatchedNode r : g.replicas.values()) {
       healthy &= !r.reportsMaster();
@@ -215,7 +215,7 @@ public final class MasterRule {
     long ping = 5 * s.period(Period.PING);
     long infoLimit = g.master().sDown() ? ping : 3 * s.period(Period.INFO);
     boolean recent = s.now - r.link.lastAvail() <= ping && s.now - r.infoAt() <= infoLimit;
-    if (r.sDown() || !r.hasFreshInfo() || !recent) {
+    if (r.sDown() || !r.hasFreshInfo() || !recent || g.suspicion.isOverdue(r, s.now)) {
       return MasterTable.Absent.UNREACHABLE;
     }
     return r.loads() ? MasterTable.Absent.LOADING : MasterTable.Absent.NONE;
@@ -228,9 +228,9 @@ public final class MasterRule {
     boolean loadsTooLong = m.hasFreshInfo() && g.masterLoadsTooLong(s.now);
 
     return new MasterTable.Reachability(
-        m.hasFreshInfo() && !term.hasExited(),
+        m.hasFreshInfo() && !term.isGone(),
         term.isDown() || g.hasForeignMaster(),
-        term.hasExited(),
+        term.isGone(),
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),

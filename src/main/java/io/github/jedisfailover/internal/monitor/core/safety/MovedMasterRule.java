@@ -72,7 +72,7 @@ final class MovedMasterRule {
     }
     Optional<WatchedNode> next = successor(g);
     // A leader of node election waits for the leases. A voter's lease lasts for all of downAfter.
-    boolean ended = s.elected || m.link.wasClosed() || term.isSilent() || g.hasForeignMaster();
+    boolean ended = s.elected || m.link.host.wasClosed() || term.isSilent() || g.hasForeignMaster();
 
     term.markMoved(!answers(g) && (term.hasMoved() || next.isPresent() && ended));
     return next.isPresent() && term.noteSuccessor(next.get().info());

@@ -34,7 +34,12 @@ public enum MasterOption {
   PROMOTE_UNCERTAIN("promote-uncertain", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
   /** How long a promotion waits for a master whose process has exited. */
-  RESTART_GRACE("restart-grace", Kind.TIME_OR_OFF, 0, Place.NOWHERE);
+  RESTART_GRACE("restart-grace", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+  /**
+   * How long the master's kernel may be silent with node election; 0 if only {@code downAfter}
+   * applies.
+   */
+  UNREACHABLE_AFTER("unreachable-after", Kind.TIME_OR_OFF, 0, Place.NOWHERE);
 
   /**
    * The type of an option's value and, for a number, the range that {@code SENTINEL SET} accepts.

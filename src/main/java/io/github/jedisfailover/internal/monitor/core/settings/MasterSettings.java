@@ -57,6 +57,11 @@ public record MasterSettings(
     return number(MasterOption.DOWN_AFTER);
   }
 
+  /** Returns 0 if the setting is off. */
+  public long unreachableAfterMillis() {
+    return number(MasterOption.UNREACHABLE_AFTER);
+  }
+
   /** How long a client's lease lasts with node election. A failover may have to wait that long. */
   public long leaseMillis() {
     return leaseMillis(downAfterMillis());

@@ -72,7 +72,6 @@ public final class Group {
   public final ElectionState election = new ElectionState();
   public final ReplIdHistory lineage = new ReplIdHistory();
 
-  /** Used only by a monitor that the nodes have elected. */
   public final Suspicion suspicion = new Suspicion();
 
   /** Masters that stepped down, and when their clients are to have left. */
@@ -151,7 +150,7 @@ public final class Group {
     term = next;
     nodes().forEach(n -> n.beginTerm(n == master, now));
     election.reset();
-    suspicion.reachedAt = NEVER;
+    suspicion.forget();
     opinions.values().forEach(PeerNode.Opinion::forget);
   }
 

@@ -2,8 +2,6 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
-import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
-
 /**
  * When a far end last gave a sign of life. {@code actPing} is the time of the oldest unanswered
  * PING, as Sentinel's {@code act_ping_time}: it survives reconnects and only a valid reply clears
@@ -24,19 +22,10 @@ public final class LinkHealth {
   private boolean unresponsive;
   private long refusesWritesSince = NEVER;
 
-  /** The far end has closed the last connection that stood. */
-  private boolean closed;
-
-  /** An earlier monitor watched the far end, and this one has not reached it yet. */
-  private boolean inherited;
-
-  /** How often the attempts since then were refused, one after the other. */
-  private int refusals;
-
-  private long refusedAt = NEVER;
-  private long refusedTwiceAt = NEVER;
+  public final HostSigns host;
 
   LinkHealth(long now) {
+    host = new HostSigns(now);
     lostAt = now;
     reset(now);
   }
@@ -67,23 +56,13 @@ public final class LinkHealth {
     return connectedAt;
   }
 
-  /** The far end may have closed its connection to the previous monitor. */
-  public void inherit() {
-    inherited = true;
-    closed = true;
-  }
-
-  public boolean isInherited() {
-    return inherited;
-  }
-
   /** Others have not heard from the far end since this time. */
   public void silentSince(long time) {
     actPing = Math.min(actPing, time);
   }
 
   public void connected(long now) {
-    inherited = false;
+    host.connected(now);
     up = true;
     connectedAt = now;
   }
@@ -107,15 +86,7 @@ public final class LinkHealth {
    *
    * @param reason for people
    */
-  public void disconnected(long now, String reason, Sign sign) {
-    if (up) {
-      closed = sign == Sign.CLOSED;
-    }
-    refusals = sign == Sign.REFUSED ? refusals + 1 : 0;
-    if (refusals > 0) {
-      refusedAt = now;
-      refusedTwiceAt = refusals == 2 ? now : refusedTwiceAt;
-    }
+  public void disconnected(long now, String reason) {
     lostBy = reason.endsWith(".") ? reason.substring(0, reason.length() - 1) : reason;
     lostAt = up ? now : lostAt;
     lost = true;
@@ -191,20 +162,6 @@ public final class LinkHealth {
     if (actPing != NEVER) {
       actPing = Math.min(now, actPing + stalledMillis);
     }
-  }
-
-  /**
-   * Since when nobody seems to be there: the far end has closed a connection that stood, and two
-   * new ones were refused. {@link Times#NEVER} if it is not so, or was not seen lately.
-   */
-  public long vacantSince(long now) {
-    boolean vacant = !up && closed && refusals >= 2 && now - refusedAt <= Times.RECENT_REFUSAL;
-    return vacant ? refusedTwiceAt : NEVER;
-  }
-
-  /** Whether the far end has closed this monitor's connection, and there is no new one. */
-  public boolean wasClosed() {
-    return !up && closed && !inherited;
   }
 
   /** Whether it is up and owes no answer. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.state;
 
 import static io.github.jedisfailover.internal.monitor.core.state.Times.NEVER;
 
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import org.jspecify.annotations.NullMarked;
@@ -27,6 +28,7 @@ public final class MasterTerm {
   private boolean silent;
   private boolean moved;
   private @Nullable InfoReport successor;
+  private FailureTable.Verdict goneBy = FailureTable.Verdict.WAIT;
   private long exitedSince = NEVER;
   private long goneSince = NEVER;
   private long restartSince = NEVER;
@@ -118,7 +120,13 @@ public final class MasterTerm {
         || before.master() != info.master();
   }
 
-  public boolean hasExited() {
+  /** The verdict for which {@link #isGone()} holds; otherwise {@code WAIT}. */
+  public FailureTable.Verdict goneBy() {
+    return goneBy;
+  }
+
+  /** Whether the master has exited, or is unreachable and no client has a lease for it. */
+  public boolean isGone() {
     return exitedSince != NEVER;
   }
 
@@ -132,10 +140,10 @@ public final class MasterTerm {
     return goneSince;
   }
 
-  public void exit(long since) {
+  public void markGone(FailureTable.Verdict verdict, long since) {
+    goneBy = verdict;
     exitedSince = since;
     goneSince = goneSince == NEVER ? since : goneSince;
-    expectRestart(since);
   }
 
   /** Notes that the master may be restarting. Repeated crashes count from the first one. */
@@ -157,6 +165,7 @@ public final class MasterTerm {
   }
 
   public void answerAgain() {
+    goneBy = FailureTable.Verdict.WAIT;
     exitedSince = NEVER;
   }
 

@@ -26,6 +26,7 @@ public final class ServerProcess {
   private @Nullable InfoReport info;
   private long infoAt = NEVER;
   private long answered;
+  private long stoppingSince = NEVER;
   private boolean outdated;
   private boolean otherNode;
   private long loadingSince = NEVER;
@@ -54,9 +55,20 @@ public final class ServerProcess {
 
   public void read(InfoReport report, long number, long now) {
     info = report;
+    stoppingSince = !report.isShuttingDown() ? NEVER : stoppingSince == NEVER ? now : stoppingSince;
     infoAt = now;
     answered = number;
     outdated = false;
+  }
+
+  /** Whether it has reported a shutdown for longer than replicas in sync need to acknowledge it. */
+  public boolean isStopping() {
+    return stoppingSince != NEVER && infoAt - stoppingSince >= Times.INFO_PERIOD_AWAITED;
+  }
+
+  /** Whether its last INFO has reported a shutdown. */
+  public boolean hasBegunShutdown() {
+    return stoppingSince != NEVER;
   }
 
   /** Whether the master has changed its address, process or role since the last INFO. */

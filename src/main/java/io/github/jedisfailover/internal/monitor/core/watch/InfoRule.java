@@ -88,7 +88,7 @@ public final class InfoRule {
     if (undecided || n.process().isOutdated()) {
       return Times.INFO_PERIOD_IN_TROUBLE;
     }
-    if (CaughtUpRule.isAwaitedSoon(g, n)) {
+    if (CaughtUpRule.isAwaitedSoon(g, n) || n.process().hasBegunShutdown()) {
       return Times.INFO_PERIOD_AWAITED;
     }
     if (n == g.master()) {

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.monitor.core.watch;
 
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -51,11 +53,24 @@ public final class LinkRule {
       link.connected(s.now);
       ping(link, input.target());
     } else if (input instanceof CoreInput.LinkDown in) {
-      link.disconnected(s.now, in.reason(), in.sign());
+      // With node election, a rival can close a connection that is not up yet.
+      if (in.sign() == CoreInput.LinkDown.Sign.CLOSED && (link.up() || !s.elected)) {
+        link.host.closed(s.now);
+      }
+      link.host.disconnected(in.sign(), s.now);
+      link.disconnected(s.now, in.reason());
+    } else if (input instanceof CoreInput.IdleChanged in) {
+      link.host.idle(in.state());
+      if (in.state() == IdleConnection.CLOSED && !link.up()) {
+        link.host.closed(s.now);
+      }
+    } else if (input instanceof CoreInput.Dialed in) {
+      link.host.dialed(in, s.now);
     } else if (input instanceof CoreInput.PingSent) {
       link.pingSent(s.now);
     } else if (input instanceof CoreInput.Pong in) {
       link.pong(s.now, valid(in.reply()));
+      link.host.alive(s.now);
     }
   }
 
@@ -115,6 +130,9 @@ public final class LinkRule {
     // The silence of a master counts from the next PING, and writes wait for all of that time.
     long master = s.departures.closerPings() ? g.settings.downAfterMillis() / 10 : often;
     g.nodes().forEach(n -> pingIfDue(n.link, n.target, n == g.master() ? master : often));
+    if (g.settings.unreachableAfterMillis() > 0) {
+      pingIfDue(g.master().link, g.master().target, FailureTable.PROBE_MILLIS);
+    }
   }
 
   public void pingPeers() {

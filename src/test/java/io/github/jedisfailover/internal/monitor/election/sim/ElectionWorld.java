@@ -35,6 +35,9 @@ final class ElectionWorld {
   /** The setting of the clients that start from now on. */
   int downAfter;
 
+  /** The setting of the clients that start from now on; 0 if it is off. */
+  int unreachableAfter;
+
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
 

@@ -8,6 +8,11 @@ class Host {
   /** The process does nothing until this time. */
   long stoppedUntil;
 
+  /**
+   * Whether the accept queue is full while the process is stopped, so that the kernel ignores SYN.
+   */
+  boolean fillsQueue;
+
   /** Whether packets to this address vanish, because no machine has it. */
   boolean silent;
 

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
@@ -30,6 +31,7 @@ final class SimClient extends Host {
   final Deque<OrderResult> answers = new ArrayDeque<>();
   final boolean usesLease;
   final int copies;
+  final int unreachableAfter;
   final SimResolver resolver;
 
   /** The configured nodes, and the result of their last lookup. */
@@ -75,10 +77,14 @@ final class SimClient extends Host {
     this.usesLease = usesLease;
     clock = world.clock;
     copies = world.copies;
+    unreachableAfter = world.unreachableAfter;
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
         new Participant(
-            world.setup.settings(copies, world.downAfter),
+            world
+                .setup
+                .settings(copies, world.downAfter)
+                .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             Departures.ALL,
             clock.random.split()::nextLong);
   }
@@ -180,6 +186,8 @@ final class SimClient extends Host {
       links.get(send.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Execute execute) {
       links.get(execute.link()).offer(action, term);
+    } else if (action instanceof ElectionAction.Dial dial) {
+      dial(dial.dial());
     } else if (action instanceof ElectionAction.Close close) {
       links.remove(close.link()).close();
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
@@ -197,6 +205,14 @@ final class SimClient extends Host {
     } else if (action instanceof ElectionAction.Tell tell) {
       tell(tell.action());
     }
+  }
+
+  private void dial(CoreAction.Dial dial) {
+    boolean connected =
+        new SimConnection(world, this, dial.target().address(), sign -> {}).isAccepted();
+    after(
+        connected ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
+        () -> feed(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
   }
 
   private void noteTerm(List<String> command) {

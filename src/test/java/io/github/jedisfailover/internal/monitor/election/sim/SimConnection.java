@@ -10,6 +10,8 @@ import java.util.function.Supplier;
 /** A TCP connection from a client to a node. Each end can close without the other's knowledge. */
 final class SimConnection {
   private static final long CONNECT_MILLIS = 2_000;
+  private static final long KEEP_ALIVE_MILLIS = 1_000;
+  private static final int KEEP_ALIVE_PROBES = 2;
 
   final SimClient client;
   final NodeAddress address;
@@ -61,7 +63,7 @@ final class SimConnection {
     client.after(
         CONNECT_MILLIS,
         () -> {
-          if (!established && node.stoppedUntil <= world.clock.now) {
+          if (!established && (node.stoppedUntil <= world.clock.now || node.fillsQueue)) {
             requests.discard();
             lose(Sign.NONE);
           }
@@ -81,6 +83,35 @@ final class SimConnection {
           established = true;
           then.run();
         });
+  }
+
+  /** The two kernels exchange keep-alive probes, also while their processes are stopped. */
+  void keepAlive(int unanswered) {
+    world.clock.after(
+        KEEP_ALIVE_MILLIS,
+        () -> {
+          if (!openAtClient) {
+            return;
+          }
+          if (unanswered == KEEP_ALIVE_PROBES) {
+            client.after(0, () -> lose(Sign.NONE));
+          } else if (!client.talksWith(node, world.clock.now)) {
+            keepAlive(unanswered + 1);
+          } else if (openAtNode) {
+            keepAlive(0);
+          } else {
+            reply(() -> lose(Sign.CLOSED));
+          }
+        });
+  }
+
+  /** Whether the node's kernel would complete a handshake now. */
+  boolean isAccepted() {
+    long now = world.clock.now;
+    return node != null
+        && node.alive
+        && client.talksWith(node, now)
+        && !(node.fillsQueue && node.stoppedUntil > now);
   }
 
   /** Sends one command, which runs unless the node has closed the connection by then. */

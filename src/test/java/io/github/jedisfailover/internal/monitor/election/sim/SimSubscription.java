@@ -27,7 +27,7 @@ final class SimSubscription {
     if (closed) {
       return;
     }
-    SimConnection next = new SimConnection(world, client, node, sign -> lost());
+    SimConnection next = new SimConnection(world, client, node, this::lost);
     connection = next;
     next.subscriber =
         text -> client.feed(new ElectionInput.Message(node, ElectionChannels.HEARTBEAT, text));
@@ -37,16 +37,19 @@ final class SimSubscription {
                 () -> next.channels = ElectionChannels.of(client.copies),
                 any -> {
                   subscribed = true;
+                  if (client.unreachableAfter > 0) {
+                    next.keepAlive(0);
+                  }
                   client.feed(new ElectionInput.Subscribed(node, ""));
                 }));
   }
 
-  private void lost() {
+  private void lost(CoreInput.LinkDown.Sign sign) {
     boolean worked = subscribed;
     subscribed = false;
     client.after(worked ? CoreInput.LinkDown.SOON_MILLIS : RETRY_MILLIS, this::connect);
     if (worked) {
-      client.feed(new ElectionInput.SubscriptionLost(node));
+      client.feed(new ElectionInput.SubscriptionLost(node, sign == CoreInput.LinkDown.Sign.CLOSED));
     }
   }
 

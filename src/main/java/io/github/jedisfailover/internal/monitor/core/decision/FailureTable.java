@@ -1,0 +1,240 @@
+package io.github.jedisfailover.internal.monitor.core.decision;
+
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.util.Set;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Decides whether the master has failed, from what the monitor and the replicas see. Pure. The
+ * first matching row wins. {@link MasterTable} then chooses the successor, and requires it to be in
+ * sync before {@code downAfter}.
+ *
+ * @param elected whether the nodes have elected this monitor. It can then wait for the clients'
+ *     leases, and the replicas take the place of a quorum. A voter's leases last for all of {@code
+ *     downAfter}.
+ */
+@NullMarked
+public record FailureTable(
+    MasterSettings settings,
+    Departures departures,
+    boolean elected,
+    Master master,
+    Replicas replicas) {
+  /** The time between two pings, and between two dials, where a sign of life matters. */
+  public static final long PROBE_MILLIS = 250;
+
+  /** Dials begin after this time without a sign of life. */
+  private static final long DIAL_AFTER_MILLIS = 400;
+
+  /** By this time, a master that has only closed a connection has answered a dial. */
+  private static final long VANISHED_MILLIS = 600;
+
+  private static final int VANISHED_DIALS = 2;
+
+  /** Failed dials are required in addition to the time, so that a paused JVM concludes nothing. */
+  private static final int UNREACHABLE_DIALS = 8;
+
+  public enum Verdict {
+    /** The master pauses writes for its shutdown, and a replica has all of them. */
+    STOPPING,
+    /** The process has exited, and every replica confirms it. */
+    EXITED,
+    /** The process has exited, but its address is silent or a replica abstains. */
+    PROBABLY_EXITED,
+    /** The master does not serve this monitor, but it feeds a replica or rejects the monitor. */
+    ALIVE,
+    /** The master's kernel has not answered for {@code unreachableAfter}. */
+    UNREACHABLE,
+    /** The master has sent no valid reply for {@code downAfter}. */
+    HUNG,
+    WAIT
+  }
+
+  /**
+   * What the monitor sees of the master.
+   *
+   * @param stopping whether it waits for its replicas before it shuts down
+   * @param rejects whether it rejects new connections, for their credentials or their number
+   * @param closed whether it was seen to close a connection, and there is no new one
+   * @param refuses whether two connections were refused after such a close, or since this monitor
+   *     was elected
+   * @param unansweredMillis how long a valid reply has been due
+   * @param lifelessMillis the time since the last reply of any kind, handshake or close
+   * @param failedDials the number of failed dials in that time
+   */
+  public record Master(
+      boolean stopping,
+      boolean rejects,
+      boolean closed,
+      boolean refuses,
+      IdleConnection idle,
+      long unansweredMillis,
+      long lifelessMillis,
+      int failedDials) {}
+
+  /** The state of one replica's link to the master. */
+  public enum Link {
+    /** The replica's reply is awaited. */
+    PENDING,
+    /** The replica has not replied in time, and abstains. */
+    OVERDUE,
+    /** The replica is loading or receiving a snapshot, and abstains. */
+    SYNCING,
+    /** The link is up, but nothing has arrived for a while. The master may be idle or dead. */
+    QUIET,
+    /** The link broke by itself when the master closed the monitor's connection. */
+    LOST,
+    /** The link leads to another process under the master's name. */
+    OTHER_PROCESS,
+    /** The link is down for another reason. */
+    DOWN
+  }
+
+  /**
+   * What the replicas see of the master.
+   *
+   * @param links the states that occur
+   * @param heardMillis the time since a replica was last seen to receive data or to reconnect
+   * @param caughtUp whether one has all writes of a master that is stopping
+   */
+  public record Replicas(Set<Link> links, long heardMillis, boolean caughtUp) {
+    public static final Replicas NOT_ASKED =
+        new Replicas(Set.of(Link.PENDING), Long.MAX_VALUE, false);
+
+    private boolean areUnlinked() {
+      boolean allOverdue = links.size() == 1 && links.contains(Link.OVERDUE);
+      return !links.contains(Link.PENDING) && !links.contains(Link.QUIET) && !allOverdue;
+    }
+
+    private boolean haveLostTheMaster() {
+      return areUnlinked() && (links.contains(Link.LOST) || links.contains(Link.OTHER_PROCESS));
+    }
+
+    private boolean areUnanimous() {
+      return Set.of(Link.LOST, Link.DOWN).containsAll(links);
+    }
+  }
+
+  public FailureTable with(Replicas asked) {
+    return new FailureTable(settings, departures, elected, master, asked);
+  }
+
+  public Verdict verdict() {
+    if (isStopping() && replicas.caughtUp()) {
+      return Verdict.STOPPING;
+    }
+    // A firewall or a proxy can also close and refuse connections. The replicas use another path.
+    boolean lost = mayHaveExited() && replicas.haveLostTheMaster();
+    if (lost && master.refuses() && replicas.areUnanimous()) {
+      return Verdict.EXITED;
+    }
+    if (lost && elected && (master.refuses() || master.failedDials() >= VANISHED_DIALS)) {
+      return Verdict.PROBABLY_EXITED;
+    }
+    if (isAlive()) {
+      return Verdict.ALIVE;
+    }
+    if (isUnreachable() && !isSilent() && replicas.areUnlinked() && !replicas.links().isEmpty()) {
+      return Verdict.UNREACHABLE;
+    }
+    return isSilent() && (!elected || replicas.areUnlinked()) ? Verdict.HUNG : Verdict.WAIT;
+  }
+
+  /** Whether the master is subjectively down, as in Sentinel. */
+  public boolean isSilent() {
+    return master.unansweredMillis() > settings.downAfterMillis();
+  }
+
+  /** With {@code restartGrace}, the operator prefers to wait for the master's return. */
+  public boolean isStopping() {
+    boolean awaited = settings.restartGraceMillis() > 0 && settings.copies() == 0;
+    return master.stopping()
+        && departures.handover()
+        && departures.endedMaster()
+        && !awaited
+        && !isSilent();
+  }
+
+  /** Whether the monitor's own connections indicate an exit. */
+  public boolean mayHaveExited() {
+    boolean vanished = isClosed() && master.lifelessMillis() >= VANISHED_MILLIS;
+    return departures.endedMaster() && !isSilent() && (master.refuses() || vanished);
+  }
+
+  private boolean isClosed() {
+    return elected && master.closed() && master.idle() != IdleConnection.OPEN;
+  }
+
+  private boolean watchesKernel() {
+    return elected
+        && settings.unreachableAfterMillis() > 0
+        && master.idle() != IdleConnection.UNKNOWN;
+  }
+
+  /**
+   * A busy server with a full accept queue ignores dials too, but its kernel keeps the idle
+   * connection open.
+   */
+  private boolean isUnreachable() {
+    return watchesKernel()
+        && master.idle() != IdleConnection.OPEN
+        && master.lifelessMillis() >= settings.unreachableAfterMillis()
+        && master.failedDials() >= UNREACHABLE_DIALS;
+  }
+
+  /** A quorum of voters replaces a master that only the replicas reach, as Sentinels do. */
+  private boolean isAlive() {
+    return elected
+        && (isSilent() || isUnreachable())
+        && (master.rejects() || replicas.heardMillis() <= limitMillis());
+  }
+
+  /** The timeout that applies to the master at the moment. */
+  public long limitMillis() {
+    return Math.min(
+        settings.downAfterMillis(),
+        isUnreachable() ? settings.unreachableAfterMillis() : Long.MAX_VALUE);
+  }
+
+  /** Whether the monitor tries TCP handshakes with the master. */
+  public boolean needsDials() {
+    return (watchesKernel() || isClosed())
+        && !isSilent()
+        && master.lifelessMillis() >= DIAL_AFTER_MILLIS;
+  }
+
+  /** Whether the replicas are asked for their links. That does not disturb replication. */
+  public boolean needsReplicas() {
+    return mayHaveExited() || isWithinOneLease(Long.MAX_VALUE);
+  }
+
+  /**
+   * Whether the quiet links are closed, to see if they return. That can cost a full
+   * resynchronization.
+   */
+  public boolean needsReconnects() {
+    return elected
+        && (isSilent() || isUnreachable())
+        && !isAlive()
+        && !replicas.links().contains(Link.PENDING);
+  }
+
+  /** Whether clients get no more leases. They then expire by the time of the verdict. */
+  public boolean suspects() {
+    return isWithinOneLease(replicas.heardMillis())
+        || mayHaveExited() && replicas.haveLostTheMaster();
+  }
+
+  private boolean isWithinOneLease(long heardMillis) {
+    long lease = settings.leaseMillis();
+    boolean hung =
+        Math.min(master.unansweredMillis(), heardMillis) >= settings.downAfterMillis() - lease;
+    boolean unreachable =
+        watchesKernel()
+            && Math.min(master.lifelessMillis(), heardMillis)
+                >= settings.unreachableAfterMillis() - lease;
+    return elected && !master.rejects() && (hung || unreachable);
+  }
+}

@@ -1,0 +1,131 @@
+package io.github.jedisfailover.internal.monitor.core.quorum;
+
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable.Verdict;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.state.CoreState;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.HostSigns;
+import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Applies {@link FailureTable} to a group: collects its inputs, and records a master that is gone.
+ */
+@NullMarked
+public final class FailureRule {
+  private final CoreState s;
+  private final ReplicaInquiry replicas;
+
+  public FailureRule(CoreState state) {
+    this.s = state;
+    this.replicas = new ReplicaInquiry(state);
+  }
+
+  /** The table for what the monitor sees itself. */
+  public static FailureTable observe(CoreState s, Group g) {
+    WatchedNode m = g.master();
+    HostSigns host = m.link.host;
+    long unanswered = m.link.silence(s.now);
+    if (s.departures.patience()) {
+      // All clients reconnect to a new master at once, so it gets a second downAfter.
+      unanswered = Math.min(unanswered, s.now - g.term().switchedAt - g.settings.downAfterMillis());
+    }
+    FailureTable.Master master =
+        new FailureTable.Master(
+            m.hasFreshInfo() && m.process().isStopping(),
+            host.rejects() && !g.term().hasMoved(),
+            host.closedAt() != Times.NEVER,
+            host.refusesSince(s.now) != Times.NEVER,
+            host.idle(),
+            unanswered,
+            s.now - host.aliveAt(),
+            host.failedDials());
+    return new FailureTable(
+        g.settings, s.departures, s.elected, master, FailureTable.Replicas.NOT_ASKED);
+  }
+
+  /**
+   * Starts and ends {@code restartGrace}, also during TILT. The grace only delays a failover, so a
+   * closed connection is enough evidence. A server that restarts quickly, or behind a proxy, never
+   * refuses a connection.
+   */
+  public void trackRestart(Group g) {
+    WatchedNode m = g.master();
+    if (m.hasFreshInfo() && !m.loads() && !g.hasUnacceptedMaster()) {
+      g.term().endRestart();
+    } else if (s.departures.endedMaster() && m.link.host.wasClosed() && !g.term().isSilent()) {
+      g.term().expectRestart(s.now);
+    }
+  }
+
+  /** Called after each input that concerns the group. */
+  public void afterInput(Group g) {
+    MasterTerm term = g.term();
+    WatchedNode m = g.master();
+    if (m.link.host.isInherited() && !m.link.isExpected()) {
+      // The master may have failed long before this monitor was elected. Its replicas know when.
+      ReplicaInquiry.lastLinkLoss(g).ifPresent(m.link::silentSince);
+    }
+    if (term.isGone() && (m.link.answers() || hasReappeared(g))) {
+      term.answerAgain();
+    }
+    FailureTable table = observe(s, g);
+    boolean open = !g.promotionSeen() && term.goneBy() != Verdict.EXITED;
+    if (open && table.needsDials() && m.link.host.beginDial(s.now, FailureTable.PROBE_MILLIS)) {
+      s.act(new CoreAction.Dial(m.target, s.now));
+    }
+    if (open && table.needsReplicas()) {
+      table = table.with(replicas.ask(g, table.mayHaveExited() ? exitedSince(g) : Times.NEVER));
+    } else {
+      g.suspicion.witnesses.clear();
+    }
+    if (table.needsReconnects()) {
+      replicas.reconnect(g);
+    }
+    g.suspicion.verdict = table.verdict();
+    g.suspicion.suspected = table.suspects();
+    if (!term.isGone()) {
+      apply(g, g.suspicion.verdict);
+    }
+  }
+
+  /** A verdict without proof of an exit is withdrawn if it has not led to a failover. */
+  private static boolean hasReappeared(Group g) {
+    Verdict verdict = g.suspicion.verdict;
+    return g.term().goneBy() != Verdict.EXITED
+        && !g.failingOver()
+        && !g.suspicion.suspected
+        && verdict != Verdict.HUNG;
+  }
+
+  private long exitedSince(Group g) {
+    HostSigns host = g.master().link.host;
+    long refused = host.refusesSince(s.now);
+    return refused == Times.NEVER ? host.closedAt() : refused;
+  }
+
+  /** Unless its exit is certain, the master may still serve clients that hold a lease. */
+  private void apply(Group g, Verdict verdict) {
+    HostSigns host = g.master().link.host;
+    if (verdict == Verdict.EXITED
+        || verdict == Verdict.PROBABLY_EXITED && g.suspicion.leasesExpired) {
+      long since = exitedSince(g);
+      if (host.isInherited()) {
+        since = Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since));
+      }
+      g.term().markGone(verdict, since);
+      g.term().expectRestart(since);
+    } else if (verdict == Verdict.UNREACHABLE && g.suspicion.leasesExpired) {
+      long since = host.aliveAt();
+      g.term()
+          .markGone(
+              verdict,
+              host.isInherited()
+                  ? Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since))
+                  : since);
+    }
+  }
+}
