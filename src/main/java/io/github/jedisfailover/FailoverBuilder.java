@@ -357,7 +357,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * Sets how the monitors agree on a failover. With {@link ElectionMode#NODES}, the {@link #nodes}
-   * are all that automatic failover needs. For other monitor settings than the defaults, add a
+   * are all that automatic failover needs. For monitor settings that have no setter here, add a
    * {@link #preset} or {@link #settings(Map)}, or call {@link #monitor(MonitorConfig)} instead.
    *
    * @param election the mode
@@ -366,6 +366,46 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   public final B election(ElectionMode election) {
     named.add(Map.of("election", Objects.requireNonNull(election, "election").name()));
     return self();
+  }
+
+  /**
+   * Sets how long the master may be unresponsive before it is replaced; default 30 s. With {@link
+   * #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#downAfter} instead.
+   *
+   * @param downAfter 100 ms to 1 h
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B downAfter(Duration downAfter) {
+    return settings(Map.of("downAfter", Objects.requireNonNull(downAfter, "downAfter")));
+  }
+
+  /**
+   * Sets how long the master's host may be unreachable before the master is replaced, while a busy
+   * master has until {@link #downAfter}. The setting requires {@link ElectionMode#NODES}. It is
+   * unset by default, because a network partition of this length can then lose {@link
+   * Durability#ASYNC} writes. With {@link #monitor(MonitorConfig)}, call {@link
+   * MonitorConfig.Builder#unreachableAfter} instead.
+   *
+   * @param unreachableAfter 3 s to 1 h
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B unreachableAfter(Duration unreachableAfter) {
+    return settings(
+        Map.of("unreachableAfter", Objects.requireNonNull(unreachableAfter, "unreachableAfter")));
+  }
+
+  /**
+   * Sets how many replicas must acknowledge a {@link Durability#REPLICATED} write; default 0. With
+   * {@link #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#copies} instead.
+   *
+   * @param copies 0 to 10
+   * @return this builder
+   * @throws IllegalArgumentException if out of range
+   */
+  public final B copies(int copies) {
+    return settings(Map.of("copies", copies));
   }
 
   /**

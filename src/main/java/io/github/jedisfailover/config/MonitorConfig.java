@@ -41,6 +41,7 @@ public final class MonitorConfig {
   private final Path stateDirectory;
   private final int quorum;
   private final Duration downAfter;
+  private final Duration unreachableAfter;
   private final Duration masterRebootDownAfterPeriod;
   private final Duration failoverTimeout;
   private final int parallelSyncs;
@@ -61,6 +62,7 @@ public final class MonitorConfig {
     this.stateDirectory = b.stateDirectory;
     this.quorum = b.quorum == 0 ? b.voters.size() / 2 + 1 : b.quorum;
     this.downAfter = b.downAfter;
+    this.unreachableAfter = b.unreachableAfter;
     this.masterRebootDownAfterPeriod =
         Objects.requireNonNullElse(b.masterRebootDownAfterPeriod, b.downAfter);
     this.failoverTimeout = b.failoverTimeout;
@@ -153,6 +155,15 @@ public final class MonitorConfig {
    */
   public Duration downAfter() {
     return downAfter;
+  }
+
+  /**
+   * Returns how long the master's host may be unreachable before the master is replaced.
+   *
+   * @return empty if only {@link #downAfter()} applies
+   */
+  public Optional<Duration> unreachableAfter() {
+    return Optional.ofNullable(unreachableAfter);
   }
 
   /**
@@ -257,6 +268,7 @@ public final class MonitorConfig {
     private Path stateDirectory;
     private int quorum;
     private Duration downAfter = Duration.ofSeconds(30);
+    private Duration unreachableAfter;
     private Duration masterRebootDownAfterPeriod;
     private Duration failoverTimeout = Duration.ofSeconds(180);
     private int parallelSyncs = 1;
@@ -419,6 +431,31 @@ public final class MonitorConfig {
     public Builder downAfter(Duration downAfter) {
       this.downAfter =
           Checks.between("downAfter", downAfter, Duration.ofMillis(100), Duration.ofHours(1));
+      return this;
+    }
+
+    /**
+     * Sets how long the master's host may be unreachable before the master is replaced. A master
+     * that is only busy, so that its kernel still answers, has until {@link #downAfter}. The
+     * setting is unset by default and requires {@link ElectionMode#NODES}.
+     *
+     * <p>A network partition of this length then causes a failover. Clients on the old master's
+     * side lose the {@link Durability#ASYNC} writes that they make during the partition.
+     *
+     * @param unreachableAfter 3 s to 1 h, in whole milliseconds
+     * @return this builder
+     * @throws IllegalArgumentException if out of range
+     */
+    public Builder unreachableAfter(Duration unreachableAfter) {
+      Duration min = Duration.ofSeconds(3);
+      if (Objects.requireNonNull(unreachableAfter, "unreachableAfter").compareTo(min) < 0) {
+        throw new IllegalArgumentException(
+            "unreachableAfter must be at least 3 s, because the clients' leases must expire before a failover, was "
+                + unreachableAfter.toMillis()
+                + " ms");
+      }
+      this.unreachableAfter =
+          Checks.between("unreachableAfter", unreachableAfter, min, Duration.ofHours(1));
       return this;
     }
 
@@ -591,6 +628,10 @@ public final class MonitorConfig {
         checkUnset("listener", listener != ListenerConfig.DEFAULT);
         checkUnset("voterTls", voterTls != null);
         return new MonitorConfig(this);
+      }
+      if (unreachableAfter != null) {
+        throw new IllegalArgumentException(
+            "unreachableAfter must not be set unless election is nodes, because voters and Sentinels treat an unreachable master like a busy one. Remove the setting, or use node election");
       }
       if (voters.isEmpty()) {
         throw new IllegalArgumentException("voters must be set to the addresses of all monitors");

@@ -43,6 +43,7 @@ final class Draft {
   private ListenerConfig.Builder listener;
   private PubSubBuffer pubSubBuffer = PubSubBuffer.DEFAULT;
   private boolean votersSet;
+  private boolean needsNodeElection;
   private ElectionMode election = ElectionMode.VOTERS;
   private String monitorNeeds;
 
@@ -69,6 +70,11 @@ final class Draft {
   LoginDraft monitorLogin(String setting) {
     monitor(setting);
     return login;
+  }
+
+  void unreachableAfter(Duration time) {
+    monitor("unreachableAfter").unreachableAfter(time);
+    needsNodeElection = true;
   }
 
   void voters(NodeAddress... voters) {
@@ -161,7 +167,8 @@ final class Draft {
   }
 
   MonitorConfig buildMonitor() {
-    if (!votersSet && election != ElectionMode.NODES) {
+    // Do not ask for monitors if MonitorConfig would reject them.
+    if (!votersSet && !needsNodeElection && election != ElectionMode.NODES) {
       boolean forVoters =
           monitorNeeds.matches("election|listen.*|stateDirectory|quorum|voterTls.*");
       throw new IllegalArgumentException(

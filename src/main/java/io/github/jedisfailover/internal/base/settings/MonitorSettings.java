@@ -77,6 +77,9 @@ final class MonitorSettings {
         Setting.of(
                 "downAfter", Duration.class, (d, t) -> d.monitor(t.name()).downAfter(t.duration()))
             .about("How long the master may be unresponsive before it is marked as down.", "30s"),
+        Setting.of("unreachableAfter", Duration.class, (d, t) -> d.unreachableAfter(t.duration()))
+            .about(
+                "How long the master's host may be unreachable before a failover, at least 3s. It requires node election. A longer network partition can then lose writes."),
         Setting.of(
                 "masterRebootDownAfterPeriod",
                 Duration.class,

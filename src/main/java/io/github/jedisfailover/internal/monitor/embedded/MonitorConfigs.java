@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.time.Duration;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
@@ -26,6 +27,9 @@ final class MonitorConfigs {
         .with(
             MasterOption.PROMOTE_UNCERTAIN, config.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)
         .with(MasterOption.RESTART_GRACE, config.restartGrace().toMillis())
+        .with(
+            MasterOption.UNREACHABLE_AFTER,
+            config.unreachableAfter().orElse(Duration.ZERO).toMillis())
         .withRenamed(config.renamedCommands());
   }
 

@@ -99,14 +99,19 @@ class NodeElectionCommandsIT {
   @Test
   void theLeadersSettingsAreShownAndOnlyAClientWithOthersCausesAWarning() {
     try (LogLines log = LogLines.from(Level.WARN)) {
-      stage.awaitHealthy(stage.client(Map.of("downAfter", "20s", "restartGrace", "1500ms")));
+      stage.awaitHealthy(
+          stage.client(
+              Map.of("downAfter", "20s", "restartGrace", "1500ms", "unreachableAfter", "15s")));
       first.command("CONFIG", "SET", "repl-diskless-load", "swapdb");
 
       eventually()
           .untilAsserted(
               () ->
                   assertThat(run(first, "status").out())
-                      .contains("Leader's settings: downAfter=20s", "restartGrace=1500ms"));
+                      .contains(
+                          "Leader's settings: downAfter=20s",
+                          "restartGrace=1500ms",
+                          "unreachableAfter=15s"));
       assertThat(findings(first)).contains("diskless-load").doesNotContain("modules-rewritten");
       run(first, "settle --force --save-to " + saved + " " + master).ends(Exit.FINE);
       assertThat(log.with("failover settings")).isEmpty();

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +13,10 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class AnnouncedSettings {
   public static final String DOWN_AFTER = "downAfter";
+  static final String UNREACHABLE_AFTER = "unreachableAfter";
 
-  private static final Set<String> NAMES = of(new MasterSettings("", 1)).keySet();
+  private static final Set<String> NAMES =
+      of(new MasterSettings("", 1).with(MasterOption.UNREACHABLE_AFTER, 1)).keySet();
 
   private AnnouncedSettings() {}
 
@@ -21,6 +24,9 @@ public final class AnnouncedSettings {
   public static Map<String, String> of(MasterSettings settings) {
     Map<String, String> values = new LinkedHashMap<>();
     values.put(DOWN_AFTER, time(settings.downAfterMillis()));
+    if (settings.unreachableAfterMillis() > 0) {
+      values.put(UNREACHABLE_AFTER, time(settings.unreachableAfterMillis()));
+    }
     values.put("failoverTimeout", time(settings.failoverTimeoutMillis()));
     values.put("parallelSyncs", Integer.toString(settings.parallelSyncs()));
     values.put("restartGrace", time(settings.restartGraceMillis()));

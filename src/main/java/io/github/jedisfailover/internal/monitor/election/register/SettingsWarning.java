@@ -27,20 +27,27 @@ public final class SettingsWarning {
   public Optional<String> check(Map<String, String> leader, long now) {
     announcedSince = leader.equals(announced) ? announcedSince : now;
     announced = leader;
-    if (warned || own.entrySet().containsAll(leader.entrySet())) {
+    if (warned || leader.isEmpty() || leader.equals(own)) {
       return Optional.empty();
     }
-    Map<String, String> theirs = new TreeMap<>(leader);
-    theirs.entrySet().removeAll(own.entrySet());
-    if (!theirs.containsKey(AnnouncedSettings.DOWN_AFTER)
-        && now - announcedSince < BRIEF_LEAD_MILLIS) {
+    Map<String, String> theirs = withUnset(leader);
+    Map<String, String> ours = withUnset(own);
+    theirs.entrySet().removeAll(ours.entrySet());
+    if (theirs.isEmpty()
+        || !theirs.containsKey(AnnouncedSettings.DOWN_AFTER)
+            && now - announcedSince < BRIEF_LEAD_MILLIS) {
       return Optional.empty();
     }
     warned = true;
-    Map<String, String> ours = new TreeMap<>(own);
     ours.keySet().retainAll(theirs.keySet());
     return Optional.of(
         "The failover settings of this client (%s) differ from those of the leader of '%s' (%s). The settings of whichever client leads apply. Give all clients the same values"
             .formatted(AnnouncedSettings.text(ours), group, AnnouncedSettings.text(theirs)));
+  }
+
+  private static Map<String, String> withUnset(Map<String, String> settings) {
+    Map<String, String> all = new TreeMap<>(settings);
+    all.putIfAbsent(AnnouncedSettings.UNREACHABLE_AFTER, "unset");
+    return all;
   }
 }

@@ -47,6 +47,7 @@ public final class DeploymentReader {
           "monitorPassword",
           "preset",
           "downAfter",
+          "unreachableAfter",
           "copies",
           "whenUncertain",
           "restartGrace");

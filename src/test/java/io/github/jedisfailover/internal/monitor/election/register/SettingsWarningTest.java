@@ -33,6 +33,19 @@ class SettingsWarningTest {
   }
 
   @Test
+  void unreachableAfterIsReportedWhicheverSideLacksIt() {
+    MasterSettings set = OWN.with(MasterOption.UNREACHABLE_AFTER, 3_000);
+    SettingsWarning reverse = new SettingsWarning(set);
+
+    assertThat(warning.check(AnnouncedSettings.of(set), 0)).isEmpty();
+    assertThat(warning.check(AnnouncedSettings.of(set), BRIEF).orElseThrow())
+        .contains("client (unreachableAfter=unset)", "'orders' (unreachableAfter=3s)");
+    assertThat(reverse.check(AnnouncedSettings.of(OWN), 0)).isEmpty();
+    assertThat(reverse.check(AnnouncedSettings.of(OWN), BRIEF).orElseThrow())
+        .contains("client (unreachableAfter=3s)", "'orders' (unreachableAfter=unset)");
+  }
+
+  @Test
   void aLeaderThatAnnouncesNothingIsNotReported() {
     assertThat(warning.check(Map.of(), 0)).isEmpty();
     assertThat(warning.check(Map.of(), BRIEF)).isEmpty();
