@@ -76,6 +76,9 @@ public final class Connections {
 
   /** The deepest message: Jedis wraps the socket's own words several times. */
   public static String reason(JedisException e) {
+    if (e instanceof LocalConnectException) {
+      return String.valueOf(e.getCause()); // Its root cause may concern another server.
+    }
     Throwable deepest = e;
     while (deepest.getCause() != null && deepest.getCause() != deepest) {
       deepest = deepest.getCause();

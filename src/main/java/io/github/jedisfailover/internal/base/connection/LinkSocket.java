@@ -49,15 +49,23 @@ public final class LinkSocket {
     this.outlet = outlet;
   }
 
-  /** A connection that has introduced itself; fails as Jedis does. */
+  /**
+   * Connects and authenticates. A failure leaves no socket open.
+   *
+   * @throws JedisException as Jedis does, or a {@link LocalConnectException} for any other
+   *     exception
+   */
   public Connection connect() {
-    Connection connection = new Connection(new OneSocket(), config);
     try {
+      Connection connection = new Connection(new OneSocket(), config);
       greeting.accept(connection);
       return connection;
-    } catch (JedisException e) {
-      Connections.close(connection);
+    } catch (JedisException | Error e) {
+      Dialer.close(current);
       throw e;
+    } catch (Exception e) { // A provider in another JVM language can throw a checked exception.
+      Dialer.close(current);
+      throw new LocalConnectException(address, e);
     }
   }
 
@@ -81,8 +89,7 @@ public final class LinkSocket {
       } catch (JedisConnectionException e) {
         throw e;
       } catch (RuntimeException e) { // from the application's mapper or TLS settings
-        drop();
-        throw new JedisConnectionException("cannot connect to " + address, e);
+        throw new LocalConnectException(address, e);
       }
     }
 
@@ -107,7 +114,6 @@ public final class LinkSocket {
         raw.setSoTimeout(config.getSocketTimeoutMillis());
         return socket;
       } catch (IOException e) {
-        drop();
         throw new JedisConnectionException("cannot connect to " + address, e);
       }
     }
@@ -134,6 +140,15 @@ public final class LinkSocket {
   public void disableReadTimeout() {
     try {
       current.setSoTimeout(0);
+    } catch (IOException e) {
+      throw new JedisConnectionException(e);
+    }
+  }
+
+  /** Makes reads on the current connection fail if the server's kernel stops answering. */
+  public void enableRapidKeepAlive() {
+    try {
+      KeepAlive.setRapid(current);
     } catch (IOException e) {
       throw new JedisConnectionException(e);
     }

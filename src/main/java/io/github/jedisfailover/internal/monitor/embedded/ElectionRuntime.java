@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.embedded;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.base.connection.KeepAlive;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
@@ -15,6 +16,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
@@ -87,14 +89,32 @@ public final class ElectionRuntime implements AutoCloseable {
     this.config = config;
     this.client = client;
     this.metrics = new MetricsQueue(metrics);
-    settings = MonitorConfigs.settings(group.masterName(), config);
+    settings = supported(MonitorConfigs.settings(group.masterName(), config), group.clientName());
     threads = new DaemonThreads(group.clientName());
     reports = new EventReports(group.clientName(), events, clock);
     names = new SeedNames(group);
     LinkAccess access =
         LinkAccess.ofApplication(
             MonitorConfigs.login(group, config), (command, any) -> settings.commandName(command));
-    links = new ElectionLinks(threads, access, ElectionChannels.of(config.copies()), this::feed);
+    links =
+        new ElectionLinks(
+            threads,
+            access,
+            ElectionChannels.of(config.copies()),
+            settings.unreachableAfterMillis() > 0,
+            this::feed);
+  }
+
+  /** Without keep-alive probes, a lost host cannot be distinguished from a busy server. */
+  static MasterSettings supported(MasterSettings settings, String owner) {
+    if (settings.unreachableAfterMillis() == 0 || KeepAlive.isConfigurable()) {
+      return settings;
+    }
+    log.warn(
+        "[{}] unreachableAfter is ignored because this JVM cannot set TCP keep-alive times."
+            + " A lost host is detected after downAfter",
+        owner);
+    return settings.with(MasterOption.UNREACHABLE_AFTER, 0);
   }
 
   /** Later calls do nothing. */

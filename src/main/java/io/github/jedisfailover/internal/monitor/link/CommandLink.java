@@ -205,9 +205,10 @@ final class CommandLink implements Link, Runnable {
     } else {
       log.debug("[{}] link to {} is down: {}", owner, target.address(), reason);
     }
-    boolean ownDoing = !connecting && socket.isDropped();
-    Sign sign = connecting ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
-    core.accept(new LinkDown(target, reason, ownDoing ? Sign.NONE : sign));
+    Sign loss = socket.isDropped() ? Sign.NONE : DisconnectCause.ofLoss(e);
+    // A server that exits after a long hang resets a connection that still awaits its login.
+    Sign sign = connecting && loss != Sign.CLOSED ? DisconnectCause.ofAttempt(e) : loss;
+    core.accept(new LinkDown(target, reason, sign));
   }
 
   @Override

@@ -1,7 +1,9 @@
 package io.github.jedisfailover.internal.monitor.link;
 
+import io.github.jedisfailover.internal.base.connection.HandshakeProbes;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
@@ -31,6 +33,8 @@ public final class ElectionLinks implements AutoCloseable {
   private final DaemonThreads threads;
   private final LinkAccess access;
   private final List<String> channels;
+  private final boolean keepAlive;
+  private final HandshakeProbes probes;
   private final Consumer<ElectionInput> participant;
   private final Map<Long, ElectionLink> links = new ConcurrentHashMap<>();
   private final Map<NodeAddress, ElectionSubscription> subscriptions = new ConcurrentHashMap<>();
@@ -44,16 +48,20 @@ public final class ElectionLinks implements AutoCloseable {
 
   /**
    * @param channels to subscribe to on each node
+   * @param keepAlive whether a subscription expires if the node's kernel stops answering
    */
   public ElectionLinks(
       DaemonThreads threads,
       LinkAccess access,
       List<String> channels,
+      boolean keepAlive,
       Consumer<ElectionInput> participant) {
     this.threads = threads;
     this.access = access;
     this.channels = channels;
     this.participant = participant;
+    this.keepAlive = keepAlive;
+    probes = access.probes(threads, CoreAction.Dial.TIMEOUT_MILLIS);
   }
 
   /** Ignores actions that concern no connection. */
@@ -71,6 +79,12 @@ public final class ElectionLinks implements AutoCloseable {
     } else if (action instanceof ElectionAction.Resubscribe again) {
       Optional.ofNullable(subscriptions.get(again.node()))
           .ifPresent(ElectionSubscription::reconnect);
+    } else if (action instanceof ElectionAction.Dial request) {
+      CoreAction.Dial dial = request.dial();
+      probes.start(
+          dial.target().address(),
+          connected ->
+              participant.accept(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
     }
     if (closed) {
       close(); // The action has lost a race with closing.
@@ -138,7 +152,7 @@ public final class ElectionLinks implements AutoCloseable {
     for (NodeAddress node : nodes) {
       if (!subscriptions.containsKey(node)) {
         ElectionSubscription subscription =
-            new ElectionSubscription(node, socket(node), access, channels, participant);
+            new ElectionSubscription(node, socket(node), access, channels, keepAlive, participant);
         subscriptions.put(node, subscription);
         threads.startSoon("link-" + node + "-sub", subscription);
       }
@@ -153,6 +167,7 @@ public final class ElectionLinks implements AutoCloseable {
   @Override
   public void close() {
     closed = true;
+    probes.close();
     links.values().forEach(ElectionLink::close);
     subscriptions.values().forEach(ElectionSubscription::close);
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.connection.LocalConnectException;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
@@ -32,6 +33,7 @@ final class ElectionSubscription implements Runnable {
   private final LinkSocket socket;
   private final LinkAccess access;
   private final List<String> channels;
+  private final boolean keepAlive;
   private final Consumer<ElectionInput> participant;
   private final ClosableGate gate = new ClosableGate();
   private final WarnPace warnings = new WarnPace();
@@ -41,12 +43,14 @@ final class ElectionSubscription implements Runnable {
       LinkSocket socket,
       LinkAccess access,
       List<String> channels,
+      boolean keepAlive,
       Consumer<ElectionInput> participant) {
     this.node = node;
     this.socket = socket;
     this.access = access;
     this.channels = channels;
     this.participant = participant;
+    this.keepAlive = keepAlive;
   }
 
   @Override
@@ -79,6 +83,9 @@ final class ElectionSubscription implements Runnable {
         } else if (parts.indexOf("psubscribe") == 0) {
           subscribed = true;
           socket.disableReadTimeout(); // The master publishes no heartbeats.
+          if (keepAlive) {
+            socket.enableRapidKeepAlive();
+          }
           participant.accept(new ElectionInput.Subscribed(node, ""));
         }
       }
@@ -86,21 +93,25 @@ final class ElectionSubscription implements Runnable {
     } catch (JedisDataException e) {
       participant.accept(new ElectionInput.Subscribed(node, String.valueOf(e.getMessage())));
       return REJECTED_MILLIS;
+    } catch (LocalConnectException e) {
+      if (warnings.due()) {
+        log.warn("Cannot subscribe to node election on {}. The client retries", node, e);
+      }
+      return REJECTED_MILLIS;
     } catch (JedisException e) {
       log.debug("No subscription on {}: {}", node, Connections.reason(e));
       if (subscribed && !socket.isDropped()) {
-        participant.accept(new ElectionInput.SubscriptionLost(node, true));
+        boolean closed = DisconnectCause.isEndOrReset(e);
+        participant.accept(new ElectionInput.SubscriptionLost(node, closed));
+        if (!closed) {
+          return 0;
+        }
       }
       // A change of roles closes the subscriptions that carry its announcement. The master's
       // subscription carries none, and all clients' attempts would delay its failover.
       return clock.millis() - heardAt < RECENT_MILLIS
           ? CoreInput.LinkDown.SOON_MILLIS
           : RETRY_MILLIS;
-    } catch (RuntimeException e) { // It may come from the application's credentials provider.
-      if (warnings.due()) {
-        log.warn("Cannot subscribe to node election on {}. The client retries", node, e);
-      }
-      return REJECTED_MILLIS;
     } finally {
       socket.drop();
     }

@@ -1,9 +1,11 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.HandshakeProbes;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.LinkOutlet;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.monitor.core.settings.Login;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -102,6 +104,10 @@ public final class LinkAccess {
   private static ProtocolCommand named(RenamedCommands names, Command command, String master) {
     byte[] name = SafeEncoder.encode(names.of(command.name(), master));
     return () -> name;
+  }
+
+  HandshakeProbes probes(DaemonThreads threads, int timeoutMillis) {
+    return new HandshakeProbes(threads, new LinkConfig(user, null, timeoutMillis, timeoutMillis));
   }
 
   /** The sockets of one purpose, with the monitor's own name and patience. */

@@ -1,14 +1,25 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.NoRouteToHostException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
@@ -47,8 +58,50 @@ class DisconnectCauseTest {
     assertThat(
             DisconnectCause.ofAttempt(new JedisConnectionException(new UnknownHostException("a"))))
         .isEqualTo(Sign.NONE);
-    assertThat(DisconnectCause.ofAttempt(new JedisAccessControlException("WRONGPASS")))
-        .isEqualTo(Sign.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "WRONGPASS",
+        "NOAUTH Authentication required.",
+        "ERR max number of clients reached",
+        "EXECABORT Transaction discarded because of: NOAUTH Authentication required."
+      })
+  void aRejectionIsRecognizedAnywhereInTheReply(String reply) {
+    assertThat(DisconnectCause.ofAttempt(new JedisAccessControlException(reply)))
+        .isEqualTo(Sign.REJECTED);
+    assertThat(DisconnectCause.ofLoss(new JedisAccessControlException(reply)))
+        .isEqualTo(Sign.REJECTED);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"Connection timed out", "Die Wartezeit ist abgelaufen", "No route to host"})
+  void aTimeoutInTheKernelIsNoClose(String text) {
+    Exception timeout = new SocketException(text);
+    for (Exception cause : List.of(timeout, new SSLException(timeout))) {
+      assertThat(DisconnectCause.ofLoss(new JedisConnectionException(cause))).isEqualTo(Sign.NONE);
+    }
+  }
+
+  @Test
+  void aWriteAfterAResetIsACloseInAnyLanguage() throws IOException {
+    try (ServerSocket server = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        Socket client = new Socket(server.getInetAddress(), server.getLocalPort())) {
+      server.accept().close();
+      Throwable failure =
+          await()
+              .until(
+                  () -> catchThrowable(() -> client.getOutputStream().write(1)), Objects::nonNull);
+      Exception localized = new SocketException("Relais interrompu");
+      localized.setStackTrace(failure.getStackTrace());
+
+      assertThat(DisconnectCause.ofLoss(new JedisConnectionException(failure)))
+          .isEqualTo(Sign.CLOSED);
+      assertThat(DisconnectCause.ofLoss(new JedisConnectionException(localized)))
+          .isEqualTo(Sign.CLOSED);
+    }
   }
 
   @Test

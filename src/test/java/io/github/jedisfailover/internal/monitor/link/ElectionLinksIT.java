@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -40,7 +44,7 @@ class ElectionLinksIT {
     int limit = ElectionLinks.MAX_LINKS_PER_NODE;
     try (DaemonThreads threads = new DaemonThreads("blocked");
         ElectionLinks links =
-            new ElectionLinks(threads, access(released::join), CHANNELS, inputs::add)) {
+            new ElectionLinks(threads, access(released::join), CHANNELS, false, inputs::add)) {
       for (int link = 1; link <= limit; link++) {
         links.carryOut(new ElectionAction.Connect(link, node));
         await().until(calls::get, Integer.valueOf(link)::equals);
@@ -68,19 +72,23 @@ class ElectionLinksIT {
                 throw new IllegalStateException("The secret is unavailable");
               }
             });
-    ElectionSubscription subscription =
-        new ElectionSubscription(
-            node,
-            access.socket(node, null, LinkTiming.forNode(2_000)),
-            access,
-            CHANNELS,
-            inputs::add);
-    new Thread(subscription).start();
-    try {
+    try (DaemonThreads threads = new DaemonThreads("throwing");
+        ElectionLinks links = new ElectionLinks(threads, access, CHANNELS, false, inputs::add)) {
+      links.carryOut(new ElectionAction.Subscribe(Set.of(node)));
       await().until(() -> inputs.contains(new ElectionInput.Subscribed(node, "")));
-    } finally {
-      subscription.close();
     }
+  }
+
+  @Test
+  void aDialNeedsNoCredentials() {
+    CoreAction.Dial dial = new CoreAction.Dial(new Target.Redis("orders", node), 1);
+    try (DaemonThreads threads = new DaemonThreads("dial");
+        ElectionLinks links =
+            new ElectionLinks(threads, access(released::join), CHANNELS, true, inputs::add)) {
+      links.carryOut(new ElectionAction.Dial(dial));
+      await().until(() -> !inputs.isEmpty());
+    }
+    assertThat(inputs).containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true)));
   }
 
   private LinkAccess access(Runnable provider) {

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
@@ -99,9 +98,8 @@ public sealed interface CoreInput {
 
       /** Classifies an error reply to one of the first commands of a connection. */
       public static Sign ofReply(String error) {
-        ServerError kind = ServerError.of(error);
-        return kind == ServerError.NOAUTH
-                || kind == ServerError.WRONGPASS
+        return error.contains("NOAUTH")
+                || error.contains("WRONGPASS")
                 || error.contains("max number of clients")
             ? REJECTED
             : NONE;
