@@ -51,7 +51,6 @@ public final class KeptConnection {
       Connections.close(connection);
       connection = null;
     }
-    socket.drop(); // Jedis leaves the socket open if a credentials provider throws.
   }
 
   /** Aborts a query that is in flight, and makes all later ones fail. Thread-safe. */

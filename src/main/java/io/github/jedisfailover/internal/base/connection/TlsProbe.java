@@ -34,7 +34,7 @@ public final class TlsProbe {
       socket.getOutputStream().write("PING\r\n".getBytes(StandardCharsets.US_ASCII));
       int first = socket.getInputStream().read();
       return first == '+' || first == '-';
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) { // The address mapper may throw.
       return false;
     }
   }
@@ -55,7 +55,7 @@ public final class TlsProbe {
     } catch (SSLHandshakeException e) {
       return e.getCause() instanceof CertificateException
           || String.valueOf(e.getMessage()).contains("Received fatal alert");
-    } catch (IOException e) {
+    } catch (IOException | RuntimeException e) { // The address mapper may throw.
       return false;
     }
   }

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.probe;
 
+import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.KeptConnection;
+import io.github.jedisfailover.internal.base.connection.LocalConnectException;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.client.lag.Progress;
@@ -77,16 +79,12 @@ final class ProbeLink implements Runnable {
       progress.ifPresentOrElse(
           said -> probes.told(reign, node, askedNanos, said),
           () -> warn("the reply has no replication ID"));
-    } catch (JedisDataException e) {
+    } catch (JedisDataException | LocalConnectException e) {
       failed();
-      warn(e.getMessage());
+      warn(Connections.reason(e));
     } catch (JedisException e) {
       failed();
       log.debug("[{}] cannot read the replication offset of {}", client, node, e);
-    } catch (RuntimeException e) {
-      // of the application's mapper or credentials: this node must be asked again all the same
-      failed();
-      warn(e.toString());
     }
   }
 

@@ -32,8 +32,6 @@ public final class DatabaseCheck {
       return Optional.empty();
     } catch (JedisException e) {
       return Optional.of(e);
-    } catch (RuntimeException e) {
-      return Optional.empty(); // The application's credentials provider failed. Calls report that.
     }
   }
 }

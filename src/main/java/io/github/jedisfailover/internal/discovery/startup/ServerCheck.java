@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.LocalConnectException;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
@@ -80,6 +81,9 @@ final class ServerCheck implements AutoCloseable {
 
   private ServerDiagnosis failed(NodeAddress server, JedisException e) {
     String reason = Connections.reason(e);
+    if (e instanceof LocalConnectException) {
+      return new ServerDiagnosis(server, State.UNREACHABLE, reason, "", e, Set.of());
+    }
     boolean errorReply = e instanceof JedisDataException;
     if (permanent.test(e)) {
       String advice =

@@ -90,8 +90,6 @@ public final class StartupChecks implements AutoCloseable {
       } while (gate.pause(PERIOD_MILLIS));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-    } catch (RuntimeException e) { // The application's address mapper or credentials provider.
-      results.put(server, new ServerDiagnosis(server, State.UNREACHABLE, e.toString()));
     }
   }
 

@@ -101,15 +101,10 @@ public final class StaticSource implements BuiltInSource {
 
   /** The application's mapper and credentials take part: a node for which they fail is silent. */
   private Optional<NodeWord> said(NodeAddress node) {
-    try {
-      boolean alone = gate.call(board::nodes).size() == 1;
-      Optional<NodeWord> word = orders.ask(node, alone, reason -> failures.put(node, reason));
-      word.ifPresent(w -> failures.remove(node));
-      return word;
-    } catch (RuntimeException e) {
-      log.debug("[{}] cannot query {}", threads.owner(), node, e);
-      return Optional.empty();
-    }
+    boolean alone = gate.call(board::nodes).size() == 1;
+    Optional<NodeWord> word = orders.ask(node, alone, reason -> failures.put(node, reason));
+    word.ifPresent(w -> failures.remove(node));
+    return word;
   }
 
   private Optional<String> newTrouble() {

@@ -75,7 +75,7 @@ final class ElectionLink {
       reason = Connections.reason(e);
       sign = connection == null ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
     } catch (RuntimeException | Error e) {
-      reason = e.toString(); // It may come from the application's credentials provider or mapper.
+      reason = e.toString(); // The participant must learn of every end of a link.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {

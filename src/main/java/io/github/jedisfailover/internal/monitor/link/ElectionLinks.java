@@ -152,7 +152,8 @@ public final class ElectionLinks implements AutoCloseable {
     for (NodeAddress node : nodes) {
       if (!subscriptions.containsKey(node)) {
         ElectionSubscription subscription =
-            new ElectionSubscription(node, socket(node), access, channels, keepAlive, participant);
+            new ElectionSubscription(
+                threads.owner(), node, socket(node), access, channels, keepAlive, participant);
         subscriptions.put(node, subscription);
         threads.startSoon("link-" + node + "-sub", subscription);
       }

@@ -61,7 +61,7 @@ public final class NodeLink implements Link {
   @Override
   public void cut() {
     commands.cut();
-    hellos.cut();
+    hellos.reconnect();
   }
 
   @Override

@@ -158,7 +158,7 @@ class NodeLinkIT {
   }
 
   @Test
-  void aServerThatIsFullTellsNothing() {
+  void aServerThatIsFullRejectsTheLink() {
     try (Jedis last = new Jedis(redis.address().host(), redis.port())) {
       last.auth("secret");
       last.configSet("maxclients", "1");
@@ -166,7 +166,7 @@ class NodeLinkIT {
       link.offer(new CoreAction.Ping(target));
       await().until(() -> signs().size() > 3);
     }
-    assertThat(signs()).startsWith(Sign.CLOSED, Sign.NONE, Sign.NONE);
+    assertThat(signs()).startsWith(Sign.CLOSED, Sign.REJECTED, Sign.REJECTED);
   }
 
   @Test
