@@ -8,22 +8,14 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.listener.RunningCore;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
-import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongFunction;
 
 /** Takes what is asked of the core from any thread, and brings each asker the answer. */
 final class OrderDesk implements RunningCore {
   private final CoreLoop loop;
-  private final AtomicLong tickets = new AtomicLong();
-  private final Map<Long, CompletableFuture<CoreAction>> waiting = new ConcurrentHashMap<>();
-  private volatile boolean closed;
+  private final Tickets<CoreAction> tickets = new Tickets<>();
 
   OrderDesk(CoreLoop loop) {
     this.loop = loop;
@@ -57,34 +49,16 @@ final class OrderDesk implements RunningCore {
 
   private CoreAction ask(LongFunction<CoreInput> question, Duration limit)
       throws TimeoutException, InterruptedException {
-    long ticket = tickets.incrementAndGet();
-    CompletableFuture<CoreAction> answer = new CompletableFuture<>();
-    waiting.put(ticket, answer);
-    try {
-      if (closed) {
-        throw new CancellationException("the monitor is closed");
-      }
-      loop.feed(question.apply(ticket));
-      return answer.get(limit.toMillis(), TimeUnit.MILLISECONDS);
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e);
-    } finally {
-      waiting.remove(ticket);
-    }
+    long ticket = tickets.next();
+    return tickets.await(ticket, () -> loop.feed(question.apply(ticket)), limit);
   }
 
   /** Called on the core's thread. */
   void answer(long ticket, CoreAction answer) {
-    CompletableFuture<CoreAction> asker = waiting.get(ticket);
-    if (asker != null) {
-      asker.complete(answer);
-    }
+    tickets.answer(ticket, answer);
   }
 
   void close() {
-    closed = true;
-    CancellationException end =
-        new CancellationException("the monitor was closed while the command was in progress");
-    waiting.values().forEach(asker -> asker.completeExceptionally(end));
+    tickets.close();
   }
 }

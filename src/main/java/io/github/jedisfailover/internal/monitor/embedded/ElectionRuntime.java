@@ -10,7 +10,10 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
 import io.github.jedisfailover.internal.monitor.MetricsQueue;
+import io.github.jedisfailover.internal.monitor.MonitorLoop;
+import io.github.jedisfailover.internal.monitor.MonitorLoop.Delivery;
 import io.github.jedisfailover.internal.monitor.OpenMonitor;
+import io.github.jedisfailover.internal.monitor.Tickets;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -29,18 +32,10 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -67,13 +62,10 @@ public final class ElectionRuntime implements AutoCloseable {
   private final MetricsQueue metrics;
   private final SeedNames names;
   private final ElectionLinks links;
-  private final BlockingQueue<ElectionInput> inputs = new LinkedBlockingQueue<>();
-  private final Set<ElectionInput> pendingHints = ConcurrentHashMap.newKeySet();
-  private final Map<Long, CompletableFuture<OrderResult>> orders = new ConcurrentHashMap<>();
+  private final MonitorLoop<ElectionInput> loop;
+  private final Tickets<OrderResult> orders = new Tickets<>();
   private final AtomicBoolean started = new AtomicBoolean();
-  private final AtomicLong tickets = new AtomicLong();
   private CoreInput.@Nullable Seeds seeds; // Only the thread that resolves host names uses it.
-  private volatile boolean closed;
 
   /**
    * Starts nothing.
@@ -91,6 +83,8 @@ public final class ElectionRuntime implements AutoCloseable {
     this.metrics = new MetricsQueue(metrics);
     settings = supported(MonitorConfigs.settings(group.masterName(), config), group.clientName());
     threads = new DaemonThreads(group.clientName());
+    // Replies are matched with requests by their order, so the queue must never drop one.
+    loop = new MonitorLoop<>(threads.owner(), clock, this.metrics, MAX_BACKLOG, Integer.MAX_VALUE);
     reports = new EventReports(group.clientName(), events, clock);
     names = new SeedNames(group);
     LinkAccess access =
@@ -125,7 +119,7 @@ public final class ElectionRuntime implements AutoCloseable {
     SeedWatch watch = new SeedWatch(this::resolved);
     watch.add(settings.name(), names);
     metrics.start(threads);
-    threads.startLasting("election", this::run);
+    threads.startLasting("election", () -> loop.run(threads, new Steps()));
     threads.startLasting("names", watch);
     if (!REHEARSED.getAndSet(true)) {
       OpenMonitor.rehearse(threads, clock, () -> ElectionWarmUp.play(config.copies()));
@@ -148,45 +142,41 @@ public final class ElectionRuntime implements AutoCloseable {
 
   /** Never blocks. */
   public void feed(ElectionInput input) {
-    boolean hint = input instanceof ElectionInput.Hint;
-    boolean dropped =
-        (hint || input instanceof ElectionInput.Message) && inputs.size() > MAX_BACKLOG;
-    if (!closed && !dropped && (!hint || pendingHints.add(input))) {
-      inputs.add(input);
-    }
+    Delivery delivery =
+        input instanceof ElectionInput.Message ? Delivery.DROPPABLE : Delivery.REQUIRED;
+    loop.feed(input, input instanceof ElectionInput.Hint ? Delivery.COALESCED : delivery);
   }
 
-  private void run() {
-    Participant participant =
+  private final class Steps implements MonitorLoop.Machine<ElectionInput> {
+    private final Participant participant =
         new Participant(settings, DepartureSwitches.without(config.without()), Entropy.generator());
-    long wakeAt = clock.millis();
-    while (!closed) {
-      try {
-        ElectionInput input = inputs.poll(wakeAt - clock.millis(), TimeUnit.MILLISECONDS);
-        if (input instanceof ElectionInput.Hint) {
-          pendingHints.remove(input);
-        }
-        wakeAt = clock.millis() + SentinelCore.TICK_MILLIS; // This applies if the step fails.
-        participant
-            .step(input == null ? new ElectionInput.Tick() : input, clock.millis())
-            .forEach(this::carryOutOrLog);
-        wakeAt = participant.wakeAt();
-      } catch (InterruptedException e) {
-        log.debug(
-            "[{}] The election thread was interrupted", threads.owner()); // Closing ends the loop.
-      } catch (RuntimeException | Error e) {
-        log.error("[{}] Internal error in the monitor. Please report this bug", threads.owner(), e);
-        participant.abandon();
+    private long wakeAt = clock.millis();
+
+    @Override
+    public long wakeAt() {
+      return wakeAt;
+    }
+
+    /** Every step checks the timers, and a waiting reply must count before its timeout does. */
+    @Override
+    public void wake(boolean idle) {
+      if (idle) {
+        step(new ElectionInput.Tick());
       }
     }
-  }
 
-  /** The remaining actions of the step must still run, because the participant awaits replies. */
-  private void carryOutOrLog(ElectionAction action) {
-    try {
-      carryOut(action);
-    } catch (RuntimeException e) {
-      log.error("[{}] Internal error in the monitor. Please report this bug", threads.owner(), e);
+    @Override
+    public void step(ElectionInput input) {
+      participant
+          .step(input, clock.millis())
+          .forEach(action -> loop.guarded(() -> carryOut(action)));
+      wakeAt = participant.wakeAt();
+    }
+
+    @Override
+    public void recover() {
+      wakeAt = clock.millis() + SentinelCore.TICK_MILLIS;
+      participant.abandon();
     }
   }
 
@@ -208,7 +198,7 @@ public final class ElectionRuntime implements AutoCloseable {
     } else if (action instanceof CoreAction.Note note) {
       reports.note(note);
     } else if (action instanceof CoreAction.AnswerOperator answer) {
-      Optional.ofNullable(orders.get(answer.ticket())).ifPresent(o -> o.complete(answer.result()));
+      orders.answer(answer.ticket(), answer.result());
     } else {
       reports.measure(
           action, (meter, amount, tags) -> metrics.add(m -> m.measured(meter, amount, tags)));
@@ -217,36 +207,32 @@ public final class ElectionRuntime implements AutoCloseable {
 
   /** Takes the lead and executes an operator's command. Returns the error, or empty on success. */
   public Optional<String> order(Order order, Duration limit) {
-    long ticket = tickets.incrementAndGet();
-    CompletableFuture<OrderResult> result = new CompletableFuture<>();
-    orders.put(ticket, result);
+    long ticket = orders.next();
+    Runnable request =
+        () -> {
+          feed(new ElectionInput.Operator(ticket, order));
+          start(); // A participant that exists only for this command must not lead without it.
+        };
     try {
-      if (closed) {
-        return Optional.of("ERR the monitor is closed");
-      }
-      feed(new ElectionInput.Operator(ticket, order));
-      start(); // A participant that exists only for this command must not lead without it.
-      return result.get(limit.toMillis(), TimeUnit.MILLISECONDS)
-              instanceof OrderResult.Refused refused
+      return orders.await(ticket, request, limit) instanceof OrderResult.Refused refused
           ? Optional.of(refused.text())
           : Optional.empty();
-    } catch (TimeoutException | ExecutionException e) {
+    } catch (CancellationException e) {
+      return Optional.of("ERR " + e.getMessage());
+    } catch (TimeoutException e) {
       return Optional.of("ERR the command did not finish within " + limit.toMillis() + " ms");
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       return Optional.of("ERR interrupted while the command was in progress");
     } finally {
-      orders.remove(ticket);
       feed(new ElectionInput.Cancel(ticket));
     }
   }
 
   @Override
   public void close() {
-    closed = true;
-    OrderResult ended =
-        new OrderResult.Refused("ERR the monitor was closed while the command was in progress");
-    orders.values().forEach(order -> order.complete(ended));
+    loop.close();
+    orders.close();
     links.close();
     threads.close();
   }
