@@ -1,6 +1,7 @@
 package io.github.jedisfailover.comparison;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.testing.LocalMonitors;
@@ -14,15 +15,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** A master, two replicas, and three monitors of ours or three Redis Sentinels. */
+/** A master, two replicas, and three voters or Redis Sentinels unless the nodes elect a client. */
 final class Deployment implements AutoCloseable {
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group;
-  private LocalMonitors monitors; // null with Sentinels
-  private RealSentinels sentinels; // and without
+  private final Duration detection;
+  private LocalMonitors monitors; // null without voters
+  private RealSentinels sentinels; // null without Sentinels
   private Partition partition; // null before a cut
 
-  Deployment(boolean withSentinels, int copies) {
+  Deployment(ClientOption client) {
+    detection = client.detection();
     String network = "127." + Entropy.between(1, 254) + ".0.";
     boolean cuttable = Partition.missing().isEmpty();
     group =
@@ -31,12 +34,13 @@ final class Deployment implements AutoCloseable {
                 .mapToObj(i -> cuttable ? network + i : RedisServers.LOOPBACK)
                 .map(host -> new NodeAddress(host, servers.ports().any(host)))
                 .toArray(NodeAddress[]::new));
-    if (withSentinels) {
-      sentinels = RealSentinels.start(servers, group, "");
-    } else {
+    if (client.withSentinels()) {
+      sentinels = RealSentinels.start(servers, group, "", detection);
+    } else if (client.subject() != Subject.ELECTION) {
+      int copies = client.subject() == Subject.REPLICATED ? 1 : 0;
       monitors =
           LocalMonitors.builder(servers)
-              .downAfter(Duration.ofSeconds(1))
+              .downAfter(detection)
               .settings((config, voter) -> config.copies(copies))
               .start();
       monitors.watch(masterName(), group).awaitAgreement(group, group.master()).awaitVotes();
@@ -52,6 +56,9 @@ final class Deployment implements AutoCloseable {
   }
 
   List<NodeAddress> monitorAddresses() {
+    if (monitors == null && sentinels == null) {
+      throw new IllegalArgumentException("node election has no port for Sentinel clients");
+    }
     return monitors == null ? sentinels.addresses() : monitors.addresses();
   }
 
@@ -66,6 +73,10 @@ final class Deployment implements AutoCloseable {
       throw new IllegalArgumentException("a client of Redis Sentinels is no voter");
     }
     return builder().monitor(monitors.first());
+  }
+
+  RedisFailoverClient.Builder participant() {
+    return builder().election(ElectionMode.NODES).unreachableAfter(detection);
   }
 
   private RedisFailoverClient.Builder builder() {
@@ -87,9 +98,9 @@ final class Deployment implements AutoCloseable {
   @Override
   public void close() {
     endCut();
-    if (monitors == null) {
+    if (sentinels != null) {
       sentinels.close();
-    } else {
+    } else if (monitors != null) {
       monitors.close();
     }
     servers.close();

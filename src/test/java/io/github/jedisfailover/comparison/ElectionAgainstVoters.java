@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  *   <li>{@code --clients 300} whose commands are counted for {@code --seconds 30}, after they have
  *       been idle for {@code --settle 2} seconds. Until 90 s after its last call, a client's pool
  *       also sends {@code PING} on its idle connection, in every mode.
+ *   <li>{@code --unreachable-after 3s} gives the idle clients that setting instead of a {@code
+ *       downAfter} of 1 s.
  * </ul>
  */
 public final class ElectionAgainstVoters {
@@ -68,7 +70,12 @@ public final class ElectionAgainstVoters {
         compareThreads(servers);
       }
       if (parts.contains("idle")) {
-        IdleCommands.measure(servers, clients, settle, seconds);
+        String unreachableAfter = option(args, "--unreachable-after", "");
+        Map<String, String> settings =
+            unreachableAfter.isEmpty()
+                ? Map.of("downAfter", "1s")
+                : Map.of("unreachableAfter", unreachableAfter);
+        IdleCommands.measure(servers, settings, clients, settle, seconds);
       }
     }
   }

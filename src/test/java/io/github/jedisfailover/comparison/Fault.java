@@ -2,6 +2,8 @@ package io.github.jedisfailover.comparison;
 
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.function.BiConsumer;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.util.SafeEncoder;
 
 /** What happens to the master. */
 enum Fault {
@@ -13,13 +15,24 @@ enum Fault {
   /** It stands still. */
   STOP((redis, master) -> master.freeze()),
 
+  /** It runs one command for {@link #SLOW_SECONDS}. */
+  SLOW((redis, master) -> runSlowCommand(master)),
+
   /** It is cut off from everybody: replicas, monitors and clients. */
   CUT(Deployment::isolate);
+
+  static final int SLOW_SECONDS = 10;
 
   private final BiConsumer<Deployment, RedisNode> strike;
 
   Fault(BiConsumer<Deployment, RedisNode> strike) {
     this.strike = strike;
+  }
+
+  private static void runSlowCommand(RedisNode master) {
+    try (Jedis jedis = new Jedis(master.address().host(), master.port(), 2_000 * SLOW_SECONDS)) {
+      jedis.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", Integer.toString(SLOW_SECONDS));
+    }
   }
 
   void strike(Deployment redis, RedisNode master) {

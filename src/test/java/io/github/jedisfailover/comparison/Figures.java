@@ -18,6 +18,7 @@ import java.util.List;
  * @param readGap longest time without any answered read
  * @param staleReads that found nothing, or what had been overwritten more than a second before
  * @param backwardReads that found less than the same thread had seen
+ * @param replaced whether a replica was promoted before the fault ended
  */
 record Figures(
     long firstWrite,
@@ -28,7 +29,8 @@ record Figures(
     long failedReads,
     long readGap,
     long staleReads,
-    long backwardReads) {
+    long backwardReads,
+    boolean replaced) {
   private static final long STALE = 1_000_000_000;
 
   /** Acknowledged so shortly before the fault, a write may be lost with the master. */
@@ -38,7 +40,8 @@ record Figures(
    * @param writes one list per key, in order
    * @param readers one list per thread, in order
    */
-  static Figures of(long fault, List<List<Call>> writes, List<List<Call>> readers) {
+  static Figures of(
+      long fault, boolean replaced, List<List<Call>> writes, List<List<Call>> readers) {
     List<Call> reads = readers.stream().flatMap(List::stream).toList();
     List<Call> later =
         writes.stream().flatMap(List::stream).filter(c -> c.end() - fault > 0).toList();
@@ -56,7 +59,8 @@ record Figures(
             .filter(Call::done)
             .filter(r -> isStale(fault, silence, r, writes.get(r.key())))
             .count(),
-        readers.stream().mapToLong(Figures::backward).sum());
+        readers.stream().mapToLong(Figures::backward).sum(),
+        replaced);
   }
 
   private static long backward(List<Call> reads) {

@@ -27,12 +27,13 @@ final class IdleCommands {
   private IdleCommands() {}
 
   /** Each client writes and reads once first. The counts include the commands of replication. */
-  static void measure(RedisServers servers, int count, int settleSeconds, int seconds)
+  static void measure(
+      RedisServers servers, Map<String, String> settings, int count, int settleSeconds, int seconds)
       throws InterruptedException {
     RedisGroup group = servers.group(Fleet.NODES - 1);
     List<RedisFailoverClient> clients = new CopyOnWriteArrayList<>();
     try {
-      start(group, 0, clients);
+      start(group, settings, 0, clients);
       // Most of a start is spent waiting for new threads, so the other clients start in batches.
       while (clients.size() < count) {
         CompletableFuture.allOf(
@@ -40,7 +41,7 @@ final class IdleCommands {
                     .mapToObj(
                         number ->
                             CompletableFuture.runAsync(
-                                () -> start(group, number, clients),
+                                () -> start(group, settings, number, clients),
                                 task -> new Thread(task).start()))
                     .toArray(CompletableFuture<?>[]::new))
             .join();
@@ -60,13 +61,17 @@ final class IdleCommands {
     }
   }
 
-  private static void start(RedisGroup group, int number, List<RedisFailoverClient> clients) {
+  private static void start(
+      RedisGroup group,
+      Map<String, String> settings,
+      int number,
+      List<RedisFailoverClient> clients) {
     RedisFailoverClient client =
         RedisFailoverClient.builder()
             .clientName("idle-" + number)
             .nodes(group.addresses())
             .election(ElectionMode.NODES)
-            .settings(Map.of("downAfter", "1s"))
+            .settings(settings)
             .startTimeout(PATIENCE)
             .build();
     clients.add(client);

@@ -2,6 +2,7 @@ package io.github.jedisfailover.comparison;
 
 import com.google.gson.Gson;
 import io.github.jedisfailover.testing.RedisNode;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
@@ -18,12 +19,11 @@ public final class OneFault {
    * @param args client, fault, its seconds, and who writes, as the options of {@link SideBySide}
    */
   public static void main(String[] args) throws InterruptedException {
-    Subject subject = Subject.valueOf(upper(args[0].replace("+sentinels", "")));
-    Fault fault = Fault.valueOf(upper(args[1]));
+    ClientOption client = ClientOption.parse(args[0]);
+    Fault fault = Fault.valueOf(args[1].toUpperCase(Locale.ROOT));
     Figures figures;
-    try (Deployment redis =
-            new Deployment(args[0].endsWith("+sentinels"), subject == Subject.REPLICATED ? 1 : 0);
-        Subject.Session own = subject.connect(redis);
+    try (Deployment redis = new Deployment(client);
+        Subject.Session own = client.subject().connect(redis);
         Subject.Session other = args[3].equals("other") ? Subject.JEDIS.connect(redis) : null) {
       Load load =
           new Load(other == null ? own : new Subject.Session(other.write(), own.read(), () -> {}));
@@ -32,24 +32,23 @@ public final class OneFault {
     System.out.println(new Gson().toJson(figures));
   }
 
-  private static String upper(String name) {
-    return name.toUpperCase(Locale.ROOT);
-  }
-
   private static Figures run(Deployment redis, Load load, Fault fault, long seconds)
       throws InterruptedException {
     redis.group().awaitReplicated();
     long struck;
+    boolean replaced;
     try (load) {
       load.start();
       TimeUnit.SECONDS.sleep(WARM_SECONDS);
       RedisNode master = redis.group().master();
+      List<RedisNode> replicas = redis.group().replicas();
       struck = System.nanoTime();
       fault.strike(redis, master);
-      TimeUnit.SECONDS.sleep(seconds);
+      TimeUnit.NANOSECONDS.sleep(struck + TimeUnit.SECONDS.toNanos(seconds) - System.nanoTime());
+      replaced = replicas.stream().anyMatch(node -> "master".equals(node.role()));
       fault.end(redis, master);
       TimeUnit.SECONDS.sleep(seconds / 3);
     }
-    return Figures.of(struck, load.writes(), load.reads());
+    return Figures.of(struck, replaced, load.writes(), load.reads());
   }
 }

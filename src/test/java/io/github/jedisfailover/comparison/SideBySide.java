@@ -18,15 +18,21 @@ import java.util.function.ToLongFunction;
  * <ul>
  *   <li>{@code --runs N}, default 3
  *   <li>{@code --client ours,lettuce,..}, see {@link Subject}; {@code jedis+sentinels} follows
- *       Redis Sentinels instead of monitors of ours
- *   <li>{@code --fault none,kill,stop,cut}, and {@code --seconds N} that it lasts, default 8
+ *       Redis Sentinels instead of monitors of ours. A suffix such as {@code @30} sets {@code
+ *       downAfter} in seconds (default 1), or {@code unreachableAfter} for {@code election}
+ *       (default 3).
+ *   <li>{@code --fault none,kill,stop,slow,cut}. A cut drops the master's packets in a new network
+ *       namespace, which needs root.
+ *   <li>{@code --seconds N} that a fault lasts, by default 7 more than the client's suffix. The
+ *       slow command always takes 10.
  *   <li>{@code --writer other}: the client only reads, what plain Jedis writes
  * </ul>
  */
 public final class SideBySide {
   private static final String CLIENTS =
       "voter,jedis+sentinels,lettuce+sentinels,redisson+sentinels";
-  private static final String ROW = "%-5s %-18s %18s %18s %18s %12s %12s %12s %18s %12s %10s%n";
+  private static final String ROW =
+      "%-5s %-18s %18s %18s %18s %12s %12s %12s %18s %12s %10s %10s%n";
 
   private SideBySide() {}
 
@@ -44,13 +50,23 @@ public final class SideBySide {
         "threw, R",
         "read gap, ms",
         "stale reads",
-        "backward");
+        "backward",
+        "failover");
     for (String fault : option(args, "--fault", "kill,stop,cut").split(",")) {
       Map<String, List<Figures>> found = new LinkedHashMap<>();
       for (int run = 0; run < runs; run++) {
         for (String client : option(args, "--client", CLIENTS).split(",")) {
+          long seconds =
+              "slow".equalsIgnoreCase(fault)
+                  ? Fault.SLOW_SECONDS
+                  : ClientOption.parse(client).detection().toSeconds() + 7;
           Figures figures =
-              run(client, fault, option(args, "--seconds", "8"), option(args, "--writer", "own"));
+              run(
+                  "cut".equalsIgnoreCase(fault),
+                  client,
+                  fault,
+                  option(args, "--seconds", Long.toString(seconds)),
+                  option(args, "--writer", "own"));
           found.computeIfAbsent(client, c -> new ArrayList<>()).add(figures);
         }
       }
@@ -63,12 +79,18 @@ public final class SideBySide {
     return at < 0 || at + 1 == args.length ? otherwise : args[at + 1];
   }
 
-  private static Figures run(String... arguments) throws IOException, InterruptedException {
+  private static Figures run(boolean ownNetwork, String... arguments)
+      throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     ProcessBuilder jvm =
         new ProcessBuilder(
             java, "-cp", System.getProperty("java.class.path"), OneFault.class.getName());
     jvm.command().addAll(List.of(arguments));
+    if (ownNetwork) {
+      jvm.command()
+          .addAll(
+              0, List.of("unshare", "--net", "sh", "-c", "ip link set lo up && exec \"$@\"", "sh"));
+    }
     Process run = jvm.redirectErrorStream(true).start();
     String said = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     run.waitFor();
@@ -92,7 +114,8 @@ public final class SideBySide {
         text(runs, Figures::failedReads),
         text(runs, Figures::readGap),
         text(runs, Figures::staleReads),
-        text(runs, Figures::backwardReads));
+        text(runs, Figures::backwardReads),
+        runs.stream().filter(Figures::replaced).count() + " of " + runs.size());
   }
 
   private static String text(List<Figures> runs, ToLongFunction<Figures> figure) {

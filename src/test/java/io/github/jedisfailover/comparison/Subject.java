@@ -3,6 +3,7 @@ package io.github.jedisfailover.comparison;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.lettuce.core.ReadFrom;
 import io.lettuce.core.RedisClient;
@@ -49,6 +50,18 @@ enum Subject {
     @Override
     Session connect(Deployment redis) {
       return session(redis.observer().consistency(Consistency.MONOTONIC));
+    }
+  },
+
+  /**
+   * This library with node election, {@code unreachableAfter} and the default {@code downAfter}.
+   */
+  ELECTION {
+    @Override
+    Session connect(Deployment redis) {
+      RedisFailoverClient client = redis.participant().build();
+      Readiness.await(redis.group(), client);
+      return new Session(client::set, client::get, client::close);
     }
   },
 

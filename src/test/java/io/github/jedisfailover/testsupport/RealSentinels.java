@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,10 +26,15 @@ public final class RealSentinels implements AutoCloseable {
    * @param line one more of their configuration
    */
   public static RealSentinels start(RedisServers servers, RedisGroup group, String line) {
+    return start(servers, group, line, Duration.ofSeconds(1));
+  }
+
+  public static RealSentinels start(
+      RedisServers servers, RedisGroup group, String line, Duration downAfter) {
     RealSentinels sentinels = new RealSentinels();
     try {
       for (int i = 0; i < 3; i++) {
-        sentinels.all.add(one(servers, group.master().address(), line));
+        sentinels.all.add(one(servers, group.master().address(), line, downAfter));
       }
       await("they know each other and the replicas")
           .atMost(Waits.DEFAULT)
@@ -43,7 +49,8 @@ public final class RealSentinels implements AutoCloseable {
     }
   }
 
-  private static RealSentinel one(RedisServers servers, NodeAddress master, String line) {
+  private static RealSentinel one(
+      RedisServers servers, NodeAddress master, String line, Duration downAfter) {
     int port = servers.ports().any(RedisServers.LOOPBACK);
     Path directory = servers.scratch("sentinel-" + port);
     Path file = directory.resolve("sentinel.conf");
@@ -57,7 +64,7 @@ public final class RealSentinels implements AutoCloseable {
               "dir " + directory,
               line,
               group.formatted("monitor") + master.host() + " " + master.port() + " 2",
-              group.formatted("down-after-milliseconds") + "1000",
+              group.formatted("down-after-milliseconds") + downAfter.toMillis(),
               group.formatted("failover-timeout") + "5000"));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -25,6 +25,9 @@ import java.util.function.LongSupplier;
  * prints the outcome of each one, and answers any request with its {@link Status}.
  */
 final class ChaosApplication {
+  /** Empty if the setting is not used. */
+  static final String UNREACHABLE_AFTER = System.getProperty("chaos.unreachableAfter", "");
+
   private static final int WRITERS = 2;
   private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
   private static final int TURNS_PER_LIST = 200;
@@ -57,7 +60,11 @@ final class ChaosApplication {
             .clientName(name)
             .nodes(nodes)
             .election(ElectionMode.NODES)
-            .settings(Map.of("downAfter", "1s", "copies", 1))
+            .settings(
+                UNREACHABLE_AFTER.isEmpty()
+                    ? Map.of("downAfter", "1s")
+                    : Map.of("downAfter", "10s", "unreachableAfter", UNREACHABLE_AFTER))
+            .copies(1)
             .durability(Durability.REPLICATED)
             .callTimeout(Duration.ofSeconds(5))
             .startTimeout(Duration.ofMinutes(5))

@@ -51,7 +51,10 @@ final class ChaosJvm implements AutoCloseable {
     List<String> launcher = new ArrayList<>();
     groupId.ifPresent(
         id -> launcher.addAll(List.of("setpriv", "--regid", "" + id, "--clear-groups")));
-    launcher.addAll(ServingJvm.java("-Dha.log=" + System.getProperty("ha.log", "INFO")));
+    launcher.addAll(
+        ServingJvm.java(
+            "-Dha.log=" + System.getProperty("ha.log", "INFO"),
+            "-Dchaos.unreachableAfter=" + ChaosApplication.UNREACHABLE_AFTER));
     List<String> arguments = List.of(toString(), nodes);
     Path log = logs.resolve(this + ".log");
     jvm = new ServingJvm(launcher, ChaosApplication.class, arguments, log, this::note);

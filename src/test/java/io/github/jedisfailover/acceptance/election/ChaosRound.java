@@ -25,13 +25,17 @@ record ChaosRound(
     boolean snapshot) {
   /**
    * Draws a round. Of every ten, the first kills the leader together with the master, and the fifth
-   * replaces all JVMs.
+   * replaces all JVMs. With {@code unreachableAfter}, the second loses the master's host.
    */
   static ChaosRound draw(int number, Random random, boolean partitions) {
     boolean snapshot = random.nextInt(4) == 0;
     if (number % 10 == 1) {
       List<ChaosFault> both = List.of(ChaosFault.KILL_LEADER, ChaosFault.KILL_MASTER);
       return new ChaosRound(both, 0, 0, true, snapshot);
+    }
+    boolean detectsLostHosts = !ChaosApplication.UNREACHABLE_AFTER.isEmpty();
+    if (number % 10 == 2 && partitions && detectsLostHosts) {
+      return new ChaosRound(List.of(ChaosFault.ISOLATE_MASTER), 0, 0, true, snapshot);
     }
     List<ChaosFault> possible =
         Stream.of(ChaosFault.values()).filter(f -> partitions || !f.has(Trait.PARTITION)).toList();
@@ -52,7 +56,7 @@ record ChaosRound(
         faults.stream().noneMatch(f -> f.has(Trait.BLOCKS_WRITES))
             && faults.stream().filter(f -> f.has(Trait.NODE)).count() <= 1;
     int gapMillis = random.nextBoolean() ? 0 : random.nextInt(1_500);
-    int holdMillis = random.nextInt(3_000);
+    int holdMillis = random.nextInt(detectsLostHosts ? 6_000 : 3_000);
     return new ChaosRound(
         faults, gapMillis, holdMillis, random.nextInt(3) > 0 && tolerated, snapshot);
   }

@@ -34,7 +34,8 @@ import redis.clients.jedis.exceptions.JedisException;
  *
  * <p>{@code -Drounds=100} runs more rounds, and {@code -Dchaos.seed=2} runs other ones. {@code
  * -Dchaos.first=40 -Drounds=1} repeats the faults of one round. {@code -Dchaos.server=6.2} uses the
- * server of embedded-redis. Partitions are left out unless the test has root and iptables.
+ * server of embedded-redis. Partitions are left out unless the test has root and iptables. {@code
+ * -Dchaos.unreachableAfter=3s} adds that setting, and raises {@code downAfter} from 1 s to 10 s.
  */
 class ElectionChaosIT {
   private static final int ROUNDS = Integer.getInteger("rounds", 2);
