@@ -2,7 +2,7 @@ jedis-failover:
   nodes: redis-0:6379, redis-1:6379, redis-2:6379
   election: nodes
   password: ${REDIS_PASSWORD}
-  down-after: 2s
+  unreachable-after: 3s                 # Replaces a lost host quickly. A longer partition can lose writes.
   start-timeout: 0ms                    # The application may start before Redis.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins

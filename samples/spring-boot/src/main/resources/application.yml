@@ -1,10 +1,8 @@
-# The five lines of Jedis Failover. The monitors run in JVMs of your own (EmbeddedMonitor), with
-# `listen` in this one, or are Redis Sentinels (`sentinels` instead of `monitors`).
-# With `election: nodes` instead of `monitors`, no other process is needed.
+# The five lines of Jedis Failover. With node election, no Sentinel or other process is needed.
 jedis-failover:
   nodes: ${REDIS_NODES:127.0.0.1:6379,127.0.0.1:6380,127.0.0.1:6381}
-  monitors: ${REDIS_MONITORS:127.0.0.1:26379,127.0.0.1:26380,127.0.0.1:26381}
-  down-after: 1s
+  election: nodes
+  unreachable-after: 3s                 # Replaces a lost host quickly. A longer partition can lose writes.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins
 

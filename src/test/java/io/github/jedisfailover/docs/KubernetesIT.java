@@ -126,6 +126,9 @@ class KubernetesIT {
     host.sh("touch " + image);
     host.mount(jar, image);
     Map<String, String> environment = new TreeMap<>(manifest.secrets());
+    // The sample's own application.yml selects node election, so only the page's file is read.
+    environment.put("SPRING_CONFIG_LOCATION", "file:config/");
+    environment.put("MANAGEMENT_ENDPOINT_HEALTH_SHOWDETAILS", "always");
     environment.putAll(
         Map.of(
             "PATH",

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonObject;
 import io.github.jedisfailover.docs.DocumentedCommand;
-import io.github.jedisfailover.testing.LocalMonitors;
-import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -34,17 +32,12 @@ class BootSampleIT {
     Path jar = SampleBuild.jar();
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
-      try (LocalMonitors monitors =
-          Readiness.await(group, LocalMonitors.start(servers, group, Duration.ofSeconds(1)))) {
-        monitors.awaitAgreement(group, group.master());
-        survives(group, monitors, jar, servers.ports().any(RedisServers.LOOPBACK));
-      }
+      survives(group, jar, servers.ports().any(RedisServers.LOOPBACK));
     }
   }
 
-  private static void survives(RedisGroup group, LocalMonitors monitors, Path jar, int port)
-      throws Exception {
-    Map<String, String> places = DocumentedCommand.places(group, monitors.addresses());
+  private static void survives(RedisGroup group, Path jar, int port) throws Exception {
+    Map<String, String> places = DocumentedCommand.places(group, List.of());
     places.put("samples/spring-boot/target/spring-boot-sample.jar", jar.toString());
     places.put("localhost:8080", RedisServers.LOOPBACK + ":" + port);
     List<DocumentedCommand> commands = new ArrayList<>(DocumentedCommand.of(BootSampleIT.class));
@@ -52,6 +45,9 @@ class BootSampleIT {
     DocumentedCommand workload = taken(commands, "/workload");
     try (SampleProcess sample = new SampleProcess(service, port, places)) {
       sample.awaitStatus(HEALTH, 200);
+      await("a failover is possible")
+          .untilAsserted(
+              () -> assertThat(health(sample).get("status").getAsString()).isEqualTo("UP"));
 
       assertThat(sample.text("/actuator/configprops"))
           .contains("\"prefix\":\"jedis-failover\"", "\"nodes\":")
@@ -149,7 +145,7 @@ class BootSampleIT {
         .pollInterval(Duration.ofMillis(100))
         .until(() -> sample.json(HEALTH).get("status").getAsString().equals("DEGRADED"));
     assertThat(sample.get(HEALTH).statusCode()).isEqualTo(200);
-    // The monitors can report the lost replicas a moment before the client does.
+    // The monitor can report the lost replicas a moment before the client does.
     await("the client's reason")
         .untilAsserted(
             () ->

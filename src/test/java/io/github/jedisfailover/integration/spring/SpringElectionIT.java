@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Runs the README's configuration: Spring Boot with node election and default settings. */
+/** Runs Spring Boot with node election and default settings. */
 @Tag("quick")
 class SpringElectionIT {
   @Test
