@@ -12,7 +12,10 @@ import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -46,12 +49,18 @@ class FirstDeploymentIT {
       LocalVoter second = monitors.voters().get(1);
 
       first.start();
-      assertThat(watchAndCheckQuorum(first)).startsWith("NOFAILOVER 0 of 3 monitors");
+      assertThat(watchAndCheckQuorum(first)).startsWith("NOQUORUM 1 usable Sentinels");
       await().until(() -> !log.with("no failover possible").isEmpty());
+      assertThat(log.with("no failover possible"))
+          .anyMatch(line -> line.contains("0 of 3 monitors"));
 
       second.start();
-      assertThat(watchAndCheckQuorum(second)).startsWith("NOFAILOVER ");
-      assertThat(checkQuorum(first)).startsWith("NOFAILOVER ");
+      assertThat(watchAndCheckQuorum(second)).matches("(NOQUORUM|NOFAILOVER) .*");
+      for (LocalVoter monitor : List.of(second, first)) {
+        String connected =
+            await().until(() -> checkQuorum(monitor), r -> !r.startsWith("NOQUORUM"));
+        assertThat(connected).startsWith("NOFAILOVER ");
+      }
       assertThat(log.with(POSSIBLE)).isEmpty();
 
       await().until(() -> checkQuorum(first).startsWith("OK") || !log.with(POSSIBLE).isEmpty());
@@ -82,6 +91,29 @@ class FirstDeploymentIT {
 
       monitors.voters().get(1).watch(watched);
       await().until(() -> checkQuorum(first).startsWith("OK"));
+    }
+  }
+
+  @Test
+  void missingMonitorsAreNoQuorumBeforeTheyAreMarkedAsDown() {
+    List<NodeAddress> five =
+        Stream.generate(
+                () ->
+                    new NodeAddress(
+                        RedisServers.LOOPBACK, servers.ports().any(RedisServers.LOOPBACK)))
+            .limit(5)
+            .toList();
+    try (LocalMonitors monitors =
+        LocalMonitors.builder(servers).addresses(five).quorum(1).downAfter(DOWN_AFTER).start()) {
+      LocalVoter first = monitors.voters().get(0);
+      monitors.voters().forEach(monitor -> monitor.watch(watched));
+      await().until(() -> checkQuorum(first).startsWith("OK 5 usable"));
+
+      monitors.voters().subList(2, 5).forEach(LocalVoter::stop);
+
+      assertThat(await().until(() -> checkQuorum(first), r -> !r.startsWith("OK")))
+          .startsWith("NOQUORUM ")
+          .endsWith("majority and authorize a failover");
     }
   }
 

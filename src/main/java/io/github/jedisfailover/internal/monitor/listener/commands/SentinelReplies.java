@@ -123,11 +123,19 @@ public final class SentinelReplies {
    */
   static Reply quorum(CoreView.Master master, Optional<String> diskTrouble) {
     long usable = 1 + master.peers().stream().filter(p -> p.instance().sDownMillis() < 0).count();
+    return noQuorum(master, usable).orElseGet(() -> readiness(master, diskTrouble, usable));
+  }
+
+  private static boolean isReachable(CoreView.Peer peer) {
+    return peer.instance().sDownMillis() < 0 && !peer.instance().flags().contains("disconnected");
+  }
+
+  private static Optional<Reply> noQuorum(CoreView.Master master, long usable) {
     int voters = master.peers().size() + 1;
     boolean fewForQuorum = usable < master.quorum();
     boolean fewForMajority = usable < voters / 2 + 1;
     if (!fewForQuorum && !fewForMajority) {
-      return readiness(master, diskTrouble, usable);
+      return Optional.empty();
     }
     List<String> reasons = new ArrayList<>();
     if (fewForQuorum) {
@@ -136,8 +144,8 @@ public final class SentinelReplies {
     if (fewForMajority) {
       reasons.add("Not enough available Sentinels to reach the majority and authorize a failover");
     }
-    return new Reply.Error(
-        "NOQUORUM " + usable + " usable Sentinels. " + String.join(". ", reasons));
+    return Optional.of(
+        new Reply.Error("NOQUORUM " + usable + " usable Sentinels. " + String.join(". ", reasons)));
   }
 
   private static Reply readiness(
@@ -156,7 +164,9 @@ public final class SentinelReplies {
     remarks.addAll(master.readiness().limits());
     String text = ReadinessFields.join(remarks);
     if (!possible) {
-      return new Reply.Error("NOFAILOVER " + text);
+      // A disconnected monitor is an obstacle before it is marked as down.
+      long reachable = 1 + master.peers().stream().filter(SentinelReplies::isReachable).count();
+      return noQuorum(master, reachable).orElse(new Reply.Error("NOFAILOVER " + text));
     }
     String ok =
         "OK " + usable + " usable Sentinels. Quorum and failover authorization can be reached";
