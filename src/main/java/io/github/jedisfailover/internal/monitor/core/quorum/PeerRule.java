@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -85,7 +84,7 @@ public final class PeerRule {
     s.peers.remove(peer.target.address());
     s.act(new CoreAction.CloseLink(peer.target));
     peer.target = new Target.Peer(to);
-    peer.link.disconnected(s.now, "", CoreInput.LinkDown.Sign.NONE);
+    peer.link.disconnected(s.now, "");
     s.peers.put(to, peer);
     s.act(new CoreAction.OpenLink(peer.target));
   }

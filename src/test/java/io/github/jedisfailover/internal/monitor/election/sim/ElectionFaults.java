@@ -105,6 +105,10 @@ final class ElectionFaults {
     SimNode node = clock.oneIn(2) ? world.master() : clock.anyOf(world.installed());
     List<SimClient> leaders = world.leaders();
     SimClient client = clock.anyOf(leaders.isEmpty() || clock.oneIn(4) ? world.clients : leaders);
+    if (world.unreachableAfter > 0 && clock.oneIn(3)) {
+      injectAtHost(node);
+      return;
+    }
     switch (clock.random.nextInt(world.setup.hasNames() ? 22 : 18)) {
       case 0, 1, 2 -> restart(node);
       case 3 -> stop(node);
@@ -128,6 +132,34 @@ final class ElectionFaults {
       case 18, 19, 20 -> restart(node);
       case 21 -> abandon(node);
       default -> world.installed().stream().filter(any -> !clock.oneIn(3)).forEach(this::restart);
+    }
+  }
+
+  /** These faults outlast {@code unreachableAfter}, or resemble one that does. */
+  private void injectAtHost(SimNode node) {
+    long until = clock.now + clock.between(2_000, 8_000);
+    switch (clock.random.nextInt(4)) {
+      case 0 -> {
+        world.log("%s is busy until %d", node, until);
+        node.fillsQueue = clock.oneIn(2);
+        node.stoppedUntil = node.alive ? until : 0;
+      }
+      case 1 -> {
+        world.log("%s begins a shutdown", node);
+        node.shutdownAt = node.alive ? until : 0;
+        clock.after(until - clock.now, () -> restart(node));
+      }
+      default -> {
+        SimClient beside = clock.oneIn(2) ? clock.anyOf(world.clients) : null;
+        world.log("%s is cut off until %d, except from %s", node, until, beside);
+        Stream.<Host>concat(world.nodes.stream(), world.clients.stream())
+            .filter(host -> host != node && host != beside)
+            .forEach(
+                host -> {
+                  host.cut(node, until);
+                  node.cut(host, until);
+                });
+      }
     }
   }
 

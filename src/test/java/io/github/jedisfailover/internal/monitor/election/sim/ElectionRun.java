@@ -8,6 +8,9 @@ final class ElectionRun {
   /** A member is dropped after a minute. */
   private static final int LONG_ABSENCE_MILLIS = 62_000;
 
+  /** A third of the runs have {@code unreachableAfter}, and a longer {@code downAfter}. */
+  private static final int UNREACHABLE_AFTER = 3_000;
+
   final ElectionWorld world;
 
   private final SimClock clock;
@@ -27,7 +30,11 @@ final class ElectionRun {
     if (names) {
       setup = setup.with(clock.oneIn(2) ? Setup.Naming.WITHOUT_ROLE : Setup.Naming.REPLICA_OF_NAME);
     }
-    world = new ElectionWorld(clock, setup, story);
+    boolean watchesKernel = seed % 3 == 2;
+    world =
+        new ElectionWorld(
+            clock, watchesKernel ? setup.withDownAfter(2 * UNREACHABLE_AFTER) : setup, story);
+    world.unreachableAfter = watchesKernel ? UNREACHABLE_AFTER : 0;
     faults = new ElectionFaults(world);
   }
 
@@ -55,7 +62,10 @@ final class ElectionRun {
     for (int i = clock.between(2, 7); i > 0; i--) {
       faults.rewriteSome();
       faults.injectOne();
-      clock.run(clock.between(0, clock.oneIn(2) ? 150 : 3 * world.setup.downAfter() / 2));
+      clock.run(
+          clock.between(
+              0,
+              clock.oneIn(2) ? 150 : 3 * Math.min(UNREACHABLE_AFTER, world.setup.downAfter()) / 2));
     }
     faults.end();
     new Ending(world, faults.crashed).awaitHealthOrOperator();

@@ -88,6 +88,8 @@ class ElectionSimulationTest {
         .forEach(
             (tally, least) ->
                 assertThat(sums.get(tally)).as("%s", tally).isGreaterThanOrEqualTo(least));
+    assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(SEEDS / 200);
+    assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(SEEDS / 200);
     long operators =
         sums.get(Tally.OPERATOR_FOR_MEMBERS)
             + sums.get(Tally.OPERATOR_FOR_DATA)

@@ -61,6 +61,11 @@ record Setup(
         nodes, copies, downAfter, latency, diskKind, sinceSeven, hasFiles, operatorWords, other);
   }
 
+  Setup withDownAfter(int millis) {
+    return new Setup(
+        nodes, copies, millis, latency, diskKind, sinceSeven, hasFiles, operatorWords, naming);
+  }
+
   boolean hasNames() {
     return naming != Naming.NONE;
   }

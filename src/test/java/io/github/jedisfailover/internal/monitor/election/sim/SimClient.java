@@ -238,6 +238,9 @@ final class SimClient extends Host {
     if (action instanceof CoreAction.PublishTopology topology) {
       master = topology.snapshot().master().map(view -> world.node(view.address())).orElse(null);
       process = topology.process();
+      world.count(
+          Tally.UNREACHABLE_MASTERS,
+          status.leads() && topology.trouble().contains("is unreachable") ? 1 : 0);
       long epoch = topology.snapshot().version().configEpoch();
       world.log("%s uses %s in epoch %d, %s %s", this, master, epoch, process, topology.trouble());
       world.records.published(this, epoch);
@@ -247,6 +250,7 @@ final class SimClient extends Host {
       world.count(Tally.ORDERS_DONE, answer.result() instanceof OrderResult.Done ? 1 : 0);
     } else if (action instanceof CoreAction.Note note) {
       world.log("%s: %s", this, note.text());
+      world.count(Tally.SHUTDOWN_SWITCHOVERS, note.text().contains("is shutting down") ? 1 : 0);
     } else if (action instanceof CoreAction.Report report) {
       world.log("%s: %s %s", this, report.name(), report.payload());
     }

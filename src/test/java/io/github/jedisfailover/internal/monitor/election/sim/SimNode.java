@@ -29,6 +29,9 @@ final class SimNode extends Host {
   long writesPausedUntil;
   long loadingUntil;
 
+  /** Until this time, the node pauses writes and reports that it is shutting down. */
+  long shutdownAt;
+
   private final ElectionWorld world;
   private final SimClock clock;
   private String savedSetting;
@@ -86,6 +89,7 @@ final class SimNode extends Host {
     alive = false;
     stoppedUntil = 0;
     writesPausedUntil = 0;
+    shutdownAt = 0;
     List.copyOf(connections).forEach(connection -> connection.closeAtNode(notifies));
     replication.dropReplicas();
   }
@@ -152,7 +156,7 @@ final class SimNode extends Host {
   }
 
   boolean takesWrites() {
-    return isRunning() && isMaster() && writesPausedUntil <= clock.now;
+    return isRunning() && isMaster() && Math.max(writesPausedUntil, shutdownAt) <= clock.now;
   }
 
   boolean hasValidRegister() {
@@ -179,7 +183,7 @@ final class SimNode extends Host {
         isMaster() || replication.knowsOffset ? held.offset() : 1,
         true,
         false,
-        "",
+        shutdownAt > clock.now ? "shutdown_in_milliseconds:" + (shutdownAt - clock.now) : "",
         isLoading() ? new InfoReport.Data(held.history(), 0, true) : held);
   }
 

@@ -7,6 +7,8 @@ enum Tally {
   RECOVERIES,
   SECOND_GROUPS,
   FAILOVERS,
+  UNREACHABLE_MASTERS,
+  SHUTDOWN_SWITCHOVERS,
   MEMBER_CHANGES,
   /** Member changes that left fewer members. */
   MEMBER_DROPS,

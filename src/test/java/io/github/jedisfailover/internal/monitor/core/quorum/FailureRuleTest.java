@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A master whose process has ended is down at once; any other waits for {@code downAfter}. */
-class CrashDetectionRuleTest {
+class FailureRuleTest {
   private static final long GRACE = 10_000;
 
   private Script s = new Script(true);
