@@ -1,0 +1,160 @@
+package io.github.jedisfailover.acceptance.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The rows of the failure table on real servers. {@code downAfter} never expires, so it causes none
+ * of these failovers.
+ */
+class FailureDetectionIT {
+  private static final Map<String, String> DEFAULTS = Map.of("downAfter", "10m");
+  private static final Map<String, String> WATCHES_KERNEL =
+      Map.of("downAfter", "10m", "unreachableAfter", "3s");
+
+  /** The leader replaces a connection that has not replied for 10 s. */
+  private static final Duration LONG_HANG = Duration.ofSeconds(12);
+
+  private ElectionStage stage;
+  private RedisNode master;
+  private List<RedisNode> replicas;
+  private RedisFailoverClient client;
+
+  private void start(int replicaCount, Map<String, String> settings) {
+    stage = new ElectionStage(replicaCount);
+    master = stage.group().master();
+    replicas = stage.group().replicas();
+    client = stage.client(settings);
+    stage.awaitHealthy(client);
+    client.set("before", "kept");
+    stage.group().awaitReplicated();
+  }
+
+  @AfterEach
+  void close() {
+    if (stage != null) {
+      stage.close();
+    }
+  }
+
+  @Test
+  @NeedsRedis7("shutdown-timeout")
+  void aMasterThatWaitsForALaggingReplicaBeforeItsShutdownIsSwitchedOver() {
+    start(4, DEFAULTS); master.command("CONFIG", "SET", "shutdown-timeout", "600", "repl-timeout", "600");
+    replicas.get(0).freeze();
+    client.set("last", "kept");
+
+    ProcessHandle.of(Long.parseLong(master.info("server").get("process_id")))
+        .orElseThrow()
+        .destroy();
+
+    assertReplaced();
+    assertThat(client.getDel("last")).isEqualTo("kept");
+  }
+
+  @Test
+  void aBusyMasterWithAFullAcceptQueueIsKeptUntilItExits() throws IOException {
+    start(2, WATCHES_KERNEL);
+    master.freeze();
+    fillAcceptQueue();
+
+    await()
+        .pollInterval(Duration.ofMillis(250))
+        .during(LONG_HANG)
+        .until(() -> replicas.stream().allMatch(r -> r.isInSyncWith(master.address())));
+    master.kill();
+
+    assertReplaced();
+  }
+
+  private void fillAcceptQueue() throws IOException {
+    while (true) {
+      try (Socket socket = new Socket()) {
+        socket.connect(new InetSocketAddress(master.address().host(), master.port()), 500);
+      } catch (SocketTimeoutException full) {
+        return;
+      }
+    }
+  }
+
+  @Test
+  void aSilentReplicaDoesNotPreventTheFailover() {
+    start(4, DEFAULTS);
+    replicas.get(0).freeze();
+
+    master.kill();
+
+    assertReplaced();
+  }
+
+  @Test
+  @NeedsRedis7("CONFIG SET while it loads")
+  void aLoadingReplicaDoesNotPreventTheFailover() {
+    start(2, DEFAULTS);
+    RedisNode loading = replicas.get(1);
+    master.command("CONFIG", "SET", "rdbcompression", "no");
+    client.eval("for i=1,20000 do redis.call('setrange',i,1000,'x') end");
+    stage.group().awaitReplicated();
+    loading.command(
+        "CONFIG",
+        "SET",
+        "key-load-delay",
+        "10000",
+        "loading-process-events-interval-bytes",
+        "1024");
+    loading.promote();
+    loading.replicaOf(master);
+    await().until(() -> "1".equals(loading.info("persistence").get("loading")));
+
+    master.kill();
+
+    assertReplaced();
+  }
+
+  @Test
+  void anExitIsRecognizedIfTheAddressVanishes() {
+    assumeTrue(Partition.missing().isEmpty(), Partition::missing);
+    start(2, DEFAULTS);
+    try (Partition partition = Partition.open()) {
+      partition.around(master.address()); // The master's own packets still arrive.
+      master.kill();
+
+      assertReplaced();
+    }
+  }
+
+  @Test
+  void aMasterWhoseKernelIsSilentIsReplaced() {
+    assumeTrue(Partition.missing().isEmpty(), Partition::missing);
+    start(2, WATCHES_KERNEL);
+    try (Partition partition = Partition.open()) {
+      master.freeze();
+      partition.around(master.address());
+
+      assertReplaced();
+    }
+  }
+
+  private void assertReplaced() {
+    await().until(() -> replicas.stream().anyMatch(r -> Stage.knows(client.topology(), r)));
+    assertThat(client.incr("after")).isOne();
+    assertThat(client.getDel("before")).isEqualTo("kept");
+  }
+}
