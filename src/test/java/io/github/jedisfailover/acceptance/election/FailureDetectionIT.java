@@ -57,7 +57,8 @@ class FailureDetectionIT {
   @Test
   @NeedsRedis7("shutdown-timeout")
   void aMasterThatWaitsForALaggingReplicaBeforeItsShutdownIsSwitchedOver() {
-    start(4, DEFAULTS); master.command("CONFIG", "SET", "shutdown-timeout", "600", "repl-timeout", "600");
+    start(4, DEFAULTS);
+    master.command("CONFIG", "SET", "shutdown-timeout", "600", "repl-timeout", "600");
     replicas.get(0).freeze();
     client.set("last", "kept");
 

@@ -8,7 +8,6 @@ import java.io.UncheckedIOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;
@@ -76,12 +75,10 @@ public final class HandshakeProbes implements AutoCloseable {
         Dialer.connect(target, config, this);
         return true;
       } catch (JedisConnectionException e) {
-        if (Arrays.stream(e.getSuppressed())
-            .anyMatch(
-                cause -> cause instanceof UnknownHostException || cause instanceof BindException)) {
+        if (Arrays.stream(e.getSuppressed()).anyMatch(BindException.class::isInstance)) {
           throw e; // No packet was sent.
         }
-        return false;
+        return false; // This includes a host name that has vanished with its container.
       }
     }
 

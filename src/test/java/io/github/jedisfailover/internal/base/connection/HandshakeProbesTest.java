@@ -60,6 +60,16 @@ class HandshakeProbesTest {
     assertThat(results).isEmpty();
   }
 
+  @Test
+  void aNameThatDoesNotResolveIsAFailedHandshake() {
+    try (DaemonThreads threads = new DaemonThreads("probes")) {
+      // The JVM rejects this name without a DNS query.
+      probes(threads, any -> new HostAndPort("[vanished", 1)).start(ANNOUNCED, results::add);
+      await().until(() -> !results.isEmpty());
+    }
+    assertThat(results).containsExactly(false);
+  }
+
   private static HandshakeProbes probes(DaemonThreads threads, HostAndPortMapper mapper) {
     return new HandshakeProbes(
         threads,
