@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -73,17 +74,18 @@ public record Opinions(
 
     /** What prevents a failover, without the advice; empty if nothing is known to prevent one. */
     public String firstObstacle() {
-      return obstacles.isEmpty() ? "" : ReadinessFields.what(obstacles.get(0));
+      return obstacles.isEmpty() ? "" : ReadinessFields.parse(obstacles.get(0)).text();
     }
 
     /** Adds a remark for each of these other masters that no remark reports yet. */
     public Outlook withSecondMasters(List<NodeAddress> others, NodeAddress master) {
       List<String> all = new ArrayList<>(limits);
       for (NodeAddress node : others) {
-        if (limits.stream().noneMatch(remark -> remark.startsWith("Node " + node + " is "))) {
+        if (limits.stream()
+            .noneMatch(r -> ReadinessFields.parse(r).node().equals(node.toString()))) {
           all.add(
-              "Node %s%s, and writes to it are lost when it is demoted. If its data may be deleted, run REPLICAOF %s %d on it"
-                  .formatted(node, ReadinessFields.SECOND_MASTER, master.host(), master.port()));
+              "%s, and writes to it are lost when it is demoted. If its data may be deleted, run REPLICAOF %s %d on it"
+                  .formatted(Kind.SECOND_MASTER.about(node), master.host(), master.port()));
         }
       }
       return new Outlook(obstacles, all);

@@ -26,17 +26,7 @@ public final class ReadinessFields {
   /** Present while a monitor that started without state may not know of an earlier failover. */
   public static final String STATE_MISSING = "state-missing";
 
-  /** Part of the remark that too few voters can vote. */
-  public static final String TOO_FEW_VOTERS = ": no failover possible";
-
-  /** Part of a remark about a node that stays outside the group until an operator acts. */
-  public static final String LEFT_OUT = " is not made a replica because ";
-
-  /** Part of a remark about a master that the monitors are expected to demote. */
-  public static final String SECOND_MASTER = " is a second master";
-
   private static final String BETWEEN = "; ";
-  private static final String SENTENCE = ". ";
 
   private ReadinessFields() {}
 
@@ -49,15 +39,16 @@ public final class ReadinessFields {
     return field.isEmpty() ? List.of() : Arrays.asList(field.split(BETWEEN));
   }
 
-  /** Returns the sentence that states the problem. */
-  public static String what(String remark) {
-    int end = remark.indexOf(SENTENCE);
-    return end < 0 ? remark : remark.substring(0, end);
-  }
-
-  /** Returns the sentence that states the fix, or an empty string if there is none. */
-  public static String mend(String remark) {
-    int end = remark.indexOf(SENTENCE);
-    return end < 0 ? "" : remark.substring(end + SENTENCE.length());
+  /** Reads one remark. Monitors exchange only the text, and no other code may interpret it. */
+  public static Problem parse(String remark) {
+    Problem.Kind kind =
+        Arrays.stream(Problem.Kind.values())
+            .filter(k -> remark.contains(k.phrase))
+            .findFirst()
+            .orElseThrow();
+    String[] words = remark.split(" ", 3);
+    boolean namesNode = kind != Problem.Kind.OTHER && remark.startsWith(kind.about(words[1]));
+    String[] parts = remark.split("\\. ", 2);
+    return new Problem(kind, namesNode ? words[1] : "", parts[0], parts.length > 1 ? parts[1] : "");
   }
 }

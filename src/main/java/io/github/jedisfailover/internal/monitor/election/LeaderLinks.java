@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -239,8 +240,8 @@ final class LeaderLinks implements Seizure.Owner {
     for (LeaderLink link : links.values()) {
       if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {
         limits.add(
-            "Node %s is not managed, because %s. Other clients may use another master. Run jedis-failover doctor with all nodes"
-                .formatted(link.address, link.foreign));
+            "%s%s. Other clients may use another master. Run jedis-failover doctor with all nodes"
+                .formatted(Kind.UNMANAGED.about(link.address), link.foreign));
       }
     }
     if (carriers(record.members().all()).anyMatch(LeaderLink::isNearlyFull)) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -67,7 +68,7 @@ final class SurveyVerdict {
     List<String> missing = new ArrayList<>();
     for (NodeAddress node : registers.required(seeds)) {
       if (problems.containsKey(node)) {
-        missing.add(node + " " + problems.get(node).split("\\. ")[0]);
+        missing.add(node + " " + ReadinessFields.parse(problems.get(node)).text());
       } else if (!survey.reports.containsKey(node)) {
         missing.add(node + ": " + survey.failure(node));
       }

@@ -133,14 +133,9 @@ final class ElectionRules {
   private Stream<Finding> remarks(String field, List<String> remarks) {
     List<?> where = election.leader().address().<List<?>>map(List::of).orElse(nodes);
     return remarks.stream()
-        .filter(remark -> !MonitorRules.reportsSeveralMasters(facts, remark))
-        .map(
-            remark ->
-                Finding.at(
-                    MonitorRules.rule(field, remark),
-                    where,
-                    ReadinessFields.what(remark) + ".",
-                    ReadinessFields.mend(remark)));
+        .map(ReadinessFields::parse)
+        .filter(problem -> !MonitorRules.reportsSeveralMasters(facts, problem))
+        .map(problem -> MonitorRules.finding(field, problem, where));
   }
 
   private Stream<Finding> unseen() {

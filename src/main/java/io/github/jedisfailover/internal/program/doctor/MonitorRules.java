@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.Problem;
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -94,41 +96,37 @@ final class MonitorRules {
     Map<String, List<MonitorFacts>> tellers = new TreeMap<>();
     for (MonitorFacts monitor : facts.watching()) {
       ReadinessFields.split(monitor.field(field)).stream()
-          .filter(r -> !hasOwnFinding(facts, monitor, r))
+          .filter(r -> !hasOwnFinding(facts, monitor, ReadinessFields.parse(r)))
           .forEach(r -> tellers.computeIfAbsent(r, any -> new ArrayList<>()).add(monitor));
     }
     return tellers.entrySet().stream()
         .map(
             r ->
-                Finding.at(
-                    rule(field, r.getKey()),
-                    r.getValue().stream().map(MonitorFacts::address).toList(),
-                    ReadinessFields.what(r.getKey()) + ".",
-                    ReadinessFields.mend(r.getKey())));
+                finding(
+                    field,
+                    ReadinessFields.parse(r.getKey()),
+                    r.getValue().stream().map(MonitorFacts::address).toList()));
   }
 
   /** Whether {@code quorum-unreachable} or {@code several-masters} reports the same problem. */
-  private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, String remark) {
-    if (remark.contains(ReadinessFields.TOO_FEW_VOTERS)) {
+  private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, Problem problem) {
+    if (problem.kind() == Kind.TOO_FEW_VOTERS) {
       return ServerError.of(monitor.quorumCheck()) == ServerError.NOQUORUM;
     }
-    return reportsSeveralMasters(facts, remark);
+    return reportsSeveralMasters(facts, problem);
   }
 
-  static boolean reportsSeveralMasters(Facts facts, String remark) {
-    return facts.masters().size() > 1
-        && facts.masters().stream()
-            .anyMatch(
-                m -> remark.startsWith("Node " + m.address() + ReadinessFields.SECOND_MASTER));
+  static boolean reportsSeveralMasters(Facts facts, Problem problem) {
+    return problem.kind() == Kind.SECOND_MASTER
+        && facts.masters().size() > 1
+        && facts.masters().stream().anyMatch(m -> m.address().toString().equals(problem.node()));
   }
 
-  static Rule rule(String field, String remark) {
-    if (field.equals(ReadinessFields.OBSTACLES)) {
-      return Rule.FAILOVER_PREVENTED;
-    }
-    boolean leftOut =
-        remark.contains(ReadinessFields.LEFT_OUT) || remark.contains(ReadinessFields.SECOND_MASTER);
-    return leftOut ? Rule.NODE_LEFT_OUT : Rule.FAILOVER_LIMITED;
+  static Finding finding(String field, Problem problem, List<?> where) {
+    boolean leftOut = problem.kind() == Kind.LEFT_OUT || problem.kind() == Kind.SECOND_MASTER;
+    Rule limit = leftOut ? Rule.NODE_LEFT_OUT : Rule.FAILOVER_LIMITED;
+    Rule rule = field.equals(ReadinessFields.OBSTACLES) ? Rule.FAILOVER_PREVENTED : limit;
+    return Finding.at(rule, where, problem.text() + ".", problem.remedy());
   }
 
   private static Stream<Finding> disagreement(Facts facts) {

@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.core.failover;
 import static io.github.jedisfailover.internal.monitor.core.message.Readiness.CLIENTS_WAIT;
 import static io.github.jedisfailover.internal.monitor.core.message.Readiness.SETTLE;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.durability.DurabilityReadiness;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -107,7 +109,7 @@ public final class ReadinessRule {
         Stream.of(readiness.obstacles(), readiness.limits(), readiness.besides())
             .flatMap(List::stream)
             .toList();
-    boolean urgent = current.stream().anyMatch(remark -> remark.startsWith(CLIENTS_WAIT));
+    boolean urgent = blockClients(readiness.obstacles());
     boolean pending = false;
     for (String remark : current) {
       long since = g.remarks.computeIfAbsent(remark, any -> s.now);
@@ -124,7 +126,7 @@ public final class ReadinessRule {
         String state = readiness.obstacles().isEmpty() ? "possible" : "not possible";
         String text =
             "%s: No longer true: %s. A failover is %s"
-                .formatted(g.name(), remark.split("\\. ")[0], state);
+                .formatted(g.name(), ReadinessFields.parse(remark).text(), state);
         s.log(text);
       }
     }
@@ -150,11 +152,15 @@ public final class ReadinessRule {
       addRejections(obstacles, limits, besides, g);
     }
     boolean blocked = g.master().sDown() && !obstacles.isEmpty();
-    if (blocked && obstacles.stream().noneMatch(o -> o.startsWith(CLIENTS_WAIT))) {
+    if (blocked && !blockClients(obstacles)) {
       String problem = "master " + shown(g.master()) + " is down and cannot be replaced";
       obstacles.add(0, CLIENTS_WAIT + problem + ". Start it, or " + SETTLE);
     }
     return new Readiness(obstacles, limits, besides);
+  }
+
+  private static boolean blockClients(List<String> obstacles) {
+    return obstacles.stream().anyMatch(o -> ReadinessFields.parse(o).kind() == Kind.CLIENTS_WAIT);
   }
 
   /** Adds a remark for each command that nodes reject, and one for nodes that reject writes. */
@@ -255,7 +261,7 @@ public final class ReadinessRule {
     String command =
         "its data may be deleted, run REPLICAOF %s %d on it"
             .formatted(master.host(), master.port());
-    String leftAlone = "Node " + shown(n) + " is not made a replica because ";
+    String leftAlone = Kind.LEFT_OUT.about(shown(n));
     if (!why.isEmpty()) {
       return Optional.of(leftAlone + why + ". If " + command);
     }
@@ -266,8 +272,8 @@ public final class ReadinessRule {
                 + "no majority of the monitors confirms which of the two masters is current. Start"
                 + " the other monitors or, if "
                 + command
-            : "Node %s is a second master, and writes to it are lost when it is demoted. If the monitors do not demote it within seconds and %s"
-                .formatted(shown(n), command));
+            : "%s, and writes to it are lost when it is demoted. If the monitors do not demote it within seconds and %s"
+                .formatted(Kind.SECOND_MASTER.about(shown(n)), command));
   }
 
   private boolean isSecondMaster(Group g, WatchedNode n) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -16,7 +17,7 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
   public static final Readiness FULL = new Readiness(List.of(), List.of(), List.of());
 
   /** Begins each obstacle that blocks the clients. */
-  public static final String CLIENTS_WAIT = "Clients wait because ";
+  public static final String CLIENTS_WAIT = Kind.CLIENTS_WAIT.phrase;
 
   public static final String SETTLE = "choose the master with jedis-failover settle";
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
+import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
@@ -93,11 +94,12 @@ public final class VoterWatch {
     return absent.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "%d of %d monitors of %s can vote: no failover possible, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
+            "%d of %d monitors of %s can vote%s, because %d are needed (%s). Start the missing monitors and check each stateDirectory and masterName or, if the master has failed, %s"
                 .formatted(
                     available(g),
                     s.voters(g),
                     g.name(),
+                    Kind.TOO_FEW_VOTERS.phrase,
                     needed(g),
                     String.join(", ", absent),
                     Readiness.SETTLE));
