@@ -151,8 +151,9 @@ final class Announcer {
               .reduce(1, Math::max);
       if (settled || links.hasRejection()) {
         Readiness next = links.withAbsentMembers(coreReadiness.get(), committed);
-        readiness = committing ? next.noBetterThan(readiness) : next;
-        provisional &= committing || !settled;
+        boolean conclusive = settled && !committing;
+        readiness = readiness.after(next, conclusive);
+        provisional &= !conclusive;
       }
     }
     if (periodic || settled && changed) {

@@ -3,16 +3,15 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
-import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.SettingsWarning;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -42,14 +41,6 @@ final class Follower {
   /** A change of the leader takes less, and does not affect the topology. */
   private static final long LEADERLESS_MILLIS = 2_000;
 
-  /** Other monitors may change the group, so an earlier leader's report no longer holds. */
-  private static final Readiness UNCHECKED =
-      new Readiness(
-          List.of(),
-          List.of(
-              "Node election is resuming, and no leader has checked the replicas yet. Wait for that before you stop a node"),
-          List.of());
-
   final HeartbeatSubscriptions subscriptions;
   final LeasePoll lease;
   final OtherManagers managers = new OtherManagers();
@@ -61,7 +52,6 @@ final class Follower {
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
   private CoreAction.PublishTopology published;
-  private Readiness readiness = Readiness.FULL;
   private boolean surveyNeeded;
   private int surveyedCopies;
   private String undisputed = "";
@@ -99,11 +89,6 @@ final class Follower {
   /** The last heartbeat, unless the leader has been silent for long. */
   Optional<Heartbeat> heartbeat() {
     return Optional.ofNullable(last).filter(any -> context.now - heardAt < LEADERLESS_MILLIS);
-  }
-
-  /** A problem remains until a leader has examined the group and no longer reports it. */
-  Readiness readiness() {
-    return readiness;
   }
 
   /** The nodes that belong to the group, as far as this participant knows. */
@@ -160,10 +145,6 @@ final class Follower {
     settingsWarning
         .check(heartbeat.settings(), context.now)
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
-    readiness =
-        heartbeat.provisional()
-            ? heartbeat.readiness().noBetterThan(readiness)
-            : heartbeat.readiness();
     heardAt = context.now;
     if (managers.arePresent(context.now)) {
       return;
@@ -214,9 +195,7 @@ final class Follower {
   /** Maintains the subscriptions and the lease, whichever role the participant has. */
   void advance() {
     subscriptions.keep(nodes());
-    if (managers.arePresent(context.now)) {
-      readiness = UNCHECKED;
-    } else if (known != null) {
+    if (known != null && !managers.arePresent(context.now)) {
       lease.advance(known);
     }
   }
@@ -243,10 +222,8 @@ final class Follower {
         Math.max(
             surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
     // A committed record counts even if it is older, which shows that all registers were lost.
-    running
-        .registers()
-        .committed()
-        .or(() -> shownByMinority(running))
+    new SurveyTopology(context, running)
+        .committed(known)
         .filter(any -> heardAt < running.startedAt)
         .ifPresent(
             record -> {
@@ -269,28 +246,6 @@ final class Follower {
     return Optional.of(running);
   }
 
-  /**
-   * A client that reaches only the new master receives no heartbeats. It accepts the same evidence
-   * of a commit as a client that starts. That evidence does not cover a reduction of {@code
-   * copies}.
-   */
-  private Optional<ElectionRecord> shownByMinority(Survey ended) {
-    ElectionRecord before = known;
-    if (before == null || ended.registers().proven().isPresent()) {
-      return Optional.empty();
-    }
-    return ended
-        .registers()
-        .newest()
-        .filter(record -> record.groupId().equals(before.groupId()) && record.confirmed())
-        .filter(record -> !record.hasSameMaster(before) && record.copies() >= before.copies())
-        .filter(
-            record ->
-                !record.masterRunId().equals(before.masterRunId())
-                    || !SurveyTopology.mayBeUncommittedRenewal(record))
-        .filter(any -> new SurveyTopology(context, ended).byRoles(false).isPresent());
-  }
-
   void admit() {
     admitted = true;
   }
@@ -298,25 +253,8 @@ final class Follower {
   /** Gives the client what the survey shows, unless a leader has told it more. */
   void show(Survey ended) {
     SurveyTopology topology = new SurveyTopology(context, ended);
-    Optional<NodeAddress> master = published.snapshot().master().map(NodeView::address);
-    Hello hello = managers.latest();
-    boolean managed = managers.arePresent(context.now) || hello != null;
-    Optional<CoreAction.PublishTopology> next = Optional.empty();
-    if (managed) {
-      next =
-          Optional.ofNullable(hello)
-              .flatMap(topology::of)
-              .or(() -> master.map(same -> topology.of(same, MasterProcess.ANY, 0)));
-    } else if (known != null
-        && (heartbeat().isEmpty() || !master.equals(Optional.of(known.master())))) {
-      next = Optional.of(topology.of(known));
-    } else if (known == null) {
-      next = master.map(same -> topology.of(same, published.process(), 0));
-    }
-    next.or(() -> master.isEmpty() ? topology.byRoles(managed) : Optional.empty())
-        .filter(any -> admitted)
-        .ifPresent(this::publish);
-    if (known == null && !managed) {
+    topology.choose(published, known, managers, heartbeat().isPresent()).ifPresent(this::publish);
+    if (known == null && !managers.chooseMaster(context.now)) {
       noteUseWithoutLeader(
           topology.undisputedMaster().filter(published.process().runIds()::contains).orElse(""));
     }

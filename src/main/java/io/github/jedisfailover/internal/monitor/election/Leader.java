@@ -18,6 +18,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.Promotion;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;

@@ -5,12 +5,12 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
-import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.SurveyVerdict.Kind;
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
@@ -45,13 +45,15 @@ public final class Participant {
 
   private final Context context;
   private final Follower follower;
+  private final ElectionHealth health;
   private final FoundingRule founding = new FoundingRule();
   private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
   private @Nullable Candidate candidate;
   private @Nullable Leader leader;
-  private ElectionAction.Status status = ElectionAction.Status.STARTING;
-  private String obstacle = "";
-  private String refusal = "";
+
+  /** The last reason not to lead. It remains while the participant stands again. */
+  private SurveyVerdict verdict = SurveyVerdict.FOLLOW;
+
   private long standAt = Context.NEVER;
   private long orderAt = Context.NEVER;
   private int attempts;
@@ -64,6 +66,7 @@ public final class Participant {
   public Participant(MasterSettings settings, Departures departures, LongSupplier random) {
     context = new Context(settings, departures, random);
     follower = new Follower(context);
+    health = new ElectionHealth(context, follower);
   }
 
   /** The time by which the next input is needed, at least a {@link ElectionInput.Tick}. */
@@ -93,7 +96,7 @@ public final class Participant {
       follower.survey().ifPresent(this::decide);
     }
     follower.advance();
-    report();
+    health.report(leader != null, verdict);
     List<ElectionAction> actions = List.copyOf(context.actions);
     context.actions.clear();
     return actions;
@@ -121,7 +124,7 @@ public final class Participant {
       follower.subscriptions.replied(in);
       noteSubscription(
           in.node(), in.error().isEmpty() ? IdleConnection.OPEN : IdleConnection.UNKNOWN);
-      if (in.error().isEmpty() && !obstacle.isEmpty()) {
+      if (in.error().isEmpty() && verdict.awaitsNodes()) {
         follower.surveyIn(0); // A node is back, and may be empty.
       }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
@@ -167,8 +170,8 @@ public final class Participant {
 
   private void heard(Heartbeat heartbeat) {
     attempts = 0;
-    obstacle = "";
-    refusal = "";
+    verdict = SurveyVerdict.FOLLOW;
+    health.heard(heartbeat);
     if (leader != null && heartbeat.record().term() > leader.term()) {
       leader.resign("another client has taken over");
     } else if (candidate != null && orders.isEmpty()) {
@@ -195,12 +198,7 @@ public final class Participant {
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;
-      refusal = standing.refusal();
-      // Two candidates often collide once, which is no reason for a report.
-      obstacle =
-          attempts < 3
-              ? ""
-              : "No failover is possible, because no leader was elected: " + standing.failure();
+      verdict = SurveyVerdict.ofLost(standing, attempts);
       orderAt = context.now + context.randomBelow(RETRY_MILLIS / ORDER_ATTEMPTS);
       if (!orders.isEmpty() && ++orderAttempts >= ORDER_ATTEMPTS) {
         refuseOrders("NOQUORUM " + standing.failure());
@@ -242,30 +240,19 @@ public final class Participant {
   }
 
   private void decide(Survey survey) {
-    String rejection = SurveyVerdict.refusal(survey, context.seeds());
-    String shortage = SurveyVerdict.shortage(survey, context.nodes.seeds());
     boolean managed = follower.managers.arePresent(context.now);
-    if (rejection.isEmpty()) {
+    Order order = orders.isEmpty() ? null : orders.getFirst().order();
+    SurveyVerdict next =
+        SurveyVerdict.of(survey, context, founding, order, managed, context.now < standAt);
+    verdict = next.kind() == Kind.STAND ? verdict : next;
+    if (next.kind() != Kind.REFUSED) {
       follower.admit();
     }
-    Order order = orders.isEmpty() ? null : orders.getFirst().order();
-    boolean able =
-        rejection.isEmpty() && !managed && (shortage.isEmpty() || order instanceof Order.Settle);
-    String delay =
-        able && !(order instanceof Order.Settle)
-            ? founding.delay(survey.registers(), survey.startedAt, context.now)
-            : "";
-    if (!delay.isEmpty()) {
-      refusal = "";
-      obstacle = delay;
+    if (next.kind() == Kind.WAIT) {
       orderAt = context.now + FOUNDING_POLL_MILLIS;
       follower.surveyIn(FOUNDING_POLL_MILLIS);
       return; // The client waits too, because the other members may know another master.
-    }
-    boolean interferes =
-        order instanceof Order.Switchover
-            && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
-    if (able && !interferes && (order != null || survey.isVacant() && context.now >= standAt)) {
+    } else if (next.kind() == Kind.STAND) {
       candidate =
           new Candidate(
               context,
@@ -274,18 +261,16 @@ public final class Participant {
               attempts);
       stand();
     } else {
-      refusal = rejection;
-      obstacle = managed ? "" : shortage;
       refuseOrders(
           managed
               ? "ERR " + OtherManagers.PRESENT + ". Send the command to them"
-              : able
+              : next.kind() == Kind.FOLLOW
                   ? "INPROG Failover already in progress"
-                  : "NOQUORUM " + (rejection.isEmpty() ? shortage : rejection));
+                  : "NOQUORUM " + next.problem());
       retry();
     }
     // A first attempt shows whether the nodes accept the register, before the client starts.
-    if (refusal.isEmpty() && (candidate == null || attempts > 0)) {
+    if (verdict.kind() != Kind.REFUSED && (candidate == null || attempts > 0)) {
       follower.show(survey);
     }
   }
@@ -297,63 +282,5 @@ public final class Participant {
                 new CoreAction.AnswerOperator(order.ticket(), new OrderResult.Refused(text))));
     orders.clear();
     orderAttempts = 0;
-  }
-
-  /**
-   * The record's {@code copies}, or -1 until a replica is first known to have caught up. A new
-   * epoch of the same master checks the replicas again, which is no reason to interrupt writes.
-   */
-  private int appliedCopies(ElectionRecord known) {
-    int copies = known.copies() == 0 ? 0 : Math.max(known.copies(), follower.surveyedCopies());
-    boolean unproven = copies > 0 && known.group().nodes().level().isEmpty();
-    return unproven && status.copies() != copies ? -1 : copies;
-  }
-
-  private void report() {
-    boolean managed = follower.managers.arePresent(context.now);
-    ElectionRecord known = follower.known();
-    Optional<Heartbeat> heartbeat = follower.heartbeat();
-    String problem = refusal.isEmpty() ? obstacle : refusal;
-    Readiness readiness = follower.readiness();
-    String leads =
-        leader != null
-            ? "this client leads"
-            : heartbeat.isPresent() ? "another client leads" : "no leader is known";
-    if (!problem.isEmpty()) {
-      readiness = new Readiness(List.of(problem), List.of(), List.of());
-    } else if (managed) {
-      leads = "suspended";
-      readiness =
-          new Readiness(
-              List.of(),
-              List.of(
-                  OtherManagers.PRESENT
-                      + ", so this client follows them and node election is suspended. To finish a migration, stop them"),
-              List.of());
-    }
-    ElectionAction.Status next =
-        new ElectionAction.Status(
-            leader != null,
-            "node election: "
-                + leads
-                + (known == null
-                    ? ""
-                    : " (term " + known.term() + ", nodes " + known.members().all() + ")"),
-            readiness,
-            known == null ? -1 : appliedCopies(known),
-            managed,
-            follower.managers.senders(context.now),
-            refusal);
-    if (!next.equals(status)) {
-      if ((managed || !problem.isEmpty()) && !readiness.equals(status.readiness())) {
-        context.log(
-            CoreAction.Level.WARNING,
-            context.settings.name()
-                + ": "
-                + (problem.isEmpty() ? readiness.limits().get(0) : problem));
-      }
-      status = next;
-      context.actions.add(next);
-    }
   }
 }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Derives a topology from a survey while no leader sends one. It never decides on a failover: the
@@ -39,8 +41,53 @@ final class SurveyTopology {
     registers = survey.registers();
   }
 
-  CoreAction.PublishTopology of(ElectionRecord record) {
-    return of(record, record.group().configEpoch());
+  /**
+   * The table of the master that a client may use. The first matching row applies, and an empty
+   * result keeps the current topology.
+   *
+   * @param known the last committed record
+   * @param led whether a leader sends heartbeats, which show more than a survey
+   */
+  Optional<CoreAction.PublishTopology> choose(
+      CoreAction.PublishTopology current,
+      @Nullable ElectionRecord known,
+      OtherManagers managers,
+      boolean led) {
+    Optional<NodeAddress> used = current.snapshot().master().map(NodeView::address);
+    if (managers.chooseMaster(context.now)) {
+      return Optional.ofNullable(managers.latest())
+          .flatMap(this::of)
+          .or(() -> used.map(same -> of(same, MasterProcess.ANY, 0)))
+          .or(() -> masterByRoles().map(this::of));
+    } else if (known != null) {
+      boolean announced = led && used.equals(Optional.of(known.master()));
+      return announced ? Optional.empty() : Optional.of(of(known, known.group().configEpoch()));
+    } else if (used.isPresent()) {
+      return Optional.of(of(used.get(), current.process(), 0));
+    } else if (registers.newest().isPresent()) {
+      return backedByRoles()
+          .map(r -> of(r, mayBeUncommittedRenewal(r) ? 0 : r.group().configEpoch()));
+    }
+    return masterByRoles().filter(node -> !isOrphan(node)).map(this::of);
+  }
+
+  /**
+   * The record that the survey shows to be committed. A client that reaches only the new master
+   * receives no heartbeats, so it accepts the same evidence as a client that starts. That evidence
+   * does not cover a reduction of {@code copies}.
+   */
+  Optional<ElectionRecord> committed(@Nullable ElectionRecord known) {
+    if (known == null || registers.proven().isPresent()) {
+      return registers.committed();
+    }
+    return backedByRoles()
+        .filter(r -> r.groupId().equals(known.groupId()) && r.confirmed())
+        .filter(r -> !r.hasSameMaster(known) && r.copies() >= known.copies())
+        .filter(r -> !r.masterRunId().equals(known.masterRunId()) || !mayBeUncommittedRenewal(r));
+  }
+
+  private CoreAction.PublishTopology of(NodeReport master) {
+    return of(master.address(), MasterProcess.of(master.runId()), 0);
   }
 
   private CoreAction.PublishTopology of(ElectionRecord record, long epoch) {
@@ -50,7 +97,7 @@ final class SurveyTopology {
   }
 
   /** Empty until the node itself confirms that it is a master. */
-  Optional<CoreAction.PublishTopology> of(Hello hello) {
+  private Optional<CoreAction.PublishTopology> of(Hello hello) {
     NodeAddress master = context.asConfigured(hello.master());
     return masters()
         .filter(node -> node.address().equals(master))
@@ -58,28 +105,23 @@ final class SurveyTopology {
         .map(any -> of(master, MasterProcess.ANY, hello.configEpoch()));
   }
 
-  /** For a client without a majority of the registers. A record that the nodes hold must agree. */
-  Optional<CoreAction.PublishTopology> byRoles(boolean ignoresRecord) {
-    Optional<ElectionRecord> record = registers.newest().filter(any -> !ignoresRecord);
+  private Optional<NodeReport> masterByRoles() {
     BootRule.Decision decision = Survey.masterByRoles(registers.own());
     return masters()
-        .filter(node -> decision.certain() && node.address().equals(decision.master()))
-        .filter(
-            node ->
-                record
-                    .map(
-                        r -> !r.suspect() && r.masterRunId().equals(node.runId()) && showsCommit(r))
-                    .orElseGet(() -> ignoresRecord || !isOrphan(node)))
-        .findAny()
-        .map(
-            node ->
-                record
-                    .map(r -> mayBeUncommittedRenewal(r) ? of(r, 0) : of(r))
-                    .orElseGet(() -> of(node.address(), MasterProcess.of(node.runId()), 0)));
+        .filter(n -> decision.certain() && n.address().equals(decision.master()))
+        .findAny();
+  }
+
+  /** Without a majority of the registers, the newest record counts only if the roles agree. */
+  private Optional<ElectionRecord> backedByRoles() {
+    return registers
+        .newest()
+        .filter(r -> !r.suspect() && showsCommit(r))
+        .filter(r -> masterByRoles().filter(n -> n.runId().equals(r.masterRunId())).isPresent());
   }
 
   /** The first record of a renewed epoch keeps the replicas, but counts none as caught up. */
-  static boolean mayBeUncommittedRenewal(ElectionRecord record) {
+  private static boolean mayBeUncommittedRenewal(ElectionRecord record) {
     return record.copies() > 0 && record.group().nodes().level().isEmpty();
   }
 
@@ -127,7 +169,7 @@ final class SurveyTopology {
   }
 
   /** Replicas with the master's replication ID serve reads, also while the master is down. */
-  CoreAction.PublishTopology of(NodeAddress master, MasterProcess process, long epoch) {
+  private CoreAction.PublishTopology of(NodeAddress master, MasterProcess process, long epoch) {
     NodeReport own = survey.reports.get(master);
     boolean serves = own != null && own.info().master() && process.admits(own.runId());
     String history =

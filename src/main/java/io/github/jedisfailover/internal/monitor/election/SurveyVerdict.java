@@ -2,7 +2,10 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
@@ -12,19 +15,74 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** Explains why a survey permits no election. Each text is a remark as in {@link Readiness}. */
+/**
+ * What a participant concludes from a survey, or from an election that it has lost.
+ *
+ * @param problem a remark as in {@link Readiness}; empty if there is nothing to report
+ * @param awaitsNodes whether the return of a node calls for another survey at once
+ */
 @NullMarked
-final class SurveyVerdict {
+record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
+  static final SurveyVerdict FOLLOW = new SurveyVerdict(Kind.FOLLOW, "", false);
   private static final int FEWEST_NODES = 3;
 
-  private SurveyVerdict() {}
+  enum Kind {
+    STAND,
+    WAIT,
+    FOLLOW,
+    MANAGED,
+    NO_MAJORITY,
+    REFUSED
+  }
+
+  /**
+   * @param managed whether Sentinels or voters are present
+   * @param yields whether the participant leaves a vacancy to the others
+   */
+  static SurveyVerdict of(
+      Survey survey,
+      Context context,
+      FoundingRule founding,
+      @Nullable Order order,
+      boolean managed,
+      boolean yields) {
+    String refusal = refusal(survey, context.seeds());
+    String shortage = shortage(survey, context.nodes.seeds());
+    if (!refusal.isEmpty()) {
+      return new SurveyVerdict(Kind.REFUSED, refusal, !managed && !shortage.isEmpty());
+    } else if (managed || order instanceof Order.Settle) {
+      return new SurveyVerdict(managed ? Kind.MANAGED : Kind.STAND, "", false);
+    } else if (!shortage.isEmpty()) {
+      return new SurveyVerdict(Kind.NO_MAJORITY, shortage, true);
+    }
+    String delay = founding.delay(survey.registers(), survey.startedAt, context.now);
+    if (!delay.isEmpty()) {
+      return new SurveyVerdict(Kind.WAIT, delay, true);
+    }
+    boolean interferes =
+        order instanceof Order.Switchover
+            && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
+    boolean stands = order == null ? survey.isVacant() && !yields : !interferes;
+    return stands ? new SurveyVerdict(Kind.STAND, "", false) : FOLLOW;
+  }
+
+  /** Two candidates often collide once, which is no reason for a report. */
+  static SurveyVerdict ofLost(Candidate candidate, int attempts) {
+    boolean persists = attempts >= 3;
+    if (!candidate.refusal().isEmpty()) {
+      return new SurveyVerdict(Kind.REFUSED, candidate.refusal(), persists);
+    }
+    String text = "No failover is possible, because no leader was elected: " + candidate.failure();
+    return persists ? new SurveyVerdict(Kind.NO_MAJORITY, text, true) : FOLLOW;
+  }
 
   /**
    * Why node election cannot work until an operator changes a setting; empty if it may. A group
    * that has run before tolerates a minority of such nodes, so that applications still start.
    */
-  static String refusal(Survey survey, List<NodeAddress> seeds) {
+  private static String refusal(Survey survey, List<NodeAddress> seeds) {
     Registers registers = survey.registers();
     Map<NodeAddress, String> problems = problems(survey, registers);
     problems.keySet().retainAll(seeds);
@@ -59,7 +117,7 @@ final class SurveyVerdict {
   }
 
   /** Why too few nodes can take part in an election; empty if enough can. */
-  static String shortage(Survey survey, CoreInput.Seeds seeds) {
+  private static String shortage(Survey survey, CoreInput.Seeds seeds) {
     Registers registers = survey.registers();
     if (registers.proven().isPresent()) {
       return "";

@@ -27,11 +27,15 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
     besides = List.copyOf(besides);
   }
 
-  /** Keeps the earlier obstacles if this has none, and likewise the earlier limits. */
-  public Readiness noBetterThan(Readiness earlier) {
+  /**
+   * Applies a later report. Only a conclusive one can end the obstacles or the limits.
+   *
+   * @param conclusive whether a leader has examined the nodes and committed the result
+   */
+  public Readiness after(Readiness report, boolean conclusive) {
     return new Readiness(
-        obstacles.isEmpty() ? earlier.obstacles : obstacles,
-        limits.isEmpty() ? earlier.limits : limits,
-        besides);
+        conclusive || !report.obstacles.isEmpty() ? report.obstacles : obstacles,
+        conclusive || !report.limits.isEmpty() ? report.limits : limits,
+        report.besides);
   }
 }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Tracks the Sentinels and voters that monitor the group. While there are any, no client leads. */
 @NullMarked
-final class OtherManagers {
-  static final String PRESENT = "Sentinels or voting monitors manage this group";
+public final class OtherManagers {
+  public static final String PRESENT = "Sentinels or voting monitors manage this group";
 
   /** Each of them sends a hello message every two seconds. */
   private static final long GONE_MILLIS = 3_000;
@@ -19,15 +19,20 @@ final class OtherManagers {
   private static final int MAX_SENDERS = 15;
 
   private final Set<NodeAddress> senders = new TreeSet<>();
-  private long seenAt = Context.NEVER;
+  private long seenAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
   private @Nullable Hello latest;
 
-  boolean arePresent(long now) {
+  public boolean arePresent(long now) {
     return now - seenAt < GONE_MILLIS;
   }
 
+  /** Their choice of the master outlasts them, until a leader has taken over. */
+  public boolean chooseMaster(long now) {
+    return arePresent(now) || latest != null;
+  }
+
   /** A node has counted a subscriber of the hello channel. */
-  void seen(long now) {
+  public void seen(long now) {
     if (!arePresent(now)) {
       senders.clear();
       latest = null;
@@ -36,7 +41,7 @@ final class OtherManagers {
   }
 
   /** Returns whether the message names another master or epoch. */
-  boolean heard(Hello hello, long now) {
+  public boolean heard(Hello hello, long now) {
     seen(now);
     if (senders.size() < MAX_SENDERS) {
       senders.add(hello.sender());
@@ -52,16 +57,16 @@ final class OtherManagers {
   }
 
   /** The hello message with the highest epoch, until a leader has taken over from them. */
-  @Nullable Hello latest() {
+  public @Nullable Hello latest() {
     return latest;
   }
 
-  void succeeded(long now) {
+  public void succeeded(long now) {
     latest = arePresent(now) ? latest : null;
   }
 
   /** A lease needs a majority of them, so none is forgotten while others are present. */
-  List<NodeAddress> senders(long now) {
+  public List<NodeAddress> senders(long now) {
     return arePresent(now) ? List.copyOf(senders) : List.of();
   }
 }

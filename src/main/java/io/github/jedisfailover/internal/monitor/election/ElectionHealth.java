@@ -1,0 +1,81 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.ElectionAction.Status;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Reports a participant's status. No decision of the election depends on it. */
+@NullMarked
+final class ElectionHealth {
+  private static final String SUSPENDED =
+      OtherManagers.PRESENT
+          + ", so this client follows them and node election is suspended. To finish a migration, stop them";
+  private static final String UNCHECKED =
+      "Node election is resuming, and no leader has checked the replicas yet. Wait for that before you stop a node";
+
+  private final Context context;
+  private final Follower follower;
+  private Readiness announced = Readiness.FULL;
+  private Status status = Status.STARTING;
+
+  ElectionHealth(Context context, Follower follower) {
+    this.context = context;
+    this.follower = follower;
+  }
+
+  void heard(Heartbeat heartbeat) {
+    announced = announced.after(heartbeat.readiness(), !heartbeat.provisional());
+  }
+
+  /** The participant's own problem takes precedence over those that leaders have announced. */
+  void report(boolean leads, SurveyVerdict verdict) {
+    boolean managed = follower.managers.arePresent(context.now);
+    // Other monitors may change the group, so an earlier leader's report no longer holds.
+    announced = managed ? new Readiness(List.of(), List.of(UNCHECKED), List.of()) : announced;
+    Readiness readiness = announced;
+    String other = follower.heartbeat().isPresent() ? "another client leads" : "no leader is known";
+    String role = leads ? "this client leads" : other;
+    String warning = verdict.problem();
+    if (!warning.isEmpty()) {
+      readiness = new Readiness(List.of(warning), List.of(), List.of());
+    } else if (managed) {
+      role = "suspended";
+      warning = SUSPENDED;
+      readiness = new Readiness(List.of(), List.of(warning), List.of());
+    }
+    if (!warning.isEmpty() && !readiness.equals(status.readiness())) {
+      context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + warning);
+    }
+    ElectionRecord known = follower.known();
+    String term =
+        known == null ? "" : " (term " + known.term() + ", nodes " + known.members().all() + ")";
+    Status next =
+        new Status(
+            leads,
+            "node election: " + role + term,
+            readiness,
+            known == null ? -1 : appliedCopies(known),
+            managed,
+            follower.managers.senders(context.now),
+            verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "");
+    if (!next.equals(status)) {
+      status = next;
+      context.actions.add(next);
+    }
+  }
+
+  /**
+   * The record's {@code copies}, or -1 until a replica is first known to have caught up. A new
+   * epoch of the same master checks the replicas again, which is no reason to interrupt writes.
+   */
+  private int appliedCopies(ElectionRecord known) {
+    int copies = known.copies() == 0 ? 0 : Math.max(known.copies(), follower.surveyedCopies());
+    boolean unproven = copies > 0 && known.group().nodes().level().isEmpty();
+    return unproven && status.copies() != copies ? -1 : copies;
+  }
+}
