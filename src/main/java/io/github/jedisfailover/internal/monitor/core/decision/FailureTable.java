@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.decision;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
@@ -86,6 +87,10 @@ public record FailureTable(
     QUIET,
     /** The link broke by itself when the master closed the monitor's connection. */
     LOST,
+    /**
+     * The link broke by itself after the master's last reply. A busy monitor notices a close late.
+     */
+    LOST_EARLIER,
     /** The link leads to another process under the master's name. */
     OTHER_PROCESS,
     /** The link is down for another reason. */
@@ -109,11 +114,13 @@ public record FailureTable(
     }
 
     private boolean haveLostTheMaster() {
-      return areUnlinked() && (links.contains(Link.LOST) || links.contains(Link.OTHER_PROCESS));
+      return areUnlinked()
+          && !Collections.disjoint(links, Set.of(Link.LOST, Link.LOST_EARLIER, Link.OTHER_PROCESS));
     }
 
     private boolean areUnanimous() {
-      return Set.of(Link.LOST, Link.DOWN).containsAll(links);
+      return links.contains(Link.LOST)
+          && Set.of(Link.LOST, Link.LOST_EARLIER, Link.DOWN).containsAll(links);
     }
   }
 

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.HostSigns;
+import io.github.jedisfailover.internal.monitor.core.state.LinkHealth;
 import io.github.jedisfailover.internal.monitor.core.state.MasterTerm;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
@@ -109,23 +110,18 @@ public final class FailureRule {
 
   /** Unless its exit is certain, the master may still serve clients that hold a lease. */
   private void apply(Group g, Verdict verdict) {
-    HostSigns host = g.master().link.host;
-    if (verdict == Verdict.EXITED
-        || verdict == Verdict.PROBABLY_EXITED && g.suspicion.leasesExpired) {
-      long since = exitedSince(g);
-      if (host.isInherited()) {
-        since = Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since));
-      }
-      g.term().markGone(verdict, since);
-      g.term().expectRestart(since);
-    } else if (verdict == Verdict.UNREACHABLE && g.suspicion.leasesExpired) {
-      long since = host.aliveAt();
-      g.term()
-          .markGone(
-              verdict,
-              host.isInherited()
-                  ? Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since))
-                  : since);
+    boolean presumed = verdict == Verdict.PROBABLY_EXITED || verdict == Verdict.UNREACHABLE;
+    if (verdict != Verdict.EXITED && !(presumed && g.suspicion.leasesExpired)) {
+      return;
+    }
+    LinkHealth link = g.master().link;
+    long since = presumed ? link.lastPong() : exitedSince(g);
+    if (link.host.isInherited()) {
+      since = Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since));
+    }
+    g.term().markGone(verdict, since);
+    if (verdict != Verdict.UNREACHABLE) {
+      g.term().expectRestart(link.host.isInherited() ? since : exitedSince(g));
     }
   }
 }

@@ -102,17 +102,20 @@ final class ReplicaInquiry {
     } else if (info.linkUp()) {
       return r.infoAt() - w.quietSince >= g.settings.leaseMillis() / 2 ? Link.QUIET : Link.PENDING;
     }
-    boolean justNow =
-        exitedSince != Times.NEVER
-            && w.closedAt == Times.NEVER
-            && info.linkDownSeconds() >= 0
-            && info.linkDownSeconds() * 1_000
-                <= s.now - exitedSince + NOTICE_MILLIS + ROUNDING_MILLIS;
-    return justNow ? Link.LOST : down;
+    if (down == Link.LOST
+        || exitedSince == Times.NEVER
+        || w.closedAt != Times.NEVER
+        || info.linkDownSeconds() < 0) {
+      return down;
+    }
+    long lostBy = s.now - info.linkDownSeconds() * 1_000 + NOTICE_MILLIS + ROUNDING_MILLIS;
+    return lostBy >= exitedSince
+        ? Link.LOST
+        : lostBy >= g.master().link.lastPong() ? Link.LOST_EARLIER : down;
   }
 
   private void askIfDue(Group g, WatchedNode r, Witness w, long exitedSince) {
-    boolean confirms = w.link == Link.LOST || w.link == Link.DOWN;
+    boolean confirms = w.link == Link.LOST || w.link == Link.LOST_EARLIER || w.link == Link.DOWN;
     long period =
         s.elected ? Math.max(Times.TICK, g.settings.leaseMillis() / 8) : Times.INFO_PERIOD_AWAITED;
     if (!confirms && s.now - exitedSince < NOTICE_MILLIS) {

@@ -79,6 +79,20 @@ class FailureDetectionSimulationTest {
   }
 
   @Test
+  void anExitIsRecognizedIfTheCloseArrivesLate() {
+    play(
+        3,
+        0,
+        0,
+        s -> {
+          s.node(0).connections.forEach(c -> c.replies.heldUntil = s.clock.now + 4_000);
+          s.crash(s.node(0));
+          s.node(0).silent = true;
+          assertReplaced(s, 4_000 + LEASE, 8_000);
+        });
+  }
+
+  @Test
   void aNewLeaderRemembersTheCloseThatItSawAsAFollower() {
     play(
         3,
