@@ -74,7 +74,7 @@ final class NodeChannel {
   }
 
   void fail(String reason) {
-    fail(reason, CoreInput.LinkDown.Sign.NONE);
+    fail(reason, CoreInput.LinkDown.Sign.ofReply(reason));
   }
 
   void close() {

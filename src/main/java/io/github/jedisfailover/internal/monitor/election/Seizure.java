@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -78,7 +77,7 @@ final class Seizure {
         read.map(owner::objection)
             .orElseGet(() -> "it has no usable register " + NodeChannel.error(replies));
     if (read.isEmpty() || !objection.isEmpty()) {
-      channel.fail(objection.strip(), CoreInput.LinkDown.Sign.ofReply(NodeChannel.error(replies)));
+      channel.fail(objection.strip());
       return;
     }
     for (Seizure other : owner.seizures()) {

@@ -95,8 +95,15 @@ final class Ending {
             .filter(SimNode::hasValidRegister)
             .map(node -> node.address)
             .collect(Collectors.toSet());
+    // Another node may have received the address of a member that was removed.
+    boolean nameRemoved =
+        record.group().nodes().names().entrySet().stream()
+            .anyMatch(
+                e ->
+                    record.members().all().contains(e.getValue())
+                        && !world.names().contains(e.getKey()));
     return !RecordCheck.isQuorum(record, valid)
-        && !world.addresses().containsAll(record.members().all());
+        && (nameRemoved || !world.addresses().containsAll(record.members().all()));
   }
 
   /**

@@ -1,0 +1,96 @@
+package io.github.jedisfailover.internal.monitor.core.decision;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FailureTableTest {
+  private static final MasterSettings SETTINGS =
+      new MasterSettings("orders", 1).with(MasterOption.UNREACHABLE_AFTER, 3_000);
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # signs           | idle    | millis | dials | links         | node election   | voters
+          stopping caughtUp | OPEN    | 0      | 0     | QUIET         | STOPPING        | STOPPING
+          stopping          | OPEN    | 0      | 0     | QUIET         | WAIT            | WAIT
+          closed refuses    | CLOSED  | 10     | 0     | LOST DOWN     | EXITED          | EXITED
+          closed refuses    | CLOSED  | 10     | 0     | DOWN          | WAIT            | WAIT
+          closed refuses    | CLOSED  | 10     | 0     | LOST PENDING  | WAIT            | WAIT
+          closed refuses    | CLOSED  | 2000   | 5     | LOST QUIET    | WAIT            | WAIT
+          closed refuses    | CLOSED  | 10     | 0     | LOST SYNCING  | PROBABLY_EXITED | WAIT
+          closed refuses    | CLOSED  | 600    | 0     | LOST OVERDUE  | PROBABLY_EXITED | WAIT
+          closed refuses    | CLOSED  | 10     | 0     | LOST_EARLIER  | PROBABLY_EXITED | WAIT
+          closed            | CLOSED  | 1500   | 2     | LOST          | PROBABLY_EXITED | WAIT
+          closed            | CLOSED  | 1500   | 2     | OTHER_PROCESS | PROBABLY_EXITED | WAIT
+          closed            | CLOSED  | 1500   | 1     | LOST          | WAIT            | WAIT
+          closed            | OPEN    | 1500   | 2     | LOST          | WAIT            | WAIT
+          heard             | EXPIRED | 3000   | 8     | DOWN          | ALIVE           | WAIT
+          heard             | OPEN    | 30001  | 0     | DOWN          | ALIVE           | HUNG
+          rejects           | OPEN    | 30001  | 0     | DOWN          | ALIVE           | HUNG
+          none              | EXPIRED | 3000   | 8     | DOWN OVERDUE  | UNREACHABLE     | WAIT
+          none              | EXPIRED | 3000   | 8     | OVERDUE       | WAIT            | WAIT
+          none              | EXPIRED | 3000   | 8     | DOWN QUIET    | WAIT            | WAIT
+          none              | EXPIRED | 2999   | 8     | DOWN          | WAIT            | WAIT
+          none              | EXPIRED | 9000   | 7     | DOWN          | WAIT            | WAIT
+          none              | OPEN    | 9000   | 30    | DOWN          | WAIT            | WAIT
+          none              | UNKNOWN | 9000   | 30    | DOWN          | WAIT            | WAIT
+          none              | OPEN    | 30001  | 0     | DOWN          | HUNG            | HUNG
+          none              | OPEN    | 30001  | 0     | QUIET         | WAIT            | HUNG
+          """)
+  void theFirstMatchingRowApplies(
+      String signs,
+      IdleConnection idle,
+      long millis,
+      int dials,
+      String links,
+      FailureTable.Verdict elected,
+      FailureTable.Verdict voters) {
+    FailureTable.Master master =
+        new FailureTable.Master(
+            signs.contains("stopping"),
+            signs.contains("rejects"),
+            signs.contains("closed"),
+            signs.contains("refuses"),
+            idle,
+            millis,
+            millis,
+            dials);
+    FailureTable.Replicas replicas =
+        new FailureTable.Replicas(
+            Stream.of(links.split(" ")).map(FailureTable.Link::valueOf).collect(Collectors.toSet()),
+            signs.contains("heard") ? 0 : Long.MAX_VALUE,
+            signs.contains("caughtUp"));
+
+    assertThat(new FailureTable(SETTINGS, Departures.ALL, true, master, replicas).verdict())
+        .isEqualTo(elected);
+    assertThat(new FailureTable(SETTINGS, Departures.ALL, false, master, replicas).verdict())
+        .isEqualTo(voters);
+  }
+
+  @Test
+  void restartGraceAndSentinelsRulesLeaveAShutdownAlone() {
+    assertThat(atShutdown(SETTINGS.with(MasterOption.RESTART_GRACE, 5_000), Departures.ALL))
+        .isEqualTo(FailureTable.Verdict.WAIT);
+    assertThat(atShutdown(SETTINGS, Departures.NONE)).isEqualTo(FailureTable.Verdict.WAIT);
+  }
+
+  private static FailureTable.Verdict atShutdown(MasterSettings settings, Departures departures) {
+    FailureTable.Master master =
+        new FailureTable.Master(true, false, false, false, IdleConnection.OPEN, 0, 0, 0);
+    return new FailureTable(
+            settings, departures, false, master, new FailureTable.Replicas(Set.of(), 0, true))
+        .verdict();
+  }
+}
