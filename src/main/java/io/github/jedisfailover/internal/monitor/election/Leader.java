@@ -399,6 +399,11 @@ final class Leader implements LeaderLinks.Listener {
 
   /** The master works, so the fault is in this client or in its connection. */
   private void yieldOrReconnect() {
+    if (context.subscriptions.get(record.master()) != IdleConnection.OPEN) {
+      // This client cannot tell a lost host from a busy master until it reaches the master again.
+      context.subscriptions.put(record.master(), IdleConnection.UNKNOWN);
+      feedSubscription(record.master());
+    }
     if (announcer.participants() > 1) {
       yields = true;
       resign("the replicas reach the master and this client does not");

@@ -141,6 +141,11 @@ public final class FailoverFlow {
     election.stand(g, trigger, wanted);
   }
 
+  /** Begins a switchover that no operator has requested. */
+  void switchOver(Group g, Optional<NodeAddress> wanted) {
+    election.stand(g, Trigger.SWITCHOVER, wanted);
+  }
+
   /** Whether nobody was ordered to lead yet. */
   public boolean isRevocable(Group g) {
     return g.failover().phase() == Phase.WAIT_START || g.failover().phase() == Phase.SELECT_SLAVE;

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
 import io.github.jedisfailover.internal.monitor.core.quorum.FailureRule;
 import io.github.jedisfailover.internal.monitor.core.safety.MasterRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
-import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
@@ -46,7 +45,7 @@ public final class ShutdownSwitchoverRule {
     FailureTable.Replicas replicas = new FailureTable.Replicas(Set.of(), 0, next.isPresent());
     if (table.with(replicas).verdict() == FailureTable.Verdict.STOPPING) {
       s.log("Master " + g.master().address() + " is shutting down, so a switchover begins");
-      flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next);
+      flow.switchOver(g, next);
     }
   }
 

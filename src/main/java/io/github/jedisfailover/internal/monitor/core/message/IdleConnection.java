@@ -9,7 +9,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public enum IdleConnection {
-  /** It has never been established. */
+  /** It has never been established, or its end is known to be a fault of the client's network. */
   UNKNOWN,
   OPEN,
   /** The node has closed or reset it. */

@@ -70,7 +70,7 @@ public final class FailureRule {
       // The master may have failed long before this monitor was elected. Its replicas know when.
       ReplicaInquiry.lastLinkLoss(g).ifPresent(m.link::silentSince);
     }
-    if (term.isGone() && (m.link.answers() || hasReappeared(g))) {
+    if (term.isGone() && m.link.answers()) {
       term.answerAgain();
     }
     FailureTable table = observe(s, g);
@@ -90,6 +90,8 @@ public final class FailureRule {
     g.suspicion.suspected = table.suspects();
     if (!term.isGone()) {
       apply(g, g.suspicion.verdict);
+    } else if (hasReappeared(g)) {
+      term.answerAgain();
     }
   }
 

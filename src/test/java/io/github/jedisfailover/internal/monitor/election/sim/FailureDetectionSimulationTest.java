@@ -168,6 +168,35 @@ class FailureDetectionSimulationTest {
   }
 
   @Test
+  void aBusyMasterThatOnlyTheReplicasReachKeepsDownAfter() {
+    play(
+        3,
+        0,
+        UNREACHABLE_AFTER,
+        s -> {
+          s.world.clients.forEach(client -> s.cut(client, s.node(0)));
+          assertKept(s, 15_000);
+          s.node(0).stoppedUntil = s.clock.now + 10_000;
+          assertKept(s, 12_000);
+        });
+  }
+
+  @Test
+  void aReplicaThatCatchesUpWithAnUnreachableMasterIsNotPromoted() {
+    play(
+        3,
+        0,
+        UNREACHABLE_AFTER,
+        s -> {
+          s.node(0).cut(s.node(1), s.clock.now + 15_000);
+          s.node(0).cut(s.node(2), s.clock.now + 15_000);
+          s.clock.run(5_000);
+          s.world.clients.forEach(client -> s.cut(client, s.node(0)));
+          assertKept(s, 15_000);
+        });
+  }
+
+  @Test
   void aLinkToAnotherProcessIsNoSignOfLife() {
     play(
         3,
