@@ -180,8 +180,17 @@ public final class Registers {
         .removeIf(e -> !seeds.names().containsKey(e.getKey()) && resolved.contains(e.getValue()));
     names.forEach(
         (name, before) -> {
-          boolean stays = !where(node -> node.isValid() && node.address().equals(before)).isEmpty();
-          NodeAddress now = stays ? before : seeds.names().getOrDefault(name, before);
+          NodeAddress answer = seeds.names().getOrDefault(name, before);
+          // A valid register outweighs a DNS answer, unless another node's name leads to its
+          // address.
+          boolean taken =
+              names.entrySet().stream()
+                  .anyMatch(
+                      e ->
+                          !e.getValue().equals(before)
+                              && before.equals(seeds.names().get(e.getKey())));
+          boolean valid = !where(node -> node.isValid() && node.address().equals(before)).isEmpty();
+          NodeAddress now = valid && !taken ? before : answer;
           if (members.contains(before) || members.contains(now)) {
             required.remove(before);
             if (!origins.computeIfAbsent(now, any -> before).equals(before)) {
@@ -191,6 +200,10 @@ public final class Registers {
         });
     required.addAll(origins.keySet());
     required.addAll(ambiguous);
+    where(NodeReport::isValid).stream()
+        .map(NodeReport::address)
+        .filter(members::contains)
+        .forEach(required::add);
     if (required.size() < newest().map(record -> record.members().size()).orElse(0)) {
       required.addAll(members); // Only a leader reduces the number of members.
     }
