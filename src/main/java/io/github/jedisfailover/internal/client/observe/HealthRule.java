@@ -162,9 +162,8 @@ final class HealthRule {
           + " choose the master with jedis-failover settle.";
     }
     return hasObstacles()
-        ? "The monitors start a failover after downAfter at the latest, unless a problem below"
-            + " prevents it."
-        : "The monitors start a failover after downAfter at the latest.";
+        ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."
+        : "The monitors start a failover after downAfter.";
   }
 
   private boolean hasObstacles() {

@@ -78,7 +78,8 @@ public final class FailureRule {
     if (open && table.needsDials() && m.link.host.beginDial(s.now, FailureTable.PROBE_MILLIS)) {
       s.act(new CoreAction.Dial(m.target, s.now));
     }
-    if (open && table.needsReplicas()) {
+    boolean heard = s.elected && !m.link.answers() && g.suspicion.heardAt() != Times.NEVER;
+    if (open && (heard || table.needsReplicas())) {
       table = table.with(replicas.ask(g, table.mayHaveExited() ? exitedSince(g) : Times.NEVER));
     } else {
       g.suspicion.witnesses.clear();

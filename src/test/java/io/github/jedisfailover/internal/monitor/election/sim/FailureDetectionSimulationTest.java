@@ -174,10 +174,11 @@ class FailureDetectionSimulationTest {
         0,
         UNREACHABLE_AFTER,
         s -> {
-          s.world.clients.forEach(client -> s.cut(client, s.node(0)));
+          s.world.clients.get(1).crash(true);
+          s.cut(s.world.clients.get(0), s.node(0));
           assertKept(s, 15_000);
-          s.node(0).stoppedUntil = s.clock.now + 10_000;
-          assertKept(s, 12_000);
+          s.node(0).stoppedUntil = s.clock.now + 17_000;
+          assertKept(s, 25_000);
         });
   }
 
