@@ -204,6 +204,10 @@ final class Follower {
    * Runs the surveys of a participant that neither leads nor stands. Returns one that has ended.
    */
   Optional<Survey> survey() {
+    if (survey != null && known == null && !context.seeds().containsAll(survey.seeds)) {
+      survey = null; // Without a record, nothing would identify a stranger at a former address.
+      surveyNow();
+    }
     if (survey == null && context.isDue(surveyAt)) {
       Set<NodeAddress> nodes = nodes();
       Optional.ofNullable(managers.latest())

@@ -40,6 +40,10 @@ final class Survey {
       List.of(NodeReport.INFO, NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS);
 
   final long startedAt;
+
+  /** The configured nodes when the survey began. */
+  final List<NodeAddress> seeds;
+
   final Map<NodeAddress, NodeReport> reports = new TreeMap<>();
 
   /** What rules a node out until an operator acts. Each text follows the node's address. */
@@ -69,6 +73,7 @@ final class Survey {
     this.known = known;
     this.checksPermissions = checksPermissions;
     startedAt = context.now;
+    seeds = context.seeds();
     deadline = context.now + TIMEOUT_MILLIS;
     nodes.forEach(this::include);
   }

@@ -39,7 +39,9 @@ class ElectionSimulationTest {
   /** Replicas copy a stranger, founders race, or a node receives the master's address. */
   @ParameterizedTest
   @ValueSource(
-      longs = {2344, 3418, 3551, 4964, 5346, 7849, 7897, 9235, 11672, 12034, 12779, 13543, 16952})
+      longs = {
+        2344, 3418, 3551, 4964, 5346, 6929, 7849, 7897, 9235, 11672, 12034, 12779, 13543, 16952
+      })
   void survivesRareHistoriesWithNames(long seed) {
     assertThatCode(() -> new ElectionRun(seed, true, null).play()).doesNotThrowAnyException();
   }

@@ -3,12 +3,14 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -56,7 +58,9 @@ final class RecordCheck {
       return;
     }
     world.log("%s stores %d.%d of %s", node, record.term(), record.sequence(), connection.client);
-    if (world.setup.hasNames() && foundsSecondGroup(connection.client, record)) {
+    if (world.setup.hasNames()
+        && (foundsSecondGroup(connection.client, record)
+            || recoversBesideRunningMembers(connection.client, record))) {
       throw new SecondGroup();
     }
     Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
@@ -98,6 +102,25 @@ final class RecordCheck {
         && !committed.groupId().equals(first.groupId())
         && !client.listed.containsAll(world.names())
         && !isQuorum(committed, Set.copyOf(client.seeds.seeds()));
+  }
+
+  /**
+   * Whether all listed nodes are new processes, while a majority of the previous ones still runs
+   * where the client cannot reach it. Nothing distinguishes that from a restart of all nodes.
+   */
+  private boolean recoversBesideRunningMembers(SimClient client, ElectionRecord first) {
+    return world.guaranteed
+        && committed != null
+        && first.sequence() == 0
+        && !first.confirmed()
+        && Collections.disjoint(committed.members().all(), client.seeds.seeds())
+        && Collections.disjoint(committed.members().all(), first.members().all())
+        && isQuorum(
+            committed,
+            world.nodes.stream()
+                .filter(n -> n.hasValidRegister() && !client.talksWith(n, world.clock.now))
+                .map(n -> n.address)
+                .collect(Collectors.toSet()));
   }
 
   private Term begin(SimClient leader, ElectionRecord first) {
