@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ServerProcess {
+  /** Replicas acknowledge once a second, so an ordinary shutdown pauses for less than this. */
+  private static final long ORDINARY_SHUTDOWN_MILLIS = 1_200;
+
   /** Empty before the first INFO. */
   final String runId;
 
@@ -63,7 +66,7 @@ public final class ServerProcess {
 
   /** Whether it has reported a shutdown for longer than replicas in sync need to acknowledge it. */
   public boolean isStopping() {
-    return stoppingSince != NEVER && infoAt - stoppingSince >= Times.INFO_PERIOD_AWAITED;
+    return stoppingSince != NEVER && infoAt - stoppingSince >= ORDINARY_SHUTDOWN_MILLIS;
   }
 
   /** Whether its last INFO has reported a shutdown. */

@@ -30,8 +30,23 @@ class FailureDetectionSimulationTest {
           s.clock.run(200);
           NodeData.Write last = s.node(0).data.write();
           s.node(0).shutdownAt = s.clock.now + 10_000;
-          assertReplaced(s, 0, 2_000);
+          assertReplaced(s, 1_000, 2_500);
           assertThat(s.world.master().data.has(last)).isTrue();
+        });
+  }
+
+  /** With {@code copies}, an exit in the middle of a switchover costs a full resynchronization. */
+  @Test
+  void aPauseUntilTheNextAcknowledgementStartsNoSwitchover() {
+    play(
+        3,
+        1,
+        0,
+        s -> {
+          for (int i = 0; i < 4; i++) {
+            s.node(0).shutdownAt = s.clock.now + 1_100;
+            assertKept(s, 3_250);
+          }
         });
   }
 
