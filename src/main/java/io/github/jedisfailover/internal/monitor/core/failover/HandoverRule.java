@@ -133,7 +133,13 @@ public final class HandoverRule {
     if (h.steppedDown || failed && !g.countsCopies() && !leased) {
       return true;
     }
-    if (g.master().link.up() && s.now - h.stepDownAskedAt >= Times.INFO_PERIOD_AWAITED) {
+    // Another server may have received the address while the step-down was awaited.
+    boolean foreign =
+        g.seeds.hasLeft(h.master.address())
+            && (!g.master().isKnownProcess() || g.hasForeignMaster());
+    if (g.master().link.up()
+        && !foreign
+        && s.now - h.stepDownAskedAt >= Times.INFO_PERIOD_AWAITED) {
       h.stepDownAskedAt = s.now;
       NodeAddress next = s.names.shown(g.failover().promoted().address());
       s.act(new CoreAction.StepDown(h.master, g.countsCopies() ? CoreAction.Detach.NOBODY : next));

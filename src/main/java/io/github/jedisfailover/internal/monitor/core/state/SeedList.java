@@ -199,7 +199,7 @@ public final class SeedList {
   }
 
   /** Whether the address is no longer configured, or is configured only for another node. */
-  boolean hasLeft(NodeAddress address) {
+  public boolean hasLeft(NodeAddress address) {
     return isFormer(address)
         || !literal.contains(address)
             && nameAt(address)

@@ -40,7 +40,8 @@ class ElectionSimulationTest {
   @ParameterizedTest
   @ValueSource(
       longs = {
-        2344, 3418, 3551, 4964, 5346, 6929, 7849, 7897, 9235, 11672, 12034, 12779, 13543, 16952
+        2344, 3418, 3551, 4964, 5346, 6929, 7849, 7897, 9235, 11672, 12034, 12779, 13543, 16952,
+        17192
       })
   void survivesRareHistoriesWithNames(long seed) {
     assertThatCode(() -> new ElectionRun(seed, true, null).play()).doesNotThrowAnyException();
