@@ -117,7 +117,9 @@ class DoctorIT {
     monitors.set("quorum", "1");
     assertThat(rules(monitors.first())).containsExactly(Rule.QUORUM_BELOW_MAJORITY);
     monitors.set("quorum", "3");
-    assertThat(rules(monitors.first())).containsExactly(Rule.QUORUM_NEEDS_ALL);
+    await("each monitor knows that the others vote")
+        .untilAsserted(
+            () -> assertThat(rules(monitors.first())).containsExactly(Rule.QUORUM_NEEDS_ALL));
     monitors.set("quorum", "4");
     assertThat(rules(monitors.first())).containsExactly(Rule.QUORUM_UNREACHABLE);
     monitors.set("quorum", "2");
