@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.Durability;
-import io.github.jedisfailover.internal.base.runtime.Pauses;
+import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 public final class DurabilityGuard {
   /** The polling interval. A lease can return without a change of the topology. */
-  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
+  private static final long POLL_NANOS = 5_000_000;
 
   private static final long NO_LEASE = MasterLease.NONE.leftNanos();
 
@@ -155,11 +156,14 @@ public final class DurabilityGuard {
    */
   @Nullable String lastingObstacle(
       CallScope context, Durability durability, Deadline deadline, String callName) {
-    return awaitNone(context, () -> obstacle(context, durability), deadline, callName);
+    return awaitNone(context, () -> obstacle(context, durability), deadline::leftNanos, callName);
   }
 
   private static @Nullable String awaitNone(
-      CallScope context, Supplier<@Nullable String> obstacles, Deadline deadline, String callName) {
+      CallScope context,
+      Supplier<@Nullable String> obstacles,
+      LongSupplier leftNanos,
+      String callName) {
     String obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
@@ -168,11 +172,16 @@ public final class DurabilityGuard {
     try (Parking.Visit parked = context.watch().parking().visit(callName, start)) {
       while (obstacle != null
           && !isPermanent(obstacle)
-          && !deadline.hasPassed()
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
+        long nanos = Math.min(leftNanos.getAsLong(), POLL_NANOS);
+        if (nanos <= 0) {
+          break;
+        }
         parked.waits();
-        deadline.awaitTopology(context.routes().table().version(), POLL_INTERVAL.toNanos());
+        context
+            .topology()
+            .awaitNewerThan(context.routes().table().version(), Duration.ofNanos(nanos));
         obstacle = obstacles.get();
       }
     }
@@ -196,8 +205,12 @@ public final class DurabilityGuard {
       Supplier<@Nullable String> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : LEASE_EXPIRED;
       // After a pause beyond the deadline, the lease still needs time to be renewed.
-      long grace = Pauses.graceNanos(-deadline.leftNanos());
-      Deadline limit = grace > 0 ? context.deadlineIn(Duration.ofNanos(grace)) : deadline;
+      TimedWait wait = new TimedWait();
+      LongSupplier limit =
+          () -> {
+            long now = context.clock().nanos();
+            return wait.leftNanos(now, now + deadline.leftNanos());
+          };
       boolean known = awaitNone(context, obstacle, limit, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null

@@ -53,7 +53,8 @@ final class Multiplexer implements Transport {
   private final MonotonicClock clock;
   private final Thread connectionThread;
   private final RedisOutputStream out;
-  private final ReplyReader replies;
+  private final ReplyReader reader;
+  private final ReplyStream replies;
   private final YieldPolicy yields;
   private final AtomicBoolean writing = new AtomicBoolean();
   private final AtomicBoolean reading = new AtomicBoolean();
@@ -75,7 +76,8 @@ final class Multiplexer implements Transport {
     this.clock = clock;
     this.connectionThread = connectionThread;
     out = new RedisOutputStream(socket.output(), CallQueue.WINDOW_BYTES);
-    replies = new ReplyReader(socket.input(), clock, this::clogged);
+    reader = new ReplyReader(socket.input(), clock, this::clogged);
+    replies = reader.stream();
     yields = new YieldPolicy(clock);
   }
 
@@ -253,7 +255,7 @@ final class Multiplexer implements Transport {
     for (SharedCall call = queue.oldestSent();
         call != null;
         call = replies.hasMore() && call != last ? queue.oldestSent() : null) {
-      replies.read(call);
+      reader.read(call);
       recordRoundTrip(replies.heardAt() - call.sentAt);
       call.waking = call.mayRead && !yields.pay(replies.heardAt());
       queue.answered();

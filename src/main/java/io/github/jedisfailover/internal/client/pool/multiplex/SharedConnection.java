@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.base.runtime.Pauses;
+import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
@@ -115,9 +115,7 @@ public final class SharedConnection {
   }
 
   private void await(SharedCall call) {
-    long graceEnd = 0;
-    int extensions = 0;
-
+    TimedWait wait = new TimedWait();
     while (call.isOpen()) {
       long now = clock.nanos();
       if (InterruptFlag.putAside()) {
@@ -132,14 +130,9 @@ public final class SharedConnection {
                 call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
       }
       if (left <= 0 && (seen == State.SENT || call.mayBeSentLate)) {
-        left = extensions == 0 ? left : Math.max(left, graceEnd - now);
-        if (left <= 0 && extensions < Pauses.MAX_EXTENSIONS) {
-          extensions++;
-          left = Pauses.graceNanos(-left);
-          graceEnd = now + left;
-          if (seen == State.QUEUED) {
-            call.postpone(graceEnd);
-          }
+        left = wait.leftNanos(now, now + left);
+        if (seen == State.QUEUED) {
+          call.postpone(now + left);
         }
       }
       if (left > 0) {

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.socket;
 
-import io.github.jedisfailover.internal.base.runtime.Pauses;
+import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -24,8 +24,8 @@ final class SocketDeadline {
   private final AtomicLong due = new AtomicLong(NONE);
 
   // Only the checking thread uses these two fields.
-  private long extendedTo;
-  private int extensions;
+  private long checkedDue;
+  private TimedWait wait = new TimedWait();
 
   void begin(long dueNanos) {
     due.set(dueNanos | 1);
@@ -49,15 +49,11 @@ final class SocketDeadline {
     if (end == NONE || end == EXPIRED) {
       return Long.MAX_VALUE;
     }
-    long left = end - now;
-    long grace = Pauses.graceNanos(Math.max(lateNanos, -left));
-    int used = end == extendedTo ? extensions : 0;
-    if (grace > Math.max(left, 0) && used < Pauses.MAX_EXTENSIONS) {
-      extensions = used + 1;
-      extendedTo = (now + grace) | 1;
-      due.compareAndSet(end, extendedTo);
-      return grace;
+    if (end != checkedDue) {
+      checkedDue = end;
+      wait = new TimedWait();
     }
+    long left = wait.leftNanos(now, end, lateNanos);
     if (left > 0) {
       return left;
     }
