@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.client.routing.KeyHashes;
 import io.github.jedisfailover.internal.client.routing.WideWrites;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -39,6 +40,7 @@ public final class CausalReads implements ReadRequirement, CommandListener {
   private final MonotonicClock clock;
   private final ThreadLocal<LastRead> lastReads = ThreadLocal.withInitial(LastRead::new);
   private volatile LastWriteTimes writeTimes = new LastWriteTimes();
+  private volatile @Nullable NodeAddress ownMaster;
   private final AtomicLong lastReplyAt;
   private final Supplier<FailoverConfig> settings;
 
@@ -55,6 +57,10 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     if (shared != own) {
       writeTimes = shared;
       shared.add(own);
+    }
+    if (!master.equals(ownMaster)) {
+      ownMaster = master;
+      shared.switchedTo(master);
     }
   }
 
@@ -82,6 +88,21 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     LastRead last = lastRead();
     return LastWriteTimes.later(
         since(read), last == null ? LastWriteTimes.NEVER : last.endedNanos());
+  }
+
+  /**
+   * Returns when the cache's node must have been the master, for a read that needs all writes up to
+   * {@code since}. A node has the writes that it ran itself, whatever its role is now. A message, a
+   * monotonic read or the write of a client that has switched to another master can come from
+   * another node.
+   */
+  long roleSinceForCache(long since) {
+    LastWriteTimes times = writeTimes;
+    if (isMonotonic() || !Objects.equals(ownMaster, times.latestMaster())) {
+      return since;
+    }
+    long message = times.lastMessage();
+    return LastWriteTimes.later(message, since) == since ? message : since;
   }
 
   /** Records a read of a reply that the master sent before this time. */

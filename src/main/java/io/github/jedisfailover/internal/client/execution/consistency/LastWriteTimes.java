@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.execution.consistency;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records when the clients of one master last changed each key, and when each thread last used the
@@ -25,6 +27,7 @@ public final class LastWriteTimes {
   private final AtomicLong anything = new AtomicLong();
   private final AtomicLong lastMessage = new AtomicLong();
   private final AtomicLong lastUntracked = new AtomicLong();
+  private volatile @Nullable NodeAddress latestMaster;
 
   /** Returns the later of two times. */
   static long later(long one, long other) {
@@ -57,6 +60,19 @@ public final class LastWriteTimes {
   /** Records the end of a write for which Redis sends no invalidations. */
   void changedUntracked(long nanos) {
     lastUntracked.accumulateAndGet(recordable(nanos), LastWriteTimes::later);
+  }
+
+  /** Records that one of the clients has switched to this master. */
+  void switchedTo(NodeAddress master) {
+    latestMaster = master;
+  }
+
+  @Nullable NodeAddress latestMaster() {
+    return latestMaster;
+  }
+
+  long lastMessage() {
+    return lastMessage.get();
   }
 
   long lastUntracked() {

@@ -79,6 +79,11 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     socket.setSendBufferSize(Math.max(WIDE_BYTES, socket.getSendBufferSize()));
   }
 
+  /** See {@link WatchedSocket#keepOpenOnTimeout}. */
+  public void keepOpenOnTimeout() throws SocketException {
+    socket.keepOpenOnTimeout();
+  }
+
   /** See {@link WatchedSocket#limitWrites}. */
   void limitWrites(int millis) {
     WatchedSocket made = socket;

@@ -47,6 +47,11 @@ public final class WatchedSocket extends Socket {
    */
   public void onSilence(Runnable action) throws SocketException {
     onSilence = action;
+    keepOpenOnTimeout();
+  }
+
+  /** Lets a read time out without closing the socket, so that a later read can continue. */
+  public void keepOpenOnTimeout() throws SocketException {
     usesSocketTimeout = true;
     super.setSoTimeout(millis);
   }
