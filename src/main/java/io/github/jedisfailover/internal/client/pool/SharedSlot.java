@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.SharedNodeSocket;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.Backoff;
+import io.github.jedisfailover.topology.NodeRole;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -105,7 +106,7 @@ final class SharedSlot {
         shared =
             new SharedConnection(
                 new SharedNodeSocket(connection, live),
-                pool.mostLent(),
+                pool.role() == NodeRole.MASTER ? pool.mostLent() : 0,
                 replicated,
                 clock,
                 this::sent);

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.util.OptionalLong;
 import java.util.Queue;
@@ -28,6 +29,7 @@ final class CallQueue {
   private static final long ONE_CALL = 1L << 32;
 
   private final int maxWrites;
+  private final MonotonicClock clock;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
   // Reads overtake writes that are held back.
   private final Queue<SharedCall> writes = new ConcurrentLinkedQueue<>();
@@ -46,8 +48,9 @@ final class CallQueue {
    * @param maxWrites the limit for writes in flight, whose outcomes are unknown if the server
    *     crashes
    */
-  CallQueue(int maxWrites) {
+  CallQueue(int maxWrites, MonotonicClock clock) {
     this.maxWrites = maxWrites;
+    this.clock = clock;
   }
 
   /** Queues the call, or ends it if the queue is full or sealed. */
@@ -71,6 +74,10 @@ final class CallQueue {
   /** Returns the next call, which counts as sent from now on, or null if none may be sent now. */
   @Nullable SharedCall take() {
     for (SharedCall call = next(); call != null; call = next()) {
+      // After a JVM pause, this thread may resume before the caller can withdraw its call.
+      if (call.expires && call.isOverdue(clock.nanos())) {
+        call.end(State.QUEUED, State.WITHDRAWN);
+      }
       boolean goes = call.change(State.QUEUED, State.SENT);
       if (goes) {
         inFlight.addAndGet(weight(call));
@@ -180,6 +187,10 @@ final class CallQueue {
   /** Returns the first failure, or null if there was none. */
   @Nullable RuntimeException failure() {
     return failure.get();
+  }
+
+  boolean carriesWrites() {
+    return maxWrites > 0;
   }
 
   boolean isSealed() {

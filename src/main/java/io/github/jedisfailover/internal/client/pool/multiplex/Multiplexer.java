@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -56,6 +57,7 @@ final class Multiplexer implements Transport {
   private final ReplyReader reader;
   private final ReplyStream replies;
   private final YieldPolicy yields;
+  private final int socketMillis;
   private final AtomicBoolean writing = new AtomicBoolean();
   private final AtomicBoolean reading = new AtomicBoolean();
   // 0 unless a caller is about to write.
@@ -65,6 +67,7 @@ final class Multiplexer implements Transport {
   private volatile long quickestNanos; // The fastest round trip; 0 before the first.
   private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
   private volatile int lastBurstSize; // How many replies arrived together last.
+  private volatile int readerMillis; // The reader's timeout; 0 if the socket's own applies.
 
   /**
    * @param connectionThread the connection's thread
@@ -79,6 +82,7 @@ final class Multiplexer implements Transport {
     reader = new ReplyReader(socket.input(), clock, this::clogged);
     replies = reader.stream();
     yields = new YieldPolicy(clock);
+    socketMillis = socket.connection().getSoTimeout();
   }
 
   @Override
@@ -214,6 +218,7 @@ final class Multiplexer implements Transport {
       return false;
     }
     try {
+      limitReads(mine == null ? 0 : mine.timeoutMillis);
       boolean more = mine == null || mine.isOpen();
       while (more) {
         more =
@@ -227,6 +232,24 @@ final class Multiplexer implements Transport {
     }
     findReader();
     return true;
+  }
+
+  /** Lets the socket enforce the reader's timeout, because nothing else ends a blocked read. */
+  private void limitReads(int timeoutMillis) {
+    int millis = socketMillis == 0 || timeoutMillis < socketMillis ? timeoutMillis : 0;
+    if (millis != readerMillis && queue.failure() == null) {
+      socket.connection().setSoTimeout(millis == 0 ? socketMillis : millis);
+      readerMillis = millis;
+    }
+  }
+
+  @Override
+  public boolean wasCutEarly(SharedCall call) {
+    RuntimeException failure = queue.failure();
+    return readerMillis > 0
+        && (call.timeoutMillis == 0 || call.timeoutMillis > readerMillis)
+        && failure != null
+        && failure.getCause() instanceof SocketTimeoutException;
   }
 
   /** Sends the calls that were held back, unless another thread is about to. */

@@ -22,7 +22,7 @@ public final class SharedCall {
     ANSWERED,
     /** The queue was full. */
     REFUSED,
-    /** The caller withdrew the call before it was sent. */
+    /** The call was withdrawn before it was sent. */
     WITHDRAWN,
     /**
      * The call must use another connection: it was never sent, or is a read whose reply is
@@ -47,9 +47,10 @@ public final class SharedCall {
   @Nullable CommandArguments after;
   long sendBy;
   long answerBy;
-  long timeoutNanos;
+  int timeoutMillis;
   boolean mayRead;
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
+  boolean expires; // Whether no thread may send the call once it is overdue.
   @Nullable Batch batch;
   long queuedAt;
   volatile long sentAt;
@@ -89,9 +90,13 @@ public final class SharedCall {
     mayRead = patient && !VirtualThreads.is(caller);
   }
 
-  /** Denies the call more time in the queue after a JVM pause. Must follow {@link #limit}. */
+  /**
+   * Forbids sending the call after its deadline, even after a JVM pause. Must follow {@link
+   * #limit}.
+   */
   public void withdrawIfLate() {
     mayBeSentLate = false;
+    expires = true;
   }
 
   /**
@@ -114,8 +119,14 @@ public final class SharedCall {
       @Nullable CommandArguments first, int timeoutMillis, @Nullable CommandArguments last) {
     before = first;
     after = last;
-    timeoutNanos = timeoutMillis * 1_000_000L;
-    mayRead &= timeoutMillis == 0;
+    this.timeoutMillis = timeoutMillis;
+  }
+
+  /** Returns how much longer the server may stay silent; {@code Long.MAX_VALUE} for no limit. */
+  long patienceNanos(long now, long silentNanos) {
+    return timeoutMillis == 0
+        ? Long.MAX_VALUE
+        : timeoutMillis * 1_000_000L - Math.min(now - queuedAt, silentNanos);
   }
 
   /** Sets the batch that a {@link SerialBatchRunner} runs if this call is its first. */

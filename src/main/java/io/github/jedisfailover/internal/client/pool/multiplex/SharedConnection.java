@@ -16,6 +16,12 @@ import redis.clients.jedis.exceptions.JedisException;
 /** A connection that carries the calls of many threads at once (multiplexing). Thread-safe. */
 @NullMarked
 public final class SharedConnection {
+  /** The interval at which {@link #remind} must be called. */
+  public static final long REMIND_NANOS = 100_000_000;
+
+  /** A caller sets a timer if its timeout for silence could expire before the next reminder. */
+  private static final long SILENCE_NEAR_NANOS = REMIND_NANOS + 40_000_000;
+
   private static final long UNUSED_NANOS = 60_000_000_000L;
   private static final long CHECK_NANOS = 1_000_000_000;
   private static final long NEAR_NANOS = 1_000_000_000;
@@ -45,7 +51,7 @@ public final class SharedConnection {
   /**
    * Must be called by the thread that will {@link #serve} the connection.
    *
-   * @param maxWrites the limit for writes in flight
+   * @param maxWrites the limit for writes in flight; 0 if the connection carries only reads
    * @param batched whether each call comes with a {@link Batch}
    */
   public SharedConnection(
@@ -58,7 +64,7 @@ public final class SharedConnection {
     this.socket = socket;
     this.clock = clock;
     this.batches = batches;
-    queue = new CallQueue(maxWrites);
+    queue = new CallQueue(maxWrites, clock);
     transport =
         batched
             ? new SerialBatchRunner(queue, socket, clock, connectionThread)
@@ -97,6 +103,8 @@ public final class SharedConnection {
     boolean interrupted = InterruptFlag.putAside();
     try {
       call.queuedAt = clock.nanos();
+      // A reader can only time out by closing the socket, which would leave writes in doubt.
+      call.mayRead &= call.timeoutMillis == 0 || !queue.carriesWrites();
       queue.offer(call);
       transport.offered(call);
       transport.help(call);
@@ -111,7 +119,7 @@ public final class SharedConnection {
     if (end == State.ANSWERED && call.batchSize > 0) {
       batches.sent(call.batchSize, call.queuedNanos);
     }
-    return end;
+    return end == State.CUT && transport.wasCutEarly(call) ? State.DIVERTED : end;
   }
 
   private void await(SharedCall call) {
@@ -122,13 +130,9 @@ public final class SharedConnection {
         interrupt(call, now);
       }
       State seen = call.state();
-      long left = (seen == State.QUEUED ? call.sendBy : call.answerBy) - now;
-      if (call.timeoutNanos > 0) {
-        left =
-            Math.min(
-                left,
-                call.timeoutNanos - Math.min(now - call.queuedAt, transport.silentNanos(now)));
-      }
+      long limit = (seen == State.QUEUED ? call.sendBy : call.answerBy) - now;
+      long patience = call.patienceNanos(now, transport.silentNanos(now));
+      long left = Math.min(limit, patience);
       if (left <= 0 && (seen == State.SENT || call.mayBeSentLate)) {
         left = wait.leftNanos(now, now + left);
         if (seen == State.QUEUED) {
@@ -136,7 +140,7 @@ public final class SharedConnection {
         }
       }
       if (left > 0) {
-        transport.sleep(call, left > NEAR_NANOS && call.timeoutNanos == 0 ? 0 : left);
+        transport.sleep(call, limit > NEAR_NANOS && patience > SILENCE_NEAR_NANOS ? 0 : left);
         transport.help(call);
       } else if (seen == State.QUEUED ? call.change(seen, State.WITHDRAWN) : call.leave()) {
         transport.left();
@@ -158,15 +162,16 @@ public final class SharedConnection {
   }
 
   /**
-   * Wakes the callers whose deadline is near, and must be called several times a second. Callers
-   * set a timer only then, because a timer for each call would be a quarter of its cost on a
-   * virtual thread.
+   * Wakes the callers whose deadline or timeout is near. Callers set a timer only then, because a
+   * timer for each call would be a quarter of its cost on a virtual thread.
    */
   public void remind() {
-    long soon = clock.nanos() + NEAR_NANOS;
+    long now = clock.nanos();
+    long silent = transport.silentNanos(now);
     queue.forEach(
         call -> {
-          if (call.isOverdue(soon)) {
+          if (call.isOverdue(now + NEAR_NANOS)
+              || call.patienceNanos(now, silent) <= SILENCE_NEAR_NANOS) {
             call.wake();
           }
         });

@@ -55,6 +55,11 @@ sealed interface Transport permits Multiplexer, SerialBatchRunner {
     return false;
   }
 
+  /** Returns whether this read was cut only because another caller had a shorter timeout. */
+  default boolean wasCutEarly(SharedCall call) {
+    return false;
+  }
+
   /** Returns when the last reply arrived. */
   long heardAt();
 }

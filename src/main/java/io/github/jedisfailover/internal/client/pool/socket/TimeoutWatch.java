@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class TimeoutWatch {
   private static final long LONGEST_NANOS = TimeUnit.HOURS.toNanos(1);
-  private static final long REMIND_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+  private static final long REMIND_NANOS = SharedConnection.REMIND_NANOS;
 
   private final Set<WatchedSocket> open = ConcurrentHashMap.newKeySet();
   private final Set<SharedConnection> shared = ConcurrentHashMap.newKeySet();

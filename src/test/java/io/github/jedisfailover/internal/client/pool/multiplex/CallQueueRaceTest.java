@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +25,7 @@ class CallQueueRaceTest {
 
   /** A queue, two writes, and a server that answers each call with the call itself. */
   private static final class Race {
-    final CallQueue queue = new CallQueue(2);
+    final CallQueue queue = new CallQueue(2, MonotonicClock.SYSTEM);
     final SharedCall one = new SharedCall(ANY, 10, true, 0);
     final SharedCall two = new SharedCall(ANY, 10, true, 0);
     final List<SharedCall> wire = new ArrayList<>();

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.util.List;
 import java.util.Objects;
@@ -17,7 +18,7 @@ import redis.clients.jedis.Protocol;
 class CallQueueTest {
   private static final CommandArguments ANY = new CommandArguments(Protocol.Command.PING);
 
-  private final CallQueue queue = new CallQueue(2);
+  private final CallQueue queue = new CallQueue(2, MonotonicClock.SYSTEM);
 
   private SharedCall offer(int bytes, boolean writes) {
     SharedCall call = new SharedCall(ANY, bytes, writes, 0);
