@@ -98,6 +98,7 @@ public final class ClientRuntime implements AutoCloseable {
             following);
     probes = new Probes(protocol.connections(), clock, threads);
     routes = new Routes(pools, config.readFrom());
+    probes.reportTo(routes::masterReported);
     cache =
         config.cacheConfig().isPresent()
             ? new ClientCache(settings::config, probes, clock, threads, metrics)
@@ -119,7 +120,7 @@ public final class ClientRuntime implements AutoCloseable {
             closed::get,
             ViewOptions.SAME);
     RoutedConnections connected = new RoutedConnections(context);
-    views = new Views(context, routes, probes, connected, cache, threads);
+    views = new Views(context, routes, probes, connected, cache);
     own = views.ofClient(this::close);
     provider =
         new MasterConnectionProvider(connected, own.executor(), views::atNextMaster, this::close);

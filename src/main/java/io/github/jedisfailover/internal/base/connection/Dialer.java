@@ -7,6 +7,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.HostAndPort;
@@ -76,6 +78,16 @@ public final class Dialer {
       failure.addSuppressed(e);
     }
     throw failure;
+  }
+
+  /** Returns whether a failure has this cause, including the failure at each address of a host. */
+  public static boolean hasCause(Throwable failure, Predicate<Throwable> test) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (test.test(cause) || Stream.of(cause.getSuppressed()).anyMatch(test)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Adds TLS if the configuration enables it. A failed handshake closes the socket. */

@@ -4,7 +4,8 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.locks.Condition;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -17,7 +18,10 @@ import redis.clients.jedis.exceptions.JedisException;
  */
 public final class TopologyHub implements TopologyView, AutoCloseable {
   private final ReentrantLock lock = new ReentrantLock();
-  private final Condition changed = lock.newCondition();
+
+  /** Waiters do not need the lock, whose holder may be slow, as while classes are loaded. */
+  private volatile CountDownLatch changed = new CountDownLatch(1);
+
   private final BiConsumer<TopologySnapshot, TopologySnapshot> onChange;
   private volatile TopologySnapshot current = TopologySnapshot.UNKNOWN;
   private volatile boolean closed;
@@ -39,7 +43,7 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
       TopologySnapshot before = current;
       onChange.accept(before, snapshot);
       current = snapshot;
-      changed.signalAll();
+      wakeAll();
       return true;
     } finally {
       lock.unlock();
@@ -67,22 +71,27 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
     if (timeout.isNegative()) {
       throw new IllegalArgumentException("timeout must be 0 or more, was " + timeout);
     }
-    long left = timeout.toNanos();
-    lock.lock();
+    long start = MonotonicClock.SYSTEM.nanos();
     try {
-      while (!closed && current.version().compareTo(seen) <= 0) {
-        if (left <= 0) {
+      for (CountDownLatch next = changed;
+          !closed && current.version().compareTo(seen) <= 0;
+          next = changed) {
+        long left = timeout.toNanos() - (MonotonicClock.SYSTEM.nanos() - start);
+        if (left <= 0 || !next.await(left, TimeUnit.NANOSECONDS)) {
           return Optional.empty();
         }
-        left = changed.awaitNanos(left);
       }
       return closed ? Optional.empty() : Optional.of(current);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new JedisException("Interrupted while waiting for a new topology", e);
-    } finally {
-      lock.unlock();
     }
+  }
+
+  private void wakeAll() {
+    CountDownLatch awaited = changed;
+    changed = new CountDownLatch(1);
+    awaited.countDown();
   }
 
   /** Wakes all waiters; later snapshots are dropped. */
@@ -91,7 +100,7 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      changed.signalAll();
+      wakeAll();
     } finally {
       lock.unlock();
     }

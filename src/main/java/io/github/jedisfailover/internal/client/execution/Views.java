@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.client.execution;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.adapter.SessionConnections;
@@ -17,7 +16,6 @@ import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.InfoRefusals;
-import io.github.jedisfailover.internal.client.execution.consistency.MasterProbe;
 import io.github.jedisfailover.internal.client.execution.consistency.MasterSilence;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadRequirement;
@@ -64,14 +62,12 @@ public final class Views {
       Routes routes,
       Probes probes,
       RoutedConnections connections,
-      ClientCache cache,
-      DaemonThreads threads) {
+      ClientCache cache) {
     String client = context.config().clientName();
     this.refusals = new InfoRefusals(context.clock(), client);
-    MasterProbe probe = new MasterProbe(routes, context.following(), context.clock(), threads);
+
     this.master =
-        new MasterSilence(
-            probes, probe, context.clock(), client, context.watch().reads(), refusals);
+        new MasterSilence(routes, context.clock(), client, context.watch().reads(), refusals);
     this.context = context;
     this.routes = routes;
     this.probes = probes;
@@ -186,7 +182,7 @@ public final class Views {
   /** For the session's iterations and transactions; no proof lasts for a whole iteration. */
   public SessionConnections connections(SessionState session) {
     RouteSource master = new ViewRoutes(routes, ReadFrom.MASTER, probes);
-    return new SessionConnections(connections.view(context.with(master)), session);
+    return new SessionConnections(connections.ofSession(context.with(master)), session);
   }
 
   /**

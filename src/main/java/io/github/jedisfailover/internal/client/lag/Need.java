@@ -27,6 +27,16 @@ public record Need(
     return new Need(maxLagNanos, maxLagBytes, true, nanos, wanted);
   }
 
+  /**
+   * Returns how recently a node must have been the master to satisfy this without an offset check.
+   * Half of a bound is left for the read itself.
+   */
+  public long masterSince(long now) {
+    long age = since ? now - sinceNanos : Long.MAX_VALUE / 2;
+    age = maxLagNanos < 0 ? age : Math.min(age, maxLagNanos / 2);
+    return now - (maxLagBytes < 0 ? age : Math.min(age, Proofs.BYTES_VALID_NANOS / 2));
+  }
+
   public boolean isNothing() {
     return maxLagNanos < 0 && maxLagBytes < 0 && !since;
   }

@@ -21,7 +21,7 @@ public final class Proofs {
   private static final int MOST_SAMPLES = 64;
 
   /** A measurement of bytes says nothing later than this. */
-  private static final long BYTES_VALID_NANOS = 1_000_000_000L;
+  static final long BYTES_VALID_NANOS = 1_000_000_000L;
 
   /** For people: a figure that is older than this is none. */
   private static final long BEHIND_VALID_NANOS = 30_000_000_000L;

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -14,7 +15,6 @@ import org.apache.commons.pool2.PooledObjectFactory;
 import org.apache.commons.pool2.PooledObjectState;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import redis.clients.jedis.Connection;
-import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
@@ -31,12 +31,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
    */
   private static final long JUST_NANOS = 10_000;
 
-  /** How long the present thread waits for a node that it connects to; usually as configured. */
-  private static final ThreadLocal<Integer> PATIENCE = new ThreadLocal<>();
-
   private final HostAndPort node;
   private final RunIdGate gate; // null for replicas
-  private final ReplicaSyncGate copies = new ReplicaSyncGate(); // for those
+  private final ReplicaSyncGate copies; // for those
+  private final MasterHistory history;
   private final Supplier<JedisClientConfig> settings;
   private final LiveConnections live;
   private final MonotonicClock clock;
@@ -49,6 +47,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   NodeConnectionFactory(
       HostAndPort node,
       RunIdGate gate,
+      MasterHistory history,
       Supplier<JedisClientConfig> config,
       LiveConnections live,
       MonotonicClock clock,
@@ -56,6 +55,8 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       CommandListener witness) {
     this.node = node;
     this.gate = gate;
+    this.history = history;
+    this.copies = new ReplicaSyncGate(history, clock);
     this.settings = config;
     this.live = live;
     this.clock = clock;
@@ -63,46 +64,11 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.witness = witness;
   }
 
-  /** A step that borrows or connects. */
-  interface Step<T, E extends Exception> {
-    T run() throws E;
-  }
-
-  /** Does something with this patience, or with the present one if that is shorter. */
-  static <T, E extends Exception> T within(int millis, Step<T, E> step) throws E {
-    Integer outer = PATIENCE.get();
-    PATIENCE.set(outer == null ? millis : Math.min(outer, millis));
-    try {
-      return step.run();
-    } finally {
-      if (outer == null) {
-        PATIENCE.remove();
-      } else {
-        PATIENCE.set(outer);
-      }
-    }
-  }
-
-  private static JedisClientConfig limited(JedisClientConfig config) {
-    Integer most = PATIENCE.get();
-    return most == null
-        ? config
-        : DefaultJedisClientConfig.builder()
-            .from(config)
-            .connectionTimeoutMillis(sooner(most, config.getConnectionTimeoutMillis()))
-            .socketTimeoutMillis(sooner(most, config.getSocketTimeoutMillis()))
-            .build();
-  }
-
-  private static int sooner(int most, int usual) {
-    return usual == 0 ? most : Math.min(most, usual);
-  }
-
   @Override
   public PooledObject<Connection> makeObject() {
     boolean interrupted = InterruptFlag.putAside();
     try {
-      return new DefaultPooledObject<>(withNewTokens(opened()));
+      return new DefaultPooledObject<>(withNewTokens(opened(false)));
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -127,10 +93,28 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
   }
 
-  private NodeConnection opened() {
-    JedisClientConfig config = limited(settings.get());
+  /** Sends {@code PING} on a new connection, and throws if that fails. */
+  void ping(boolean atKnownAddress) {
+    NodeConnection connection = opened(atKnownAddress);
+    try {
+      connection.witnessedBy(CommandListener.NOBODY);
+      ConnectLimit.applyTo(connection.socket());
+      connection.ping();
+    } finally {
+      live.remove(connection);
+      connection.cut();
+    }
+  }
+
+  private NodeConnection opened(boolean atKnownAddress) {
+    JedisClientConfig config = settings.get();
+    long askedAt = clock.nanos();
     NodeConnection made =
         new NodeConnection(new NodeSocket(node, config, live), live.era(), live.ends());
+    if (atKnownAddress) {
+      made.socket().useKnownAddress();
+    }
+    ConnectLimit.applyTo(made.socket());
     live.add(made);
     boolean ready = false;
     long begin = meter.begin();
@@ -141,9 +125,8 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       } else {
         copies.admit(made, () -> made.open(config));
       }
-      if (PATIENCE.get() != null) {
-        made.setSoTimeout(settings.get().getSocketTimeoutMillis());
-      }
+      Progress.parse(made.server().replication().text()).ifPresent(said -> reported(said, askedAt));
+      made.socket().limitSteps(0, 0);
       made.openedAt(clock.nanos());
       made.witnessedBy(witness);
       meter.created(begin);
@@ -154,6 +137,16 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
         made.cut();
         live.remove(made);
       }
+    }
+  }
+
+  /** Records the node's reply to {@code INFO replication}. */
+  void reported(Progress said, long askedAt) {
+    if (gate != null) {
+      live.evidence().sawRole(said.kind() == Progress.Kind.MASTER, askedAt);
+    }
+    if (said.kind() == (gate == null ? Progress.Kind.IN_STEP : Progress.Kind.MASTER)) {
+      history.saw(said.position(), askedAt);
     }
   }
 
@@ -200,14 +193,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
 
   /** Not by Jedis' own check, which logs a failure: a call would wait for the log. */
   private boolean answers(NodeConnection connection) {
-    Integer most = PATIENCE.get();
-    int usual = connection.getSoTimeout();
     try {
-      if (most != null) {
-        connection.setSoTimeout(sooner(most, usual));
-      }
+      ConnectLimit.applyTo(connection.socket());
       boolean there = connection.isConnected() && connection.ping();
-      connection.setSoTimeout(usual);
+      connection.socket().limitSteps(0, 0);
       return there;
     } catch (JedisException e) {
       return false;

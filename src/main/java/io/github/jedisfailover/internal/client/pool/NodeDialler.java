@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
-import io.github.jedisfailover.topology.NodeRole;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
@@ -66,11 +65,6 @@ public final class NodeDialler {
   /** Asks the node. */
   public boolean answers(NodeConnection connection) {
     return !owner.isRetired() && factory.validateObject(new DefaultPooledObject<>(connection));
-  }
-
-  /** Whether it was lent as a master's and heard that the node takes no writes (any more). */
-  public boolean isDemoted(NodeConnection connection) {
-    return owner.role() == NodeRole.MASTER && connection.refusedWrite();
   }
 
   /**

@@ -1,10 +1,13 @@
 package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
@@ -21,6 +24,7 @@ import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.Pool;
 
@@ -33,9 +37,6 @@ public final class NodePool {
   /** The evictor's thread is shared by the whole JVM: closing never waits for it for long. */
   private static final Duration EVICTOR_PATIENCE = Duration.ofMillis(100);
 
-  /** An attempt near its deadline gets this long: a write that is cut has an unknown outcome. */
-  public static final int SHORTEST_ATTEMPT_MILLIS = 200;
-
   private final NodeAddress address;
   private final NodeRole role;
   private final long generation;
@@ -46,7 +47,10 @@ public final class NodePool {
   private final int maxIdle;
   private final NodeDialler dialler;
   private final NodeDialler rawDialler;
-  private final LivenessCheck life;
+  private final NodeConnectionFactory factory;
+  private final NodeProbe probe;
+  private final TimeoutWatch timeouts;
+  private final MonotonicClock clock;
   private final Multiplexing sharing;
   private final SharedSlot shared;
   private final SharedSlot sharedByDurable;
@@ -70,6 +74,7 @@ public final class NodePool {
       NodeAddress address,
       NodeRole role,
       RunIdGate gate,
+      MasterHistory history,
       long generation,
       Supplier<JedisClientConfig> connections,
       GenericObjectPoolConfig<Connection> config,
@@ -86,10 +91,11 @@ public final class NodePool {
     this.generation = generation;
     HostAndPort node = new HostAndPort(address.host(), address.port());
     config.setEvictorShutdownTimeout(EVICTOR_PATIENCE);
-    NodeConnectionFactory factory =
+    factory =
         new NodeConnectionFactory(
             node,
             role == NodeRole.MASTER ? gate : null,
+            history,
             connections,
             live,
             clock,
@@ -101,10 +107,14 @@ public final class NodePool {
     pool = new NodeConnectionPool(this, factory, config);
     dialler = new NodeDialler(this, factory, live);
     rawDialler = new NodeDialler(this, factory, live);
-    life = new LivenessCheck(dialler, clock);
+    this.clock = clock;
+    this.timeouts = timeouts;
+    probe = new NodeProbe(this, live, timeouts, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
     shared = new SharedSlot(this, factory, live, sharing, clock, false);
     sharedByDurable = new SharedSlot(this, factory, live, sharing, clock, true);
+    live.evidence().onExpected(probe::expectReply);
+    timeouts.addTimer(probe);
   }
 
   /** Returns the pool that lent a connection. The connection must come from {@link #borrow()}. */
@@ -152,40 +162,70 @@ public final class NodePool {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection borrow() {
-    return borrowWithin(pool.getMaxWaitDuration(), null);
+    return checked(borrowWithin(pool.getMaxWaitDuration(), null));
   }
 
   /**
    * As {@link #borrow()}.
    *
    * @param maxWait longest wait, if shorter than the pool's own
-   */
-  public NodeConnection borrow(Duration maxWait) {
-    return borrow(maxWait, null);
-  }
-
-  private NodeConnection borrow(Duration maxWait, BooleanSupplier worth) {
-    Duration own = pool.getMaxWaitDuration();
-    return borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth);
-  }
-
-  /**
-   * As {@link #borrow(Duration)}, and no longer for the node if there is no idle connection.
-   *
-   * @param dialMillis longest wait for each answer of the node
-   */
-  public NodeConnection borrow(Duration maxWait, int dialMillis) {
-    return borrow(maxWait, dialMillis, null);
-  }
-
-  /**
-   * As {@link #borrow(Duration, int)}, for one that can do without.
-   *
    * @param worth whether to go on waiting while all connections are in use, asked now and then;
    *     {@code null} for yes
    */
-  public NodeConnection borrow(Duration maxWait, int dialMillis, BooleanSupplier worth) {
-    return NodeConnectionFactory.within(dialMillis, () -> borrow(maxWait, worth));
+  public NodeConnection borrow(Duration maxWait, BooleanSupplier worth) {
+    Duration own = pool.getMaxWaitDuration();
+    return checked(
+        borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth));
+  }
+
+  private NodeConnection checked(NodeConnection lent) {
+    if (isDemoted()) {
+      requireMaster(lent);
+    }
+    return lent;
+  }
+
+  /** Returns whether this is a master's pool whose node has last been seen as a replica. */
+  public boolean isDemoted() {
+    return role == NodeRole.MASTER && evidence().isDemoted();
+  }
+
+  /**
+   * Queries the node's role.
+   *
+   * @throws LeaseFailedException unless it is the master. The connection is then returned.
+   */
+  public void requireMaster(NodeConnection lent) {
+    boolean master = false;
+    try {
+      long askedAt = clock.nanos();
+      ConnectLimit.applyTo(lent.socket());
+      lent.ask(HelloRole.QUERY);
+      master = HelloRole.allowsMaster(lent.questions().replyWithin(0));
+      evidence().sawRole(master, askedAt);
+    } catch (JedisConnectionException e) {
+      distrustConnectionsAsOldAs(lent);
+      throw explained(e);
+    } catch (Error e) {
+      lent.setBroken();
+      throw e;
+    } finally {
+      lent.socket().limitSteps(0, 0);
+      if (!master) {
+        lent.close();
+      }
+    }
+    if (!master) {
+      throw demoted();
+    }
+  }
+
+  /** Returns the failure of a call that has found a replica instead of the master. */
+  public LeaseFailedException demoted() {
+    return new LeaseFailedException(
+        LeaseFailedException.Reason.CONNECT,
+        "READONLY: " + address + " has become a replica",
+        null);
   }
 
   /**
@@ -199,8 +239,7 @@ public final class NodePool {
     try {
       Duration left = loans.enter(maxWait, worth);
       entered = true;
-      boolean waited = role == NodeRole.MASTER && left.compareTo(maxWait) < 0;
-      lent = waited ? takeWithin(left) : take(left);
+      lent = take(left);
       meter.lent(lent, begin);
       return lent;
     } catch (Exception e) {
@@ -216,12 +255,6 @@ public final class NodePool {
     return (NodeConnection) loans.take(left, refusal); // The pool's factory makes no other kind.
   }
 
-  /** A caller that has waited for its turn does not get the whole timeout again to connect. */
-  private NodeConnection takeWithin(Duration left) throws Exception {
-    int millis = (int) Math.max(SHORTEST_ATTEMPT_MILLIS, left.toMillis());
-    return NodeConnectionFactory.within(millis, () -> take(left));
-  }
-
   /**
    * The connection that many callers use at once; {@code null} if there is none at the moment.
    *
@@ -229,7 +262,7 @@ public final class NodePool {
    * @param always else only while there are more callers than the pool has connections for
    */
   public SharedConnection shared(boolean durable, boolean always, long now) {
-    return (durable ? sharedByDurable : shared).get(always, now);
+    return isDemoted() ? null : (durable ? sharedByDurable : shared).get(always, now);
   }
 
   public Multiplexing sharing() {
@@ -312,7 +345,7 @@ public final class NodePool {
 
   /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
   public PubSubLink borrowForPubSub() {
-    NodeConnection connection = borrow();
+    NodeConnection connection = borrowWithin(pool.getMaxWaitDuration(), null);
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
     PubSubLink link = new PubSubLink(connection, () -> held(-1));
     held(1);
@@ -324,9 +357,17 @@ public final class NodePool {
     held.addAndGet(change);
   }
 
-  /** Whether the node answers a newcomer; for callers that found no free connection. */
-  public boolean isAnswering() {
-    return !isRetired() && life.isSeen();
+  public NodeEvidence evidence() {
+    return live.evidence();
+  }
+
+  public NodeProbe probe() {
+    return probe;
+  }
+
+  /** Records the node's reply to {@code INFO replication}, which was sent after this time. */
+  public void reported(Progress said, long askedAt) {
+    factory.reported(said, askedAt);
   }
 
   void refuseIfRetired() {
@@ -416,26 +457,16 @@ public final class NodePool {
         .reduce((one, other) -> one - other < 0 ? one : other);
   }
 
-  /**
-   * Sends {@code PING} on a new connection outside the pool, and throws if that fails.
-   *
-   * @param millis the longest wait for each reply, including those of the handshake
-   */
-  public void ping(int millis) {
-    NodeConnection connection = NodeConnectionFactory.within(millis, rawDialler::dial);
-    try {
-      connection.witnessedBy(CommandListener.NOBODY);
-      connection.setSoTimeout(millis);
-      connection.ping();
-    } finally {
-      rawDialler.end(connection);
-    }
+  void ping(boolean atKnownAddress) {
+    factory.ping(atKnownAddress);
   }
 
-  /** Returns whether a call at this master would connect, instead of using an open connection. */
-  public boolean needsNewConnection() {
+  /** Returns whether a call at this node would connect, instead of using an open connection. */
+  boolean needsNewConnection() {
     boolean full = pool.getMaxTotal() >= 0 && pool.getNumActive() >= pool.getMaxTotal();
-    return !reachable || gate.isShut() || pool.getNumIdle() == 0 && !full;
+    return !reachable
+        || role == NodeRole.MASTER && gate.isShut()
+        || pool.getNumIdle() == 0 && !full;
   }
 
   /** As last seen. */
@@ -453,6 +484,7 @@ public final class NodePool {
 
   /** Closes every socket at once, then the pool, which wakes those that wait for a connection. */
   int close() {
+    timeouts.removeTimer(probe);
     live.retire();
     allShared().forEach(SharedConnection::seal);
     int open = live.cutAll();

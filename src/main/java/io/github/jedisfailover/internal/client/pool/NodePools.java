@@ -54,6 +54,7 @@ public final class NodePools implements AutoCloseable {
   private final CommandListener witness;
   private final RetiredPools retired;
   private final Multiplexing sharing;
+  private final MasterHistory history = new MasterHistory();
   private final TimeoutWatch timeouts = new TimeoutWatch();
   private final Semaphore tokenRenewed = new Semaphore(0);
   // One reference for the client's life: a method reference made anew is never found again.
@@ -186,6 +187,7 @@ public final class NodePools implements AutoCloseable {
             node.address(),
             node.role(),
             gate,
+            history,
             ++lastGeneration,
             () -> connections,
             sizes,

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -8,7 +9,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * Keeps reads away from a replica that has not completed its initial sync. A restarted server
  * receives reads before the monitors notice the restart, and would return nil for keys that exist.
  * A promoted replica continues to serve reads until its pool is retired, because it is the process
- * that had synchronized before. Thread-safe.
+ * that had synchronized before, or because its history shows the promotion. Thread-safe.
  */
 @NullMarked
 final class ReplicaSyncGate {
@@ -17,6 +18,14 @@ final class ReplicaSyncGate {
    * {@code INFO}.
    */
   private volatile String admittedRunId = "";
+
+  private final MasterHistory history;
+  private final MonotonicClock clock;
+
+  ReplicaSyncGate(MasterHistory history, MonotonicClock clock) {
+    this.history = history;
+    this.clock = clock;
+  }
 
   /**
    * Opens a connection and checks its server.
@@ -27,7 +36,13 @@ final class ReplicaSyncGate {
     connection.server().askProcessAtOnce(true);
     connect.run();
     String runId = connection.server().process("");
-    boolean hadSynchronized = !runId.isEmpty() && runId.equals(admittedRunId);
+    boolean hadSynchronized =
+        admittedRunId.isEmpty()
+            ? history.isContinuedBy(
+                connection.server().replication(),
+                connection.server().uptimeSeconds(),
+                clock.nanos())
+            : runId.equals(admittedRunId);
     if (!connection.server().hasSynchronized(hadSynchronized)) {
       throw new JedisConnectionException(
           "The node is not a replica that has synchronized with its master");

@@ -50,6 +50,12 @@ public final class Probes implements AutoCloseable {
   private final Map<NodeAddress, ProbeLink> links = new HashMap<>();
   private Set<NodeAddress> nodes = Set.of();
   private volatile Demand demand;
+  private volatile MasterReplies masterReplies = (node, askedNanos, progress) -> {};
+
+  /** Receives the replies of the node that the topology names as the master. */
+  public interface MasterReplies {
+    void accept(NodeAddress node, long askedNanos, Progress progress);
+  }
 
   /**
    * @param connections how to connect, with the protocol already settled
@@ -76,6 +82,10 @@ public final class Probes implements AutoCloseable {
       return FASTEST_PACE;
     }
     return pace.compareTo(SLOWEST_PACE) > 0 ? SLOWEST_PACE : pace;
+  }
+
+  public void reportTo(MasterReplies receiver) {
+    masterReplies = receiver;
   }
 
   public Proofs proofs() {
@@ -169,6 +179,9 @@ public final class Probes implements AutoCloseable {
    * @param askedNanos before it was asked
    */
   public void told(Proofs.Reign asked, NodeAddress node, long askedNanos, Progress progress) {
+    if (node.equals(asked.master())) {
+      masterReplies.accept(node, askedNanos, progress);
+    }
     proofs.updateAndGet(known -> known.told(asked, node, askedNanos, progress));
   }
 

@@ -63,7 +63,12 @@ public final class Subscription extends Connection {
   /** Connects, within the deadline of a call. */
   public static Connection open(CallContext context, Object listener) {
     Subscription made = new Subscription(context, listener);
-    made.search.run(BORROW, made.intent(), made.turn, context.clock().nanos(), made::connect);
+    made.search.run(
+        BORROW,
+        made.intent(),
+        made.turn,
+        context.clock().nanos(),
+        (lane, rounds) -> made.connect(lane));
     return made;
   }
 
@@ -161,7 +166,7 @@ public final class Subscription extends Connection {
     }
     tried = context.routes().table().version();
     try {
-      search.once(BORROW, intent(), turn, this::connect);
+      search.once(BORROW, intent(), turn, (lane, rounds) -> connect(lane));
     } catch (NotConnectedException e) {
       log.debug("[{}] no subscription yet", context.config().clientName(), e);
     }

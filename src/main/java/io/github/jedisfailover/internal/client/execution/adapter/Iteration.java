@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.CursorLostException;
+import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CursorSteps;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
@@ -11,6 +12,7 @@ import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.pool.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
@@ -75,8 +77,9 @@ final class Iteration extends Connection {
         intent,
         turn,
         context.clock().nanos(),
-        lane -> {
-          try (NodeConnection connection = lane.pool().borrow()) {
+        (lane, rounds) -> {
+          try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
+            Attempt.limit(lane, connection, rounds);
             if (!catchUp.isDone(lane, connection)) {
               return ReplicaCatchUpWait.BEHIND;
             }
@@ -92,7 +95,10 @@ final class Iteration extends Connection {
   private Object goOn(CommandArguments command) {
     Deadline deadline = context.deadline(context.clock().nanos());
     for (int attempt = 1; ; attempt++) {
+      ConnectLimit.set(Deadline.sendBy(context.config(), deadline.start()), 0);
       try (NodeConnection connection = home.lane().pool().borrow()) {
+        connection.limit(
+            Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos()));
         if (!home.lane().pool().processOf(connection).equals(home.process())) {
           throw CursorSteps.lost(command, "was issued before a restart of " + address(), null);
         }
@@ -109,6 +115,8 @@ final class Iteration extends Connection {
         context.trouble().accept(home.lane().pool().address());
         TopologySnapshot.Version seen = context.topology().current().version();
         deadline.awaitTopology(seen, search.pause(attempt).toNanos());
+      } finally {
+        ConnectLimit.clear();
       }
     }
   }

@@ -5,20 +5,19 @@ import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallMessages;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
+import io.github.jedisfailover.internal.client.execution.call.RetryState;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
-import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
-import io.github.jedisfailover.internal.client.execution.stats.Parking;
+import io.github.jedisfailover.internal.client.pool.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.FairLoans;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.NoSuchElementException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.impl.GenericObjectPool;
 import redis.clients.jedis.Jedis;
@@ -97,42 +96,48 @@ public final class JedisLoans {
   }
 
   private Jedis seek(Deadline call) {
-    try (Parking.Visit parked = context.watch().parking().visit(CallWatch.BORROW, call.start())) {
-      return seek(call, parked);
+    // As in Jedis, a short maxWait does not shorten the time to connect.
+    long sendBy = Deadline.sendBy(context.config(), call.start());
+    long now = context.clock().nanos();
+    ConnectLimit.set(
+        now + Math.max(sendBy - now, Math.min(call.leftNanos(), Long.MAX_VALUE / 2)), 0);
+    try (RetryState state = new RetryState(context, retry, call, () -> CallWatch.BORROW)) {
+      return seek(call, state);
+    } finally {
+      ConnectLimit.clear();
     }
   }
 
-  private Jedis seek(Deadline call, Parking.Visit parked) {
-    CallRetry.Attempts attempts = retry.newCall();
-    RuntimeException last = null;
+  private Jedis seek(Deadline call, RetryState state) {
     while (true) {
       refuseIfClosed(null);
       RouteTable<Lane> table = context.routes().table();
-      long backoffMillis = Long.MAX_VALUE;
-      if (table.candidates(CommandIntent.ANY_NODE) > 0) {
+      boolean hasNode = table.candidates(CommandIntent.ANY_NODE) > 0;
+      if (hasNode) {
         try {
           return take(call);
         } catch (NotConnectedException e) {
-          last = e.failure();
-          trouble = last;
-          if (last instanceof MasterUnavailableException) { // waiting would be of no use
-            throw context.watch().refused(CallWatch.BORROW, (JedisException) last);
+          trouble = e.failure();
+          if (e.failure()
+              instanceof MasterUnavailableException lasting) { // waiting would be of no use
+            throw context.watch().refused(CallWatch.BORROW, lasting);
           }
-          backoffMillis = attempts.failed(last);
+          state.failed(e.failure());
         }
       }
-      if (call.hasPassed() || backoffMillis < 0) {
-        throw noNode(call, attempts.made(), last);
+      if (state.isOver()) {
+        refuseIfClosed(null);
+        throw noNode(call, state.attempts(), state.last());
       }
-      parked.waits();
-      awaitNews(call, table.version(), backoffMillis);
+      awaitNews(call, state, table.version(), hasNode ? state.backoffNanos() : Long.MAX_VALUE);
     }
   }
 
-  private void awaitNews(Deadline call, TopologySnapshot.Version seen, long millis) {
+  private void awaitNews(
+      Deadline call, RetryState state, TopologySnapshot.Version seen, long nanos) {
     seeking.incrementAndGet();
     try {
-      call.awaitTopology(seen, TimeUnit.MILLISECONDS.toNanos(millis));
+      state.awaitNext(seen, nanos);
     } catch (JedisException e) {
       throw interrupted(call, e);
     } finally {
@@ -201,28 +206,11 @@ public final class JedisLoans {
 
   private JedisException noNode(Deadline call, int attempts, RuntimeException last) {
     String what = call.elapsedMillis() + " ms" + figures(attempts + " attempts; ");
-    if (!context.config().readFrom().allowsMaster()) {
-      return context
-          .watch()
-          .refused(
-              CallWatch.BORROW,
-              new ReplicaUnavailableException(
-                  group()
-                      + "no connection to a replica within "
-                      + what
-                      + Causes.inParentheses(last),
-                  last));
-    }
+    boolean master = context.config().readFrom().allowsMaster();
     return context
         .watch()
         .refused(
-            CallWatch.BORROW,
-            new MasterUnavailableException(
-                group()
-                    + "no connection to a master within "
-                    + what
-                    + CallMessages.outage(context, last),
-                last));
+            CallWatch.BORROW, CallMessages.noConnection(context, master, "replica", what, last));
   }
 
   private JedisException interrupted(Deadline call, Exception cause) {

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
@@ -36,9 +35,6 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   private volatile CallContext context;
   private volatile NodeSearch search;
 
-  /** A master that refused a write, until it says that it is one. */
-  private volatile NodePool demoted;
-
   /** The pool exists before what it needs; until then nothing is made. */
   public void open(CallContext context) {
     this.context = context;
@@ -52,40 +48,24 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       throw new NotConnectedException(new JedisConnectionException("No node to connect to"));
     }
     return new DefaultPooledObject<>(
-        nodes.once(BORROW, CommandIntent.ANY_NODE, turns.getAndIncrement(), this::connect));
+        nodes.once(
+            BORROW,
+            CommandIntent.ANY_NODE,
+            turns.getAndIncrement(),
+            (lane, rounds) -> connect(lane)));
   }
 
   private Jedis connect(Lane node) {
     LentJedis made = new LentJedis(node.pool());
-    if (!isFit(made)) {
-      throw new JedisConnectionException(node.pool().address() + " does not accept writes");
+    try {
+      if (made.node.isDemoted()) {
+        made.node.requireMaster(made.connection);
+      }
+    } catch (JedisException e) {
+      made.dialler().end(made.connection);
+      throw e;
     }
     return made;
-  }
-
-  /**
-   * A node that was demoted, and of which that is not known yet, is asked: a borrower would get its
-   * refusal again and again.
-   */
-  private boolean isFit(LentJedis made) {
-    if (demoted != made.node) {
-      return true;
-    }
-    boolean fit = false;
-    try {
-      fit = "master".equals(made.role().get(0));
-    } catch (JedisException e) {
-      fit = ServerError.of(e) == ServerError.NOAUTH; // the borrower logs in, and sees
-      context.trouble().accept(made.node.address());
-    } finally {
-      if (!fit) {
-        made.dialler().end(made.connection);
-      }
-    }
-    if (fit) {
-      demoted = null;
-    }
-    return fit;
   }
 
   private RouteTable<Lane> table() {
@@ -97,7 +77,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   @Override
   public void activateObject(PooledObject<Jedis> pooled) throws NotConnectedException {
     LentJedis jedis = (LentJedis) pooled.getObject();
-    if (jedis.node == demoted
+    if (jedis.node.isDemoted()
         || !isFirstChoice(jedis)
         || !jedis.dialler().mayBeLent(jedis.connection, pooled)) {
       throw new NotConnectedException(new JedisConnectionException("stale"));
@@ -153,7 +133,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   public void settle(Jedis jedis) {
     try {
       jedis.resetState();
-      if (jedis instanceof LentJedis lent && lent.dialler().isDemoted(lent.connection)) {
+      if (jedis instanceof LentJedis lent && lent.node.isDemoted()) {
         discard(jedis);
       }
     } catch (RuntimeException e) {
@@ -165,11 +145,9 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
   /** Has its socket closed, so that it is never lent again, and the node looked at if it failed. */
   public void discard(Jedis jedis) {
     if (jedis instanceof LentJedis lent) {
-      boolean refused = lent.dialler().isDemoted(lent.connection);
+      boolean refused = lent.node.isDemoted();
       boolean failed = (refused || lent.isBroken()) && !lent.node.isRetired();
-      if (refused && failed) {
-        demoted = lent.node;
-      }
+
       lent.connection.cut();
       if (failed) {
         lent.dialler().doubt();

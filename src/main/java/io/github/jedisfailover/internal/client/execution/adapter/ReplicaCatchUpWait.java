@@ -7,6 +7,9 @@ import io.github.jedisfailover.internal.client.execution.consistency.MasterSilen
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.pool.ConnectLimit;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
@@ -15,6 +18,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -26,6 +30,10 @@ import redis.clients.jedis.exceptions.JedisException;
 @NullMarked
 record ReplicaCatchUpWait(@Nullable Position position) {
   static final ReplicaCatchUpWait NONE = new ReplicaCatchUpWait(null);
+
+  /** No replica has this position, so the master serves the read. */
+  private static final ReplicaCatchUpWait UNKNOWN =
+      new ReplicaCatchUpWait(new Position("", Long.MAX_VALUE));
 
   /** Stands in for the reply if the replica has not caught up. */
   static final Object BEHIND = new Object();
@@ -43,19 +51,28 @@ record ReplicaCatchUpWait(@Nullable Position position) {
         || context.following().since(read) == LastWriteTimes.NEVER) {
       return NONE;
     }
-    try (Connection connection = master.pool().borrow(TIMEOUT, MasterSilence.PATIENCE_MILLIS)) {
+    NodePool pool = master.pool();
+    int millis = MasterSilence.patienceMillis(pool.evidence());
+    ConnectLimit.set(0, millis);
+    try (NodeConnection connection = pool.borrow(TIMEOUT, null)) {
+      connection.limit(millis);
       return ReplicationInfo.ask(connection)
           .map(progress -> new ReplicaCatchUpWait(progress.position()))
           .orElse(NONE);
+    } catch (JedisDataException e) {
+      return NONE; // The user may not run INFO, or the master cannot serve the read either.
     } catch (JedisException e) {
-      return NONE; // Without a master, the replica's data must suffice.
+      // Without a master, the replica's data must suffice. A full pool does not mean that.
+      return pool.probe().responds(Long.MAX_VALUE) || pool.evidence().isBusy() ? UNKNOWN : NONE;
+    } finally {
+      ConnectLimit.clear();
     }
   }
 
   /** Returns whether the node has reached the position, after a short wait if necessary. */
   boolean isDone(Lane lane, Connection connection) {
     boolean done = position == null || lane.pool().role() == NodeRole.MASTER;
-    for (long left = TIMEOUT.dividedBy(PAUSE); !done && left > 0; left--) {
+    for (long left = TIMEOUT.dividedBy(PAUSE); !done && !equals(UNKNOWN) && left > 0; left--) {
       done = ReplicationInfo.ask(connection).filter(this::isReachedBy).isPresent();
       if (!done) {
         LockSupport.parkNanos(PAUSE.toNanos());

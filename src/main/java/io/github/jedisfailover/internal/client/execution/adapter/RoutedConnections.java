@@ -1,7 +1,9 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.config.OnSwitch;
+import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -9,7 +11,7 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
@@ -45,6 +47,11 @@ public final class RoutedConnections implements ConnectionProvider {
     return new RoutedConnections(own, new NodeSearch(own), turns, onSwitch);
   }
 
+  /** Works like {@link #view} for a session. */
+  public RoutedConnections ofSession(CallContext own) {
+    return new RoutedConnections(own, new NodeSearch(own, true), turns, onSwitch);
+  }
+
   /** The same with iterations that take a switch in this way. */
   public RoutedConnections iterating(OnSwitch other) {
     return new RoutedConnections(context, search, turns, other);
@@ -60,7 +67,7 @@ public final class RoutedConnections implements ConnectionProvider {
 
   /** As {@link #getConnection()} for a call that began at this time. */
   public NodeConnection getConnection(long start) {
-    NodeConnection lent = atMaster(lane -> lane.pool().borrow(), start);
+    NodeConnection lent = atMaster(Attempt::borrow, start);
     lent.held();
     return lent;
   }
@@ -84,11 +91,11 @@ public final class RoutedConnections implements ConnectionProvider {
   /** The master's pool alone, for iterators that keep a connection for all steps. */
   @Override
   public Map<?, Pool<Connection>> getPrimaryNodesConnectionMap() {
-    NodePool pool = atMaster(Lane::pool, context.clock().nanos());
+    NodePool pool = atMaster((lane, rounds) -> lane.pool(), context.clock().nanos());
     return Map.of(pool.address(), pool.jedisPool());
   }
 
-  private <R> R atMaster(Function<Lane, R> step, long start) {
+  private <R> R atMaster(BiFunction<Lane, CandidateRounds, R> step, long start) {
     return search.run(BORROW, CommandIntent.MASTER_ONLY, 0, start, step);
   }
 

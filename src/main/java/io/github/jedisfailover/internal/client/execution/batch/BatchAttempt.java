@@ -45,7 +45,7 @@ final class BatchAttempt {
     BatchAttempt attempt = new BatchAttempt();
     ReadGuard.Call guard = rounds.guard();
     try (NodeConnection connection = Attempt.borrow(lane, rounds)) {
-      connection.limit(rounds.patienceMillis());
+      Attempt.limit(lane, connection, rounds);
       if (rounds.intent() == CommandIntent.MASTER_ONLY) {
         connection.writingSince(rounds.start());
       }

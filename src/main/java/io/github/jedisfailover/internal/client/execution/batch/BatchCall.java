@@ -14,7 +14,6 @@ import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
-import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
@@ -29,6 +28,7 @@ import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -218,9 +218,13 @@ final class BatchCall {
     if (kind == Failure.FATAL) {
       return failure;
     }
-    if (pending.stream()
-        .anyMatch(c -> !CommandTraits.has(c.command().getArguments(), Trait.QUICK_READ))) {
-      rounds.ofLongRead();
+
+    if (!rounds.hasReadLimits()) {
+      // Commands that are sent again may be the cause of the failure in a pipeline with writes too.
+      rounds.ofRead(
+          pending.stream()
+              .map(c -> ReadCost.of(c.command().getArguments()))
+              .reduce(ReadCost.QUICK, ReadCost::and));
     }
     rounds.failed(lane, failure, why);
     if (ledger.pending().length > 0) {
@@ -384,17 +388,8 @@ final class BatchCall {
     if (context.closed().getAsBoolean()) {
       return RoutingExecutor.closedClient(context);
     }
-    if (rounds.refusal() != null) {
-      return rounds.refusal();
-    }
-    String what = name(command) + " in a pipeline";
-    if (intent == CommandIntent.MASTER_ONLY || !context.routes().policy().allowsReplica()) {
-      return new MasterUnavailableException(
-          CallMessages.withoutMaster(context, what, rounds, obstacle, last), last);
-    }
-    String text = what + " failed after " + rounds.spent() + ": no node served the read";
-    return new ReplicaUnavailableException(
-        context.messagePrefix() + text + Causes.inParentheses(last), last);
+    return CallMessages.unavailable(
+        context, name(command) + " in a pipeline", rounds, obstacle, last);
   }
 
   private static String name(QueuedCommand<?> command) {

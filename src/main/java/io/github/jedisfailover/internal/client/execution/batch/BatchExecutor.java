@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -114,6 +115,16 @@ public final class BatchExecutor {
             : guard.call(commands.stream().map(c -> c.command().getArguments()).toList(), start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
+    if (wanted == CommandIntent.ANY_NODE) {
+      ReadCost cost = ReadCost.QUICK;
+      for (QueuedCommand<?> read : commands) {
+        cost = cost.and(ReadCost.of(read.command().getArguments()));
+      }
+      rounds.ofRead(cost);
+    }
+    if (guarded && commands.stream().anyMatch(QueuedCommand::reads)) {
+      rounds.ofMasterReads(session != null);
+    }
     try {
       BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
       prepare.accept(call);

@@ -4,13 +4,12 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
+import io.github.jedisfailover.internal.client.execution.call.RetryState;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
-import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
@@ -77,7 +76,18 @@ public final class Transactions {
       Function<? super AbstractTransaction, ? extends Supplier<T>> body,
       String... watched) {
     long start = context.clock().nanos();
-    CallRetry.Attempts attempts = retry.newCall();
+    try (RetryState state =
+        new RetryState(context, retry, context.deadline(start), () -> CallWatch.TRANSACTION)) {
+      return repeat(state, start, commands, body, watched);
+    }
+  }
+
+  private <T> T repeat(
+      RetryState state,
+      long start,
+      CommandObjects commands,
+      Function<? super AbstractTransaction, ? extends Supplier<T>> body,
+      String... watched) {
     while (true) {
       TopologySnapshot.Version seen = context.routes().table().version();
       NotAppliedException failure;
@@ -101,7 +111,7 @@ public final class Transactions {
           throw failure;
         }
       }
-      pauseOrGiveUp(seen, attempts, context.deadline(start), failure);
+      pauseOrGiveUp(seen, state, failure);
     }
   }
 
@@ -114,19 +124,15 @@ public final class Transactions {
   }
 
   private void pauseOrGiveUp(
-      TopologySnapshot.Version seen,
-      CallRetry.Attempts attempts,
-      Deadline deadline,
-      NotAppliedException failure) {
-    long backoffMillis = attempts.failed(failure);
-    if (deadline.hasPassed() || backoffMillis < 0 || context.closed().getAsBoolean()) {
-      String text =
-          "Transaction not applied within %d ms (%d attempts): %s"
-              .formatted(deadline.elapsedMillis(), attempts.made(), failure.getMessage());
+      TopologySnapshot.Version seen, RetryState state, NotAppliedException failure) {
+    state.failed(failure);
+    if (state.isOver()) {
+      String text = "Transaction not applied within " + state.spent() + ": " + failure.getMessage();
       NotAppliedException last = new NotAppliedException(text, failure);
       throw context.watch().refused(CallWatch.TRANSACTION, last);
     }
     context.watch().metrics().retried(CallWatch.TRANSACTION, CallWatch.TRANSACTION);
-    deadline.awaitTopology(seen, TimeUnit.MILLISECONDS.toNanos(backoffMillis));
+    state.awaitNext(seen, state.backoffNanos());
+    state.close(); // The search for a connection counts its own wait.
   }
 }

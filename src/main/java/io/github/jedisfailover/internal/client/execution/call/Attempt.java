@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.CallDeadlineException;
@@ -7,15 +8,17 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.Cursors;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
-import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import redis.clients.jedis.CommandObject;
@@ -26,20 +29,43 @@ import redis.clients.jedis.exceptions.JedisDataException;
 public final class Attempt {
   private Attempt() {}
 
-  /** With the pool's own limit of waiting; what fails is thrown as it is. */
-  static <T> T run(Lane lane, CommandObject<T> command) {
-    return answer(lane, borrow(lane), command, null, null);
-  }
-
   /**
-   * As {@link #run(Lane, CommandObject)}, of a call for the master.
+   * The first attempt of a call, with the pool's own limit of waiting; what fails is thrown as it
+   * is.
    *
-   * @param start when it began
+   * @param cost {@code null} if the call is for the master
+   * @param patience for a replica, in milliseconds; 0 for the usual timeouts
+   * @param proof that a replica has what the read must see; {@code null} if it needs none
+   * @throws TooStaleException if the connection leads to another process than the one that is known
    */
-  static <T> T write(Lane lane, CommandObject<T> command, long start) {
-    NodeConnection connection = borrow(lane);
-    noteWrite(connection, command, start);
-    return answer(lane, connection, command, null, null);
+  static <T> T first(
+      CallContext context,
+      Lane lane,
+      CommandObject<T> command,
+      long start,
+      ReadCost cost,
+      int patience,
+      Proofs.Standing proof) {
+    FailoverConfig config = context.config();
+    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience);
+    if (proof != null && !ReadGuard.speaksFor(proof, connection)) {
+      connection.close(); // once: a second time would end it
+      lane.answered();
+      throw new TooStaleException(lane.pool().address());
+    }
+    if (cost == null) {
+      noteWrite(connection, command, start);
+    }
+    if (!command.getArguments().isBlocking()) {
+      connection.limit(Deadline.replyMillis(config, false, context.clock().nanos() - start));
+    }
+    if (patience == 0 || !ReplicaPatience.limitsReply(cost)) {
+      return answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
+    }
+    connection.limit(patience);
+    T reply = answer(lane, connection, command, false, null, null);
+    lane.pool().evidence().measured(context.clock().nanos() - start);
+    return reply;
   }
 
   /** One that is to wait at the server waits for other things than the master. */
@@ -60,39 +86,53 @@ public final class Attempt {
     if (rounds.intent() == CommandIntent.MASTER_ONLY) {
       noteWrite(connection, command, rounds.start());
     }
-    int millis = command.getArguments().isBlocking() ? 0 : rounds.patienceMillis();
-    if (millis == 0) {
-      return answer(lane, connection, command, rounds.guard(), write);
+    if (!command.getArguments().isBlocking()) {
+      limit(lane, connection, rounds);
     }
-    connection.limit(millis);
     try {
-      return answer(lane, connection, command, rounds.guard(), write);
+      return answer(lane, connection, command, rounds.isExpensiveRead(), rounds.guard(), write);
     } catch (JedisConnectionException e) {
       throw rounds.explained(e);
     }
   }
 
+  /**
+   * Shortens the connection's timeouts to what the call has left, and to its patience with a
+   * replica.
+   */
+  public static void limit(Lane lane, NodeConnection connection, CandidateRounds rounds) {
+    int left = rounds.patienceMillis();
+    int replica = rounds.replicaReplyMillis(lane);
+    connection.limit(replica == 0 || left > 0 && left < replica ? left : replica);
+  }
+
   /** Of a call that may have less time than its node usually has. */
-  static RuntimeException outOfTime(RuntimeException failure) {
-    boolean late = FailureClassifier.trouble(failure) == NodeFault.SLOW;
+  static RuntimeException outOfTime(CallContext context, long start, RuntimeException failure) {
+    boolean late =
+        context.isLimited()
+            && FailureClassifier.trouble(failure) == NodeFault.SLOW
+            && Deadline.replyMillis(context.config(), true, context.clock().nanos() - start) <= 1;
     return late ? new CallDeadlineException(failure) : failure;
   }
 
-  /** A read that a replica could serve does not wait for long to connect to the master. */
+  /** A read that another node could serve does not wait for long to connect. */
   public static NodeConnection borrow(Lane lane, CandidateRounds rounds) {
     ReadGuard.Call guard = rounds.guard();
-    Duration maxWait = rounds.remaining();
-    int patience = guard == null ? 0 : guard.patienceMillis(lane);
-    int left = rounds.patienceMillis();
+    int patience = guard == null ? 0 : guard.beginWait(lane);
     BooleanSupplier worth =
-        patience == 0
-            ? null
-            : new WaitDecision(() -> guard.isWorthWaiting(lane, rounds.deadline().leftNanos()));
+        patience == 0 ? null : new WaitDecision(() -> guard.isWorthWaiting(lane));
+    patience = lane.isReplica() ? rounds.replicaMillis(lane) : patience;
+    int left = rounds.patienceMillis();
     patience = patience == 0 || left > 0 && left < patience ? left : patience;
+    ConnectLimit.set(rounds.sendBy(), patience);
     try {
-      return patience == 0
-          ? lane.pool().borrow(maxWait)
-          : lane.pool().borrow(maxWait, patience, worth);
+      NodeConnection connection = lane.pool().borrow(rounds.remaining(), worth);
+      if (rounds.needsRoleCheck(lane)) {
+        lane.pool().requireMaster(connection);
+      } else if (rounds.needsPing(lane)) {
+        ReplicaPatience.ping(connection, patience);
+      }
+      return connection;
     } catch (LeaseFailedException e) {
       if (e.reason() == LeaseFailedException.Reason.EXHAUSTED
           && worth != null
@@ -103,38 +143,29 @@ public final class Attempt {
     } catch (Error e) {
       lane.released();
       throw e;
+    } finally {
+      ConnectLimit.clear();
     }
   }
 
   /** No thread or no memory may be left. */
-  private static NodeConnection borrow(Lane lane) {
+  private static NodeConnection borrow(Lane lane, long sendBy, int patience) {
     try {
+      ConnectLimit.set(sendBy, patience);
       return lane.pool().borrow();
     } catch (Error e) {
       lane.released();
       throw e;
+    } finally {
+      ConnectLimit.clear();
     }
-  }
-
-  /**
-   * Of a read on a replica that is proven to have what it must see.
-   *
-   * @throws TooStaleException if the connection leads to another process than the one that is known
-   */
-  static <T> T run(Lane lane, CommandObject<T> command, Proofs.Standing proof) {
-    NodeConnection connection = borrow(lane);
-    if (!ReadGuard.speaksFor(proof, connection)) {
-      connection.close(); // once: a second time would end it
-      lane.answered();
-      throw new TooStaleException(lane.pool().address());
-    }
-    return answer(lane, connection, command, null, null);
   }
 
   private static <T> T answer(
       Lane lane,
       NodeConnection connection,
       CommandObject<T> command,
+      boolean expensive,
       ReadGuard.Call guard,
       DurableWrite write) {
     boolean blocks = command.getArguments().isBlocking();
@@ -146,6 +177,8 @@ public final class Attempt {
       if (guard != null) {
         guard.probe(lane, connection);
         reply = guard.run(lane, new PooledExchange<>(connection, command));
+      } else if (expensive && Cursors.index(command.getArguments()) == 0) {
+        reply = lane.pool().evidence().whileBusy(() -> connection.executeCommand(command));
       } else if (write != null) {
         reply = write.run(lane.pool(), connection, command);
       } else if (Cursors.index(command.getArguments()) > 0) {

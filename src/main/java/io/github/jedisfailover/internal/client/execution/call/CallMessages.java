@@ -1,28 +1,91 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisException;
 
-/** Builds the messages of calls that fail without having been applied. */
+/** Builds the exceptions of calls that fail without having been applied. */
 @NullMarked
 public final class CallMessages {
   private CallMessages() {}
 
-  static String attempts(int made) {
-    return made + (made == 1 ? " attempt" : " attempts");
-  }
-
   /**
-   * Builds the message for a call that needed the master and has used up its time or its attempts.
+   * Builds the exception for a command that has used up its time or its attempts.
    *
    * @param obstacle why a write would not have been durable; null if it would
    * @param last the failure of the last attempt; null if there was none
    */
-  public static String withoutMaster(
+  public static JedisException unavailable(
       CallContext context,
       String what,
+      CandidateRounds rounds,
+      @Nullable String obstacle,
+      @Nullable RuntimeException last) {
+    if (rounds.refusal() != null) {
+      return rounds.refusal();
+    }
+    boolean master =
+        rounds.intent() == CommandIntent.MASTER_ONLY || !context.routes().policy().allowsReplica();
+    String reason =
+        rounds.isClosedByServers()
+            ? ": the server closes the connection instead of replying. If the reply is large, check maxmemory-clients and client-output-buffer-limit"
+            : master
+                ? withoutMaster(context, rounds, obstacle, last)
+                : withoutNode(context, rounds, last);
+    return of(
+        master, context.messagePrefix() + what + " failed after " + rounds.spent() + reason, last);
+  }
+
+  /** Builds the exception for a borrower that has found no node. */
+  public static JedisException noConnection(
+      CallContext context,
+      boolean master,
+      String node,
+      String spent,
+      @Nullable RuntimeException last) {
+    String cause = master ? outage(context, last) : Causes.inParentheses(last);
+    return of(
+        master,
+        context.messagePrefix()
+            + "no connection to a "
+            + (master ? "master" : node)
+            + " within "
+            + spent
+            + cause,
+        last);
+  }
+
+  private static JedisException of(boolean master, String text, @Nullable RuntimeException cause) {
+    return master
+        ? new MasterUnavailableException(text, cause)
+        : new ReplicaUnavailableException(text, cause);
+  }
+
+  private static String withoutNode(
+      CallContext context, CandidateRounds rounds, @Nullable RuntimeException last) {
+    if (rounds.mayStillRun()) {
+      return ": the read timed out. It is not retried on another node because it may still be running";
+    }
+    int left = rounds.round().candidates(rounds.intent());
+    return ": no node served the read"
+        + Causes.inParentheses(last)
+        + ". Read policy "
+        + context.routes().policy()
+        + " allows "
+        + left
+        + (left == 1 ? " node" : " nodes")
+        + (rounds.guard() == null
+            ? ""
+            : ". Nodes that are not known to have caught up were skipped");
+  }
+
+  private static String withoutMaster(
+      CallContext context,
       CandidateRounds rounds,
       @Nullable String obstacle,
       @Nullable RuntimeException last) {
@@ -31,13 +94,8 @@ public final class CallMessages {
         master == null
             ? "no master is available"
             : "master " + master.pool().address() + " is unavailable";
-    String text =
-        context.messagePrefix()
-            + what
-            + " failed after "
-            + rounds.spent()
-            + " and was not applied: ";
-    return text + (obstacle == null ? reason + outage(context, last) : obstacle);
+    return " and was not applied: "
+        + (obstacle == null ? reason + outage(context, last) : obstacle);
   }
 
   /** The last failure, followed by what prevents a failover if that is known. */

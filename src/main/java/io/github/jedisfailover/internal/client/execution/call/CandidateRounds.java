@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.ReadFrom.Order;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
@@ -10,17 +11,15 @@ import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
-import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -37,19 +36,20 @@ public final class CandidateRounds {
   private final int turn;
   private final ReadGuard.Call guard;
   private final Supplier<String> what;
-  private final CallRetry.Attempts attempts;
+  private final RetryState state;
   private final List<Lane> tried = new ArrayList<>();
   private final List<Lane> behind = new ArrayList<>(); // of those that were tried
   private final Deadline deadline;
   private RouteTable<Lane> round;
   private long roundNanos; // when it began
-  private long backoffMillis;
-  private boolean exhausted;
-  private boolean takesLong;
+  private ReadLimits read; // null unless the call only reads
+  private boolean hasChoice; // whether another node could have served the last attempt
+  private boolean confirmsRole;
+  private long masterSince;
   private long shortestPause;
-  private int timeouts;
+
   private JedisException refusal; // null unless waiting for a node would be of no use
-  private Parking.Visit parked; // null until the call has to wait
+
   private boolean toldStale;
   private boolean masterOnly;
 
@@ -77,13 +77,68 @@ public final class CandidateRounds {
     this.roundNanos = start;
     this.guard = guard;
     this.what = what;
-    this.attempts = retry.newCall();
+    this.state = new RetryState(context, retry, deadline, what);
+    this.hasChoice = table.candidates(intent) > 1;
     this.shortestPause = guard == null ? 1 : PROOF_MILLIS;
   }
 
-  /** A read that may itself be what keeps a node busy. */
-  public void ofLongRead() {
-    takesLong = true;
+  /** Marks a call that only reads. */
+  public void ofRead(ReadCost cost) {
+    read = new ReadLimits(context, cost);
+  }
+
+  /**
+   * Marks reads at the master that have no guard. For a session or a lag bound, its role is checked
+   * first.
+   */
+  public void ofMasterReads(boolean session) {
+    ReadFrom policy = context.routes().policy();
+    confirmsRole = session || ReadGuard.isNeededFor(policy);
+    if (confirmsRole) {
+      masterSince = session ? start() : ReadGuard.boundsOf(policy).masterSince(start());
+    }
+  }
+
+  public boolean hasReadLimits() {
+    return read != null;
+  }
+
+  boolean needsRoleCheck(Lane lane) {
+    return confirmsRole && !lane.isReplica() && !lane.pool().evidence().wasMasterSince(masterSince);
+  }
+
+  /** Returns how long a replica gets to connect and to answer a check; 0 for the usual timeouts. */
+  int replicaMillis(Lane lane) {
+    return read != null && hasChoice ? read.patienceMillis(lane) : 0;
+  }
+
+  /** Works like {@link #replicaMillis} for the read's own reply. */
+  int replicaReplyMillis(Lane lane) {
+    return read != null && read.limitsReply() ? replicaMillis(lane) : 0;
+  }
+
+  boolean needsPing(Lane lane) {
+    return replicaMillis(lane) > 0 && read.needsPing(lane);
+  }
+
+  public boolean isExpensiveRead() {
+    return read != null && read.cost() == ReadCost.EXPENSIVE;
+  }
+
+  /** Returns whether the next attempt must not use a shared connection. */
+  boolean needsOwnConnection(Lane lane) {
+    return guard != null && guard.needsProbe(lane)
+        || needsPing(lane)
+        || needsRoleCheck(lane)
+        || read != null && read.hasLostConnection();
+  }
+
+  private boolean waitsFor(Lane lane) {
+    return read != null && read.waitsFor(lane);
+  }
+
+  long sendBy() {
+    return Deadline.sendBy(context.config(), start());
   }
 
   /** A write that may have to wait until it is sure to last. */
@@ -98,7 +153,7 @@ public final class CandidateRounds {
    * @throws redis.clients.jedis.exceptions.JedisException if interrupted
    */
   public Lane next() {
-    while (!isOver() && !context.closed().getAsBoolean()) {
+    while (!isOver()) {
       Lane lane = candidate();
       if (lane != null) {
         return lane;
@@ -118,6 +173,7 @@ public final class CandidateRounds {
     if (current != round) {
       begin(current);
     }
+    hasChoice = round.candidates(intent) > 1 || guard != null && guard.fallsBackToMaster();
     Lane heldOut = null;
     boolean spared = false; // a replica that is busy is no reason to keep the master busy too
     for (int i = 0; i < round.candidates(intent); i++) {
@@ -129,7 +185,7 @@ public final class CandidateRounds {
         continue;
       }
       if (tried.contains(lane)) {
-        spared |= takesLong && lane.isReplicaThatIsThere() && !behind.contains(lane);
+        spared |= waitsFor(lane) && !behind.contains(lane);
         continue;
       }
       if (guard != null && !guard.admits(lane)) {
@@ -139,11 +195,11 @@ public final class CandidateRounds {
       if (lane.admits()) {
         return lane;
       }
-      spared |= takesLong && lane.isReplicaThatIsThere();
-      heldOut = heldOut == null ? lane : heldOut;
+      spared |= waitsFor(lane);
+      heldOut = heldOut == null || lane.seemsFree() && !heldOut.seemsFree() ? lane : heldOut;
     }
     if (spared) {
-      return null;
+      return heldOut != null && heldOut.seemsFree() ? heldOut : null;
     }
     Lane last = heldOut != null ? heldOut : lastResort(); // may be sick, but better than no answer
     if (last == null && guard != null && guard.waive(deadline.leftNanos())) {
@@ -191,15 +247,23 @@ public final class CandidateRounds {
    */
   public boolean failed(Lane lane, RuntimeException failure, NodeFault why) {
     noteTrouble();
-    backoffMillis = attempts.failed(failure);
-    exhausted = backoffMillis < 0 || isTooLong(why, failure);
+    // Passing over a replica early must not use up an attempt that Jedis would have completed.
+    if (replicaMillis(lane) == 0 || !read.gaveUpOn(lane, failure)) {
+      state.failed(failure);
+      if (read != null && !read.allowsRetry(lane, failure, why)) {
+        state.giveUp();
+      }
+    }
     leave(lane, failure, why);
-    return !exhausted;
+    return !state.isExhausted();
   }
 
   /** Not again in this round, after a failure that is no attempt of a call. */
   void leave(Lane lane, RuntimeException failure, NodeFault why) {
     tried.add(lane);
+    if ((lane.isReplica() || guard != null) && FailureClassifier.isTimeout(failure)) {
+      lane.pool().probe().responds(0);
+    }
     if (!lane.isReplica()) {
       failedAtMaster(lane.pool(), failure, why);
       if (guard != null && FailureClassifier.isRefusedConnection(failure)) {
@@ -228,7 +292,7 @@ public final class CandidateRounds {
 
   /** Ends the call, because a wrong setting makes every further attempt fail too. */
   private void refuse(String reason, RuntimeException cause) {
-    exhausted = true;
+    state.giveUp();
     refusal = new MasterUnavailableException(context.notSent(what.get(), reason), cause);
   }
 
@@ -246,27 +310,22 @@ public final class CandidateRounds {
 
   /** If the master is not there either, what holds its connections will end with it. */
   private void full(NodePool master, RuntimeException failure) {
-    if (context.isLimited() || master.isAnswering()) { // to ask it may take longer than the limit
-      exhausted = true;
+    // The probe may take longer than a view's limit.
+    if (context.isLimited() || master.probe().responds(Long.MAX_VALUE) && !master.isRetired()) {
+      state.giveUp();
       refusal = new PoolExhaustedException(what.get() + ": " + failure.getMessage(), failure);
     } else if (!master.isRetired()) {
       context.trouble().accept(master.address());
     }
   }
 
-  /**
-   * It goes on at the node that has not answered in time: one other may try, if not too many do.
-   */
-  private boolean isTooLong(NodeFault why, RuntimeException failure) {
-    boolean sent = !(failure instanceof LeaseFailedException);
-    boolean runsOn = why == NodeFault.SLOW && sent && !(failure instanceof JedisDataException);
-    timeouts += runsOn ? 1 : 0;
-    return takesLong && runsOn && (timeouts > 1 || !context.watch().reads().mayRunAgain());
+  boolean isClosedByServers() {
+    return read != null && read.isClosedByServers();
   }
 
   /** A long read at a node that has not answered in time. */
   boolean mayStillRun() {
-    return takesLong && timeouts > 0;
+    return read != null && read.mayStillRun();
   }
 
   /**
@@ -305,21 +364,9 @@ public final class CandidateRounds {
     }
   }
 
-  /** The call counts as one that waits from here to its end. */
-  private void park() {
-    if (parked == null) {
-      parked = context.watch().parking().visit(what.get(), start());
-      parked.waits();
-      noteTrouble();
-    }
-  }
-
   /** The call is over. */
   public void end() {
-    if (parked != null) {
-      parked.close();
-      parked = null;
-    }
+    state.close();
   }
 
   private void begin(RouteTable<Lane> table) {
@@ -336,17 +383,16 @@ public final class CandidateRounds {
    */
   void awaitNews(long mostNanos) {
     if (context.failsFast()) {
-      exhausted = true;
+      state.giveUp();
       return;
     }
-    park();
+    noteTrouble();
     long left = mostNanos;
     if (round.candidates(intent) > 0 || !tried.isEmpty()) {
-      long pause = Math.max(shortestPause, backoffMillis);
-      left = Math.min(left, Duration.ofMillis(pause).toNanos());
+      left = Math.min(left, Math.max(shortestPause * 1_000_000, state.backoffNanos()));
     }
     left = guard == null ? left : Math.min(left, guard.patienceNanos());
-    deadline.awaitTopology(round.version(), left);
+    state.awaitNext(round.version(), left);
     begin(context.routes().table());
   }
 
@@ -371,17 +417,17 @@ public final class CandidateRounds {
 
   /** How long an answer may take, in milliseconds; 0 for as long as the connection waits. */
   public int patienceMillis() {
-    return AttemptTimeout.millis(context, deadline.elapsedNanos());
+    return Deadline.replyMillis(context.config(), context.isLimited(), deadline.elapsedNanos());
   }
 
   /** A timeout that only the short deadline of a view has caused says nothing about the node. */
   public RuntimeException explained(RuntimeException failure) {
-    return context.isLimited() ? Attempt.outOfTime(failure) : failure;
+    return Attempt.outOfTime(context, start(), failure);
   }
 
   /** Whether there will be no further attempt. */
   boolean isOver() {
-    return exhausted || deadline.hasPassed();
+    return state.isOver();
   }
 
   Duration remaining() {
@@ -411,6 +457,6 @@ public final class CandidateRounds {
   }
 
   public String spent() {
-    return deadline.elapsedMillis() + " ms (" + CallMessages.attempts(attempts.made()) + ")";
+    return state.spent();
   }
 }

@@ -1,17 +1,16 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
-import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
-import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.pool.ConnectLimit;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.time.Duration;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -26,7 +25,17 @@ public final class NodeSearch {
   private final CallContext context;
   private final CallRetry retry;
 
+  private final boolean session;
+
   public NodeSearch(CallContext context) {
+    this(context, false);
+  }
+
+  /**
+   * @param session whether the reads on its connections belong to a session
+   */
+  public NodeSearch(CallContext context, boolean session) {
+    this.session = session;
     this.context = context;
     this.retry = new CallRetry(context);
   }
@@ -41,7 +50,7 @@ public final class NodeSearch {
       CommandIntent intent,
       int turn,
       long start,
-      Function<Lane, R> step) {
+      BiFunction<Lane, CandidateRounds, R> step) {
     Search<R> search = new Search<>(command, intent, turn, start, step);
     try {
       R found = search.among(search.rounds::next, search.rounds::failed);
@@ -64,7 +73,10 @@ public final class NodeSearch {
    * @throws NotConnectedException if it could be done nowhere
    */
   public <R> R once(
-      CommandArguments command, CommandIntent intent, int turn, Function<Lane, R> step)
+      CommandArguments command,
+      CommandIntent intent,
+      int turn,
+      BiFunction<Lane, CandidateRounds, R> step)
       throws NotConnectedException {
     Search<R> search = new Search<>(command, intent, turn, context.clock().nanos(), step);
     R found = search.among(search.rounds::candidate, search.rounds::leave);
@@ -90,7 +102,7 @@ public final class NodeSearch {
   /** One search. Not thread-safe. */
   private final class Search<R> {
     private final CommandArguments command;
-    private final Function<Lane, R> step;
+    private final BiFunction<Lane, CandidateRounds, R> step;
     private final CandidateRounds rounds;
     private RuntimeException last;
 
@@ -99,7 +111,7 @@ public final class NodeSearch {
         CommandIntent intent,
         int turn,
         long start,
-        Function<Lane, R> step) {
+        BiFunction<Lane, CandidateRounds, R> step) {
       this.command = command;
       this.step = step;
       this.rounds =
@@ -112,6 +124,10 @@ public final class NodeSearch {
               start,
               null,
               () -> CallWatch.BORROW);
+      rounds.ofMasterReads(session);
+      if (intent == CommandIntent.ANY_NODE) {
+        rounds.ofRead(ReadCost.of(command));
+      }
     }
 
     /** {@code null} if no node is left. */
@@ -126,8 +142,10 @@ public final class NodeSearch {
     }
 
     private R tryAt(Lane lane, Booking failures) {
+      long outerLimit = ConnectLimit.endOr(0);
       try {
-        R result = step.apply(lane);
+        ConnectLimit.set(ConnectLimit.endOr(rounds.sendBy()), rounds.replicaMillis(lane));
+        R result = step.apply(lane, rounds);
         lane.answered();
         return result;
       } catch (RuntimeException e) {
@@ -145,6 +163,8 @@ public final class NodeSearch {
       } catch (Error e) {
         lane.released();
         throw e;
+      } finally {
+        ConnectLimit.set(outerLimit, 0);
       }
     }
 
@@ -159,19 +179,12 @@ public final class NodeSearch {
       if (rounds.refusal() != null) {
         return rounds.refusal();
       }
-      String group = context.messagePrefix() + "no connection to a ";
-      String within = " within " + rounds.spent();
-      return rounds.intent() == CommandIntent.MASTER_ONLY
-          ? new MasterUnavailableException(
-              group + "master" + within + CallMessages.outage(context, last), last)
-          : new ReplicaUnavailableException(
-              group
-                  + "node that read policy "
-                  + context.routes().policy()
-                  + " allows"
-                  + within
-                  + Causes.inParentheses(last),
-              last);
+      return CallMessages.noConnection(
+          context,
+          rounds.intent() == CommandIntent.MASTER_ONLY,
+          "node that read policy " + context.routes().policy() + " allows",
+          rounds.spent(),
+          last);
     }
   }
 }

@@ -1,14 +1,10 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
-import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.CursorLostException;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
-import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
-import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
@@ -128,13 +124,13 @@ final class RepeatedCall<T> {
 
   private T attempt(Lane lane) {
     SharedAttempt<T> shared =
-        rounds.guard() != null && rounds.guard().needsProbe(lane)
+        rounds.needsOwnConnection(lane)
             ? null
             : SharedAttempt.of(
                 context, session, lane, command, rounds.intent(), rounds.start(), write);
     return shared == null
         ? Attempt.run(lane, rest(), rounds, write)
-        : shared.run(rounds.guard(), write);
+        : shared.waitingFor(rounds.replicaReplyMillis(lane)).run(rounds.guard(), write);
   }
 
   private boolean isCut(RuntimeException failure) {
@@ -245,12 +241,13 @@ final class RepeatedCall<T> {
   }
 
   private Lane nextLane() {
+    boolean over = rounds.isOver();
     if (context.closed().getAsBoolean()) {
       throw maybeApplied
           ? outcomeUnknown("while the client was closing")
           : RoutingExecutor.closedClient(context);
     }
-    if (rounds.isOver()) {
+    if (over) {
       throw givenUp();
     }
     return rounds.candidate();
@@ -261,38 +258,10 @@ final class RepeatedCall<T> {
     if (maybeApplied) {
       return outcomeUnknown("after " + rounds.spent());
     }
-    if (rounds.refusal() != null) {
-      return refused(rounds.refusal());
-    }
     String name = CommandNames.name(command.getArguments());
-    ReadFrom policy = context.routes().policy();
-    if (rounds.intent() == CommandIntent.MASTER_ONLY || !policy.allowsReplica()) {
-      String text = CallMessages.withoutMaster(context, name, rounds, obstacle, last);
-      return refused(new MasterUnavailableException(text, last));
-    }
-    String text = context.messagePrefix() + name + " failed after " + rounds.spent();
-    return refused(new ReplicaUnavailableException(text + whyNoNode(policy), last));
-  }
-
-  private JedisException refused(JedisException failure) {
-    return context.watch().refused(category(), failure);
-  }
-
-  private String whyNoNode(ReadFrom policy) {
-    if (rounds.mayStillRun()) {
-      return ": the read timed out. It is not retried on another node because it may still be running";
-    }
-    int left = rounds.round().candidates(rounds.intent());
-    String unproven = ". Nodes that are not known to have caught up were skipped";
-    String nodes =
-        ": no node served the read"
-            + Causes.inParentheses(last)
-            + ". Read policy "
-            + policy
-            + " allows "
-            + left
-            + (left == 1 ? " node" : " nodes");
-    return rounds.guard() == null ? nodes : nodes + unproven;
+    return context
+        .watch()
+        .refused(category(), CallMessages.unavailable(context, name, rounds, obstacle, last));
   }
 
   private OutcomeUnknownException outcomeUnknown(String where) {

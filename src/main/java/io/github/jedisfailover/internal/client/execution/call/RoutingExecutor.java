@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.internal.client.cache.CachedReply;
 import io.github.jedisfailover.internal.client.execution.consistency.CachedReads;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
@@ -14,10 +15,10 @@ import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
-import io.github.jedisfailover.internal.client.routing.CommandTraits;
-import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisException;
@@ -166,19 +167,21 @@ public final class RoutingExecutor implements CommandExecutor {
     RouteTable<Lane> table = context.routes().table();
     int turn = intent == CommandIntent.ANY_NODE && table.takesTurns() ? turns.getAndIncrement() : 0;
     Lane lane = impatient ? null : table.candidate(intent, turn, 0);
-    if (lane == null || !lane.admits()) {
+    ReadCost cost = intent == CommandIntent.ANY_NODE ? ReadCost.of(command.getArguments()) : null;
+    if (lane == null
+        || needsPing(lane, cost, start)
+        || needsRoleCheck(command, intent)
+        || !lane.admits()) {
       return repeated(command, intent, turn, table, start, null, trace).run();
     }
     if (trace != null) {
       trace.at(lane.pool());
     }
     try {
-      SharedAttempt<T> shared =
-          SharedAttempt.of(context, session, lane, command, intent, start, null);
+      T reply = first(table, lane, command, start, cost, null);
       if (intent != CommandIntent.MASTER_ONLY) {
-        return shared == null ? Attempt.run(lane, command) : shared.run(null);
+        return reply;
       }
-      T reply = shared == null ? Attempt.write(lane, command, start) : shared.run(null);
       boolean blocks = command.getArguments().isBlocking(); // it was to wait, not the master late
       context.watch().wrote(lane.pool(), blocks ? context.clock().nanos() : start);
       return reply;
@@ -198,27 +201,58 @@ public final class RoutingExecutor implements CommandExecutor {
     long since = lane == null ? 0 : guard.since(command.getArguments());
     boolean any = lane != null && guard.needsNoProof(lane, since);
     Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
-    if (!any && proof == null || !lane.admits()) {
+    ReadCost cost = ReadCost.of(command.getArguments());
+    if (!any && proof == null || needsPing(lane, cost, start) || !lane.admits()) {
       return guarded(command, turn, table, start, trace).run();
     }
     if (trace != null) {
       trace.at(lane.pool());
     }
     try {
-      SharedAttempt<T> shared =
-          SharedAttempt.of(context, session, lane, command, CommandIntent.ANY_NODE, start, null);
-      if (shared != null) {
-        return shared.run(proof);
-      }
-      return any ? Attempt.run(lane, command) : Attempt.run(lane, command, proof);
+      return first(table, lane, command, start, cost, proof);
     } catch (TooStaleException e) {
       return guarded(command, turn, table, start, trace).run();
     } catch (RuntimeException e) {
-      guard.failed(lane, e);
+
       RepeatedCall<T> call = guarded(command, turn, table, start, trace);
       call.failedAt(lane, e);
       return call.run();
     }
+  }
+
+  private static boolean needsPing(Lane lane, ReadCost cost, long now) {
+    return cost == ReadCost.EXPENSIVE && ReplicaPatience.isQuiet(lane, now);
+  }
+
+  /**
+   * Returns whether a session or a lag bound applies to a read that only the master runs, such as
+   * SCAN.
+   */
+  private boolean needsRoleCheck(CommandObject<?> command, CommandIntent intent) {
+    return intent == CommandIntent.MASTER_ONLY
+        && guard != null
+        && guard.isStrict()
+        && SideEffects.of(command.getArguments()) == SideEffect.READ;
+  }
+
+  /** See {@link Attempt#first}. */
+  private <T> T first(
+      RouteTable<Lane> table,
+      Lane lane,
+      CommandObject<T> command,
+      long start,
+      ReadCost cost,
+      Proofs.Standing proof) {
+    CommandIntent intent = cost == null ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
+    int patience =
+        cost != null && table.candidates(intent) > 1
+            ? ReplicaPatience.millis(context, lane, cost, 0)
+            : 0;
+    SharedAttempt<T> shared =
+        SharedAttempt.of(context, session, lane, command, intent, start, null);
+    return shared == null
+        ? Attempt.first(context, lane, command, start, cost, patience, proof)
+        : shared.waitingFor(patience).run(proof);
   }
 
   private <T> RepeatedCall<T> guarded(
@@ -245,9 +279,10 @@ public final class RoutingExecutor implements CommandExecutor {
             start,
             read,
             () -> CommandNames.name(command.getArguments()));
-    if (intent == CommandIntent.ANY_NODE
-        && !CommandTraits.has(command.getArguments(), Trait.QUICK_READ)) {
-      rounds.ofLongRead();
+    if (intent == CommandIntent.ANY_NODE) {
+      rounds.ofRead(ReadCost.of(command.getArguments()));
+    } else if (needsRoleCheck(command, intent)) {
+      rounds.ofMasterReads(session != null);
     }
     DurableWrite write = null;
     if (intent == CommandIntent.MASTER_ONLY

@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.execution.failure.CallDeadlineExc
 import io.github.jedisfailover.internal.client.execution.failure.NotMultiplexedException;
 import io.github.jedisfailover.internal.client.execution.failure.ReplyBuilderException;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
+import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
 import io.github.jedisfailover.internal.client.pool.Multiplexing;
@@ -55,6 +56,8 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final SharedConnection shared;
   private final CommandObject<T> command;
   private final SharedCall call;
+  private long start;
+  private int replicaMillis;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
   private SharedAttempt(
@@ -103,7 +106,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       }
       return null;
     }
-    long deadline = start + config.callTimeout().toNanos();
+    long deadline = Deadline.sendBy(config, start);
     boolean waitsForReplicas = write != null && write.isReplicated();
     // A batch may wait for the whole copyTimeout, so a call with less time left uses the pool.
     long sendBy =
@@ -126,7 +129,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
     SharedCall call =
         new SharedCall(arguments, (int) bytes, intent == CommandIntent.MASTER_ONLY, start);
-    long left = AttemptTimeout.millis(context, now - start) * 1_000_000L;
+    long left = Deadline.replyMillis(config, context.isLimited(), now - start) * 1_000_000L;
     boolean shortOfTime =
         context.isLimited() || left > 0 && left < socketNanos(config) && !waitsForReplicas;
     call.limit(
@@ -137,6 +140,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       call.withdrawIfLate(); // The pause may have ended the lease, and no time is left to await it.
     }
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
+    attempt.start = start;
     if (waitsForReplicas) {
       attempt.replicated = write;
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
@@ -185,7 +189,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       lane.answered();
       throw e;
     } catch (JedisConnectionException e) {
-      throw context.isLimited() ? Attempt.outOfTime(e) : e;
+      throw Attempt.outOfTime(context, start, e);
     } catch (Error e) {
       lane.released();
       throw e;
@@ -193,7 +197,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   }
 
   /**
-   * Works like {@link Attempt#run(Lane, CommandObject, Proofs.Standing)}.
+   * Works like {@link Attempt#first}.
    *
    * @param proof null if the command needs none
    */
@@ -208,7 +212,14 @@ final class SharedAttempt<T> implements Exchange<T> {
   @Override
   public void submit(
       @Nullable CommandArguments before, int timeoutMillis, @Nullable CommandArguments after) {
-    call.between(before, timeoutMillis, after);
+    call.between(before, Math.max(timeoutMillis, replicaMillis), after);
+  }
+
+  /** Limits the wait for a replica, unless the limit is 0. */
+  SharedAttempt<T> waitingFor(int millis) {
+    replicaMillis = millis;
+    submit(null, 0, null);
+    return this;
   }
 
   @Override
@@ -253,9 +264,11 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
     if (call.reply() instanceof JedisDataException error) {
       recordAtMaster(null);
+      lane.pool().evidence().sawError(error);
       error.fillInStackTrace(); // It would show the stack of the thread that read it.
       throw error;
     }
+    lane.pool().evidence().served();
     recordAtMaster(call.reply());
     try {
       return Resp3PairReplies.of(command).getBuilder().build(call.reply());

@@ -9,20 +9,18 @@ import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException.Reason;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
-import io.github.jedisfailover.internal.client.routing.CommandTraits;
-import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
-import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
@@ -31,9 +29,9 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Lets a read to a replica only if the replica is proven to have what the read must see. The master
- * needs no proof, and gives one: a read that goes there asks for its offset in the same packet, and
- * the next read asks a replica in the same way. Only bounds on the lag need probes of their own.
- * Thread-safe.
+ * needs only a proof of its role, and gives one: a read that goes there asks for its offset in the
+ * same packet, and the next read asks a replica in the same way. Only bounds on the lag need probes
+ * of their own. Thread-safe.
  */
 public final class ReadGuard {
   /** A replica that lacked something is not asked again sooner. */
@@ -66,12 +64,15 @@ public final class ReadGuard {
     this.clock = clock;
     this.master = master;
     this.past = past;
-    bounds =
-        Need.within(
-            policy.maxLag().map(Duration::toNanos).orElse(-1L), policy.maxLagBytes().orElse(-1));
+    bounds = boundsOf(policy);
     Duration forBound = policy.maxLag().map(Probes::paceFor).orElse(Probes.SESSION_PACE);
     boolean also = policy.maxLagBytes().isPresent();
     pace = also && forBound.compareTo(Probes.SESSION_PACE) > 0 ? Probes.SESSION_PACE : forBound;
+  }
+
+  public static Need boundsOf(ReadFrom policy) {
+    return Need.within(
+        policy.maxLag().map(Duration::toNanos).orElse(-1L), policy.maxLagBytes().orElse(-1));
   }
 
   public static boolean isNeededFor(ReadFrom policy) {
@@ -81,6 +82,11 @@ public final class ReadGuard {
   /** Whether a moment is all that a read needs: then there is a quick way, without an object. */
   public boolean isPlain() {
     return past instanceof CausalReads following && bounds.isNothing() && !following.isMonotonic();
+  }
+
+  /** Whether its reads belong to a session, or have a bound on the lag. */
+  public boolean isStrict() {
+    return !follows() || !bounds.isNothing();
   }
 
   /** Whether its reads are ordered with the thread's other reads and writes. */
@@ -123,13 +129,6 @@ public final class ReadGuard {
     return isMaster(lane) ? !master.isSilent() : since == LastWriteTimes.NEVER;
   }
 
-  /** An attempt without a question has failed. */
-  public void failed(Lane lane, RuntimeException failure) {
-    if (isMaster(lane) && failure.getCause() instanceof SocketTimeoutException) {
-      master.suspect(0);
-    }
-  }
-
   /**
    * A proof is of the process that answered. A connection that was made later may lead to another
    * one, which started again without its data.
@@ -148,25 +147,18 @@ public final class ReadGuard {
     if (need.maxLagNanos() >= 0 || need.maxLagBytes() >= 0) {
       probes.demand(pace);
     }
-    return new Call(
-        need,
-        start,
-        !CommandTraits.has(read, Trait.QUICK_READ),
-        CommandTraits.has(read, Trait.EXPENSIVE_READ));
+    return new Call(need, start, ReadCost.of(read));
   }
 
   /** For reads that one node is to serve together. */
   public Call call(List<CommandArguments> reads, long start) {
     long since = LastWriteTimes.NEVER;
-    boolean slow = false;
-    boolean expensive = false;
+    ReadCost cost = ReadCost.QUICK;
     for (CommandArguments read : reads) {
-      slow |= !CommandTraits.has(read, Trait.QUICK_READ);
-      expensive |= CommandTraits.has(read, Trait.EXPENSIVE_READ);
+      cost = cost.and(ReadCost.of(read));
       since = LastWriteTimes.later(since, since(read));
     }
-    return new Call(
-        since == LastWriteTimes.NEVER ? bounds : bounds.since(since), start, slow, expensive);
+    return new Call(since == LastWriteTimes.NEVER ? bounds : bounds.since(since), start, cost);
   }
 
   /** One read, with all its attempts. Not thread-safe. */
@@ -180,6 +172,7 @@ public final class ReadGuard {
     private final LastRead footing; // null if it may go back in time
     // Of the question under way:
     private boolean asks;
+    private boolean checksRole;
     private long askedNanos;
     private Proofs.Reign reign;
     private Proofs.Standing proof;
@@ -187,12 +180,10 @@ public final class ReadGuard {
 
     /**
      * @param need what it must see
-     * @param slow whether the read itself may keep a node busy
-     * @param expensive whether that is likely
      */
-    private Call(Need need, long start, boolean slow, boolean expensive) {
-      this.expensive = expensive;
-      this.slow = slow;
+    private Call(Need need, long start, ReadCost cost) {
+      this.expensive = cost == ReadCost.EXPENSIVE;
+      this.slow = cost != ReadCost.QUICK;
       this.need = need;
       this.start = start;
       this.footing = past instanceof CausalReads following ? following.lastRead() : null;
@@ -219,11 +210,9 @@ public final class ReadGuard {
         takesAny = true; // nobody else is left
         return more;
       }
-      if (!master.isSilent()) {
-        long waited = Math.min(clock.nanos() - start, ((CausalReads) past).silence());
-        if (waited < PATIENCE_NANOS || !master.suspect(leftNanos)) {
-          return false; // it may only be busy, or all its connections are
-        }
+      if (!master.isSilent()
+          && (clock.nanos() - start < PATIENCE_NANOS || !master.suspect(leftNanos))) {
+        return false; // it may only be busy, or all its connections are
       }
       need = bounds;
       if (footing != null) {
@@ -246,20 +235,15 @@ public final class ReadGuard {
 
     /** Whether it may miss what is lost with a master. */
     private boolean mayMiss() {
-      return past instanceof CausalReads && bounds.isNothing();
+      return !isStrict();
     }
 
     /**
      * Whether to wait for a connection to the master while all are in use. Calls that wait for a
      * silent one hold them until the next master is there.
      */
-    public boolean isWorthWaiting(Lane lane, long leftNanos) {
-      OptionalLong since = lane.pool().writingSince();
-      long writing = since.isPresent() ? clock.nanos() - since.getAsLong() : 0;
-      long silence = past instanceof CausalReads following ? following.silence() : 0;
-      if (Math.min(silence, Math.max(writing, clock.nanos() - start)) >= PATIENCE_NANOS) {
-        return !master.suspect(leftNanos);
-      }
+    public boolean isWorthWaiting(Lane lane) {
+      lane.pool().evidence().expectReply(clock.nanos());
       return !master.isSilent();
     }
 
@@ -330,15 +314,16 @@ public final class ReadGuard {
     public <T> T run(Lane lane, Exchange<T> exchange) {
       CommandArguments question = question(lane, exchange.connection());
       CommandArguments last = lastQuestion(lane);
-      exchange.submit(question, question == null || slow ? 0 : patienceMillis(lane), last);
-      T reply;
-      try {
-        // While an expensive read runs at the master, its silence means nothing.
-        reply =
-            expensive && isMaster(lane) ? master.whileBusy(exchange::receive) : exchange.receive();
-      } catch (JedisConnectionException e) {
-        failed(lane, e, exchange.replyBefore());
-        throw e;
+      exchange.submit(question, question == null || slow ? 0 : beginWait(lane), last);
+      // While an expensive read runs, the silence of its node means nothing.
+      T reply =
+          expensive ? lane.pool().evidence().whileBusy(exchange::receive) : exchange.receive();
+      if (checksRole) {
+        boolean isMaster = HelloRole.allowsMaster(exchange.replyBefore());
+        lane.pool().evidence().sawRole(isMaster, askedNanos);
+        if (!isMaster) {
+          throw lane.pool().demoted();
+        }
       }
       confirm(lane, last == null ? exchange.replyBefore() : exchange.replyAfter());
       return reply;
@@ -355,8 +340,7 @@ public final class ReadGuard {
       }
       return slow
           && patienceMillis(lane) > 0
-          && past instanceof CausalReads following
-          && following.silence() > RECENT_NANOS;
+          && clock.nanos() - lane.pool().evidence().heardAt() > RECENT_NANOS;
     }
 
     /**
@@ -377,9 +361,9 @@ public final class ReadGuard {
       Object answer;
       try {
         connection.ask(question);
-        answer = connection.questions().replyWithin(patienceMillis(lane));
+        answer = connection.questions().replyWithin(beginWait(lane));
       } catch (JedisConnectionException e) {
-        failed(lane, e, null);
+
         throw new LeaseFailedException(
             Reason.CONNECT, "The offset check before a read got no reply", e.getCause());
       }
@@ -393,7 +377,9 @@ public final class ReadGuard {
      * can have seen; {@code null} for nothing. Its answer counts instead of the first.
      */
     private CommandArguments lastQuestion(Lane lane) {
-      return footing != null && isMaster(lane) ? ReplicationInfo.QUESTION : null;
+      return (footing != null || asks && checksRole) && isMaster(lane)
+          ? ReplicationInfo.QUESTION
+          : null;
     }
 
     /**
@@ -404,6 +390,7 @@ public final class ReadGuard {
      */
     private CommandArguments question(Lane lane, NodeConnection connection) {
       asks = false;
+      checksRole = false;
       askedNanos = 0;
       if (need.isNothing() && footing == null) {
         return isMaster(lane) && takesAny && !slow ? PING : null;
@@ -413,6 +400,15 @@ public final class ReadGuard {
       askedNanos = clock.nanos();
       if (isMaster(lane)) {
         asks = footing != null || need.since() && master.isDue();
+        checksRole =
+            !mayMiss()
+                && !lane.pool()
+                    .evidence()
+                    .wasMasterSince(
+                        (past instanceof CausalReads ? bounds : need).masterSince(askedNanos));
+        if (checksRole) {
+          return HelloRole.QUERY;
+        }
         CommandArguments ping = isWaivable() && !slow ? PING : null;
         return asks && footing == null ? ReplicationInfo.QUESTION : ping;
       }
@@ -427,24 +423,20 @@ public final class ReadGuard {
       return asks ? ReplicationInfo.QUESTION : null;
     }
 
-    /** Longest wait for a sign of life of the node; 0 for the usual time-out. */
+    /** Longest wait for a sign of life of the master; 0 for the usual time-out. */
     public int patienceMillis(Lane lane) {
-      return isMaster(lane) && (isWaivable() || takesAny) ? master.patienceMillis() : 0;
+      return isMaster(lane) && (isWaivable() || takesAny)
+          ? MasterSilence.patienceMillis(lane.pool().evidence())
+          : 0;
     }
 
-    /**
-     * No reply has come.
-     *
-     * @param answer to the question, {@code null} if that has not come either
-     */
-    private void failed(Lane lane, RuntimeException failure, Object answer) {
-      if (isMaster(lane)
-          && isWaivable()
-          && answer == null
-          && failure.getCause() instanceof SocketTimeoutException
-          && clock.nanos() - askedNanos >= PATIENCE_NANOS) {
-        master.suspect(0);
+    /** Returns {@link #patienceMillis}, and has the master probed if it sends nothing. */
+    public int beginWait(Lane lane) {
+      int millis = patienceMillis(lane);
+      if (millis > 0) {
+        lane.pool().evidence().expectReply(clock.nanos());
       }
+      return millis;
     }
 
     /**
@@ -459,13 +451,10 @@ public final class ReadGuard {
       said.ifPresent(progress -> probes.told(reign, node, askedNanos, progress));
       if (isMaster(lane)) {
         if (askedNanos != 0) {
-          master.answered(clock.nanos() - askedNanos);
-        }
-        if (past instanceof CausalReads following) {
-          following.heard();
+          lane.pool().evidence().measured(clock.nanos() - askedNanos);
         }
         if (said.isPresent() && said.get().kind() != Progress.Kind.MASTER) {
-          throw new TooStaleException(node); // it may lack what the next master has taken
+          throw lane.pool().demoted(); // it may lack what the next master has taken
         }
       } else if (asks) {
         said.ifPresent(progress -> lost.replicaReported(reign, node, askedNanos, progress));

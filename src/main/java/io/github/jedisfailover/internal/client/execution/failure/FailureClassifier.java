@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.failure;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.UnreadRequestException;
@@ -14,7 +15,6 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.stream.Stream;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.args.Rawable;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -202,12 +202,12 @@ public final class FailureClassifier {
 
   /** Nobody listens there; a server that is alive and overloaded keeps newcomers waiting. */
   public static boolean isRefusedConnection(Throwable failure) {
-    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-      if (Stream.of(cause.getSuppressed()).anyMatch(ConnectException.class::isInstance)) {
-        return true;
-      }
-    }
-    return false;
+    return Dialer.hasCause(failure, ConnectException.class::isInstance);
+  }
+
+  /** Whether connecting, writing or reading has timed out. */
+  public static boolean isTimeout(Throwable failure) {
+    return Dialer.hasCause(failure, SocketTimeoutException.class::isInstance);
   }
 
   public static boolean isRefusal(String message) {

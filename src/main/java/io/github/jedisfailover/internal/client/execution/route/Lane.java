@@ -18,7 +18,7 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
   }
 
   public boolean admits() {
-    return breaker == null || breaker.admits();
+    return breaker == null || !pool.evidence().isUnresponsive() && breaker.admits();
   }
 
   /** The node answered, if only with an error. */
@@ -39,6 +39,11 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
     if (breaker != null) {
       breaker.failed(failure, why == NodeFault.GONE);
     }
+  }
+
+  /** Returns whether nothing but its breaker speaks against the node. */
+  public boolean seemsFree() {
+    return !pool.evidence().isUnresponsive() && !pool.evidence().mayBeBusy();
   }
 
   public boolean isReplica() {

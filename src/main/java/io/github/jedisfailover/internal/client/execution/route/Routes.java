@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.route;
 
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.routing.RoutePlanner;
@@ -45,6 +46,14 @@ public final class Routes implements RouteSource {
   @Override
   public ReadFrom policy() {
     return readFrom;
+  }
+
+  /** Passes a reply to {@code INFO replication} to the master's pool, if the node is the master. */
+  public void masterReported(NodeAddress node, long askedNanos, Progress progress) {
+    Lane master = master();
+    if (master != null && master.pool().address().equals(node)) {
+      master.pool().reported(progress, askedNanos);
+    }
   }
 
   Lanes lanes() {

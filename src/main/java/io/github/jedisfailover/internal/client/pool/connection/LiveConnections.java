@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
+import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -30,6 +32,8 @@ public final class LiveConnections {
   private final AtomicInteger doubts = new AtomicInteger();
   private final AtomicInteger most = new AtomicInteger();
   private volatile int era;
+  private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
+  private volatile InetSocketAddress reached; // null before the first connection
 
   /**
    * @param watch {@code null} if nobody needs to know at once that the node is gone
@@ -60,7 +64,21 @@ public final class LiveConnections {
   }
 
   WatchedSocket newSocket() {
-    return new WatchedSocket(timeouts);
+    return new WatchedSocket(timeouts, evidence::heard);
+  }
+
+  public NodeEvidence evidence() {
+    return evidence;
+  }
+
+  /** Returns whether any connection waits for a reply. */
+  public boolean awaitReplies() {
+    return connections.stream().anyMatch(c -> c.socket().awaitsReply());
+  }
+
+  /** Returns where the last connection led, or null. */
+  InetSocketAddress lastReached() {
+    return reached;
   }
 
   void reaches(SocketAddress node) {
@@ -75,6 +93,7 @@ public final class LiveConnections {
   }
 
   void reached(SocketAddress node) {
+    reached = (InetSocketAddress) node;
     if (watch != null) {
       watch.reached(node);
     }

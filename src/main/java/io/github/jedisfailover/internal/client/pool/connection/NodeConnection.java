@@ -35,7 +35,7 @@ public final class NodeConnection extends Connection {
   private final AtomicBoolean lent = new AtomicBoolean();
   private volatile ConnectionPool home;
   private volatile int endsKnown;
-  private volatile boolean refusedWrite;
+
   private volatile long openedNanos;
   private volatile long writingSince; // 0 if no call for the master is under way
   private long lentAt; // only touched by the borrower
@@ -194,7 +194,7 @@ public final class NodeConnection extends Connection {
     socket.limitWrites(millis);
     int usual = getSoTimeout();
     if (usual == 0 || millis < usual) {
-      usualTimeout = usual;
+      usualTimeout = usualTimeout < 0 ? usual : usualTimeout;
       setSoTimeout(millis);
     }
   }
@@ -232,11 +232,6 @@ public final class NodeConnection extends Connection {
 
   public void outlived(int ends) {
     endsKnown = ends;
-  }
-
-  /** Whether it ever heard that its node takes no writes. */
-  public boolean refusedWrite() {
-    return refusedWrite;
   }
 
   @Override
@@ -281,6 +276,7 @@ public final class NodeConnection extends Connection {
       return reply;
     } catch (JedisDataException e) {
       request.answered();
+      socket.evidence().sawError(e);
       if (String.valueOf(e.getMessage()).startsWith("UNBLOCKED force")) {
         // Redis closes the connection after this reply. A later write would be sent into nothing.
         setBroken();
@@ -298,15 +294,14 @@ public final class NodeConnection extends Connection {
       Object reply = received();
       if (transcript != null) {
         transcript.answered(reply);
+        socket.evidence().served();
       }
       return reply;
     } catch (JedisDataException e) {
       if (transcript != null) {
         transcript.answered(null);
       }
-      if (e.getMessage() != null && e.getMessage().startsWith("READONLY")) {
-        refusedWrite = true;
-      }
+
       throw e;
     } catch (RuntimeException | Error e) {
       setBroken(); // the rest of the reply would be taken for the next one

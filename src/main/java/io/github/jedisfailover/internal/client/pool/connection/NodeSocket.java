@@ -32,6 +32,9 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
 
   private final JedisClientConfig config;
   private final LiveConnections live;
+  private boolean atKnownAddress;
+  private long stepsEnd;
+  private int stepMillis;
   private volatile boolean used;
   private volatile boolean cut;
   private volatile WatchedSocket socket;
@@ -53,7 +56,12 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     }
     used = true;
     HostAndPort target = getSocketHostAndPort();
-    Socket made = Dialer.secure(Dialer.connect(target, config, this::newSocket), target, config);
+    InetSocketAddress known = atKnownAddress ? live.lastReached() : null;
+    HostAndPort server =
+        known == null
+            ? target
+            : new HostAndPort(known.getAddress().getHostAddress(), known.getPort());
+    Socket made = Dialer.secure(Dialer.connect(server, config, this::newSocket), target, config);
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
       Dialer.close(made);
@@ -62,6 +70,30 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     live.reached(made.getRemoteSocketAddress());
     outer = made;
     return made;
+  }
+
+  /** Makes the socket connect to the IP address of the pool's last connection, without a lookup. */
+  public void useKnownAddress() {
+    atKnownAddress = true;
+  }
+
+  /** See {@link WatchedSocket#limitSteps}. It may be called before the socket exists. */
+  public void limitSteps(long endNanos, int eachMillis) {
+    stepsEnd = endNanos;
+    stepMillis = eachMillis;
+    WatchedSocket made = socket;
+    if (made != null) {
+      made.limitSteps(endNanos, eachMillis);
+    }
+  }
+
+  public NodeEvidence evidence() {
+    return live.evidence();
+  }
+
+  boolean awaitsReply() {
+    WatchedSocket made = socket;
+    return made != null && made.awaitsReply();
   }
 
   /** Whether the process at the other end has just ended; waits for signs of it for a moment. */
@@ -130,6 +162,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
 
   private Socket newSocket(InetSocketAddress node) throws IOException {
     WatchedSocket made = live.newSocket();
+    made.limitSteps(stepsEnd, stepMillis);
     socket = made;
     if (cut || live.isRetired()) {
       Dialer.close(made);

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import java.util.List;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.BuilderFactory;
@@ -23,6 +25,8 @@ public final class ServerIdentity {
   private final UnreadRequestDetector request;
   private @Nullable String runId;
   private @Nullable String replicationId; // Null until it has been queried.
+  private @Nullable NodeInfo replication; // Null until it has been queried.
+  private long uptimeSeconds;
   private boolean queriesRunId; // Only set during the handshake.
   private boolean queriesAddresses; // Only set during the handshake.
 
@@ -52,18 +56,21 @@ public final class ServerIdentity {
    * @return the replies to the handshake's own commands
    */
   List<Object> askBehind(int commands, IntFunction<List<Object>> read) {
-    int queries = 0;
+    connection.sendCommand(Protocol.Command.INFO, "replication");
+    int queries = 1 + (queriesRunId ? 1 : 0) + (queriesAddresses ? 1 : 0);
     if (queriesRunId) {
       connection.sendCommand(Protocol.Command.INFO, "server");
-      queries++;
     }
     if (queriesAddresses) {
       connection.sendCommand(Protocol.Command.CLIENT, "INFO");
-      queries++;
     }
-    List<Object> replies = read.apply(commands + queries);
-    if (queriesRunId && replies.get(commands) instanceof byte[] text) {
-      runId = NodeInfo.parse(SafeEncoder.encode(text)).runId();
+    List<Object> replies = timed(() -> read.apply(commands + queries));
+    replication =
+        replies.get(commands) instanceof byte[] text
+            ? NodeInfo.parse(SafeEncoder.encode(text))
+            : NodeInfo.NONE;
+    if (queriesRunId && replies.get(commands + 1) instanceof byte[] text) {
+      runId = noteProcess(SafeEncoder.encode(text));
     }
     if (queriesAddresses && replies.get(replies.size() - 1) instanceof byte[] text) {
       connection.socket().plain().ifPresent(s -> request.seenAs(SafeEncoder.encode(text), s));
@@ -81,12 +88,45 @@ public final class ServerIdentity {
     queriesRunId = false;
     if (runId == null) {
       try {
-        runId = NodeInfo.parse(info("server")).runId();
+        runId = noteProcess(info("server"));
       } catch (JedisDataException e) {
         runId = otherwise;
       }
     }
     return runId;
+  }
+
+  private String noteProcess(String text) {
+    NodeInfo server = NodeInfo.parse(text);
+    uptimeSeconds = server.uptimeSeconds().orElse(0);
+    return server.runId();
+  }
+
+  /** Returns the age of the process at the time when its run ID was queried. */
+  public long uptimeSeconds() {
+    return uptimeSeconds;
+  }
+
+  /**
+   * Returns the replication state at the handshake, which is empty if the user may not run {@code
+   * INFO}.
+   */
+  public NodeInfo replication() {
+    if (replication == null) {
+      try {
+        replication = NodeInfo.parse(timed(() -> info("replication")));
+      } catch (JedisDataException e) {
+        replication = NodeInfo.NONE;
+      }
+    }
+    return replication;
+  }
+
+  private <T> T timed(Supplier<T> request) {
+    long start = MonotonicClock.SYSTEM.nanos();
+    T reply = request.get();
+    connection.socket().evidence().measured(MonotonicClock.SYSTEM.nanos() - start);
+    return reply;
   }
 
   /** Returns the replication ID that a borrower has recorded, if any. */
@@ -105,11 +145,7 @@ public final class ServerIdentity {
    * @param hadSynchronized whether this process is known to have synchronized before
    */
   public boolean hasSynchronized(boolean hadSynchronized) {
-    try {
-      return Replication.hasCopy(info("replication"), hadSynchronized);
-    } catch (JedisDataException e) {
-      return true;
-    }
+    return Replication.hasCopy(replication().text(), hadSynchronized);
   }
 
   private String info(String section) {

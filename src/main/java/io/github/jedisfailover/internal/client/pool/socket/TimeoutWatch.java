@@ -25,15 +25,49 @@ public final class TimeoutWatch {
 
   private final Set<WatchedSocket> open = ConcurrentHashMap.newKeySet();
   private final Set<SharedConnection> shared = ConcurrentHashMap.newKeySet();
-  private volatile boolean started;
+  private final Set<Timer> timers = ConcurrentHashMap.newKeySet();
+  private volatile @Nullable DaemonThreads starter;
   private volatile @Nullable Thread thread;
   private volatile long nextCheck;
   private volatile int callMillis;
   private long remindedAt; // Only used by the watching thread.
 
+  /** A check that runs on the watching thread, and therefore must not block. */
+  public interface Timer {
+    /**
+     * Returns the nanoseconds until the next check, or {@code Long.MAX_VALUE} if none is needed.
+     */
+    long check(long now);
+  }
+
+  public void addTimer(Timer timer) {
+    timers.add(timer);
+  }
+
+  public void removeTimer(Timer timer) {
+    timers.remove(timer);
+  }
+
+  /**
+   * Starts a thread for a timer's blocking work. Returns false if the client is closed, or no
+   * thread is available.
+   */
+  public boolean tryStart(String role, Runnable work) {
+    DaemonThreads threads = starter;
+    if (threads == null) {
+      return false;
+    }
+    try {
+      threads.start(role, work);
+      return true;
+    } catch (IllegalStateException | OutOfMemoryError e) {
+      return false;
+    }
+  }
+
   public void start(DaemonThreads threads) {
     threads.startLasting("timeouts", this::run);
-    started = true;
+    starter = threads;
   }
 
   /** The client's {@code callTimeout}. */
@@ -47,7 +81,7 @@ public final class TimeoutWatch {
 
   /** Until the thread has started, sockets use their own timeouts. */
   boolean isStarted() {
-    return started;
+    return starter != null;
   }
 
   private void run() {
@@ -61,6 +95,9 @@ public final class TimeoutWatch {
       long pause = remindIfDue(now);
       for (WatchedSocket socket : open) {
         pause = Math.min(pause, socket.closeIfDue(now, now - planned));
+      }
+      for (Timer timer : timers) {
+        pause = Math.min(pause, timer.check(now));
       }
       planned = now + pause;
       nextCheck = planned;
@@ -102,8 +139,8 @@ public final class TimeoutWatch {
     open.remove(socket);
   }
 
-  /** Announces a deadline, which the socket must already have stored. */
-  void expect(long dueNanos) {
+  /** Announces a deadline, which the socket or timer must already have stored. */
+  public void expect(long dueNanos) {
     if (nextCheck - dueNanos > 0) {
       LockSupport.unpark(thread);
     }

@@ -22,6 +22,9 @@ public final class WatchedSocket extends Socket {
   /** A large value is written in parts, so that a slow network is not taken for a blocked one. */
   private static final int WRITE_BYTES = 128 << 10;
 
+  /** A step that begins after its deadline, as after a JVM pause, still gets this long. */
+  private static final long SHORTEST_STEP_NANOS = 50_000_000;
+
   /** The deadline of the current connect or read. */
   private final SocketDeadline due = new SocketDeadline();
 
@@ -35,7 +38,13 @@ public final class WatchedSocket extends Socket {
   private volatile boolean usesSocketTimeout; // Whether the socket's own timeout is used.
   private volatile @Nullable Runnable onSilence;
 
-  public WatchedSocket(TimeoutWatch watch) {
+  private final Runnable onInput;
+  private volatile long stepsEnd; // 0 without a limit.
+  private volatile int stepMillis; // 0 without a limit.
+  private volatile boolean reading;
+
+  public WatchedSocket(TimeoutWatch watch, Runnable onInput) {
+    this.onInput = onInput;
     this.watch = watch;
     this.usesSocketTimeout = !watch.isStarted();
     watch.add(this);
@@ -128,9 +137,26 @@ public final class WatchedSocket extends Socket {
     return millis == 0 ? 0 : Math.max(millis, watch.callMillis());
   }
 
-  private void begin(SocketDeadline step, int timeout) {
-    if (timeout > 0) {
-      long end = MonotonicClock.SYSTEM.nanos() + TimeUnit.MILLISECONDS.toNanos(timeout);
+  /** Limits all following operations together, and each of them. Zero means no limit. */
+  public void limitSteps(long endNanos, int eachMillis) {
+    stepsEnd = endNanos;
+    stepMillis = eachMillis;
+  }
+
+  /** Returns whether a thread waits for a reply, other than to a blocking command. */
+  public boolean awaitsReply() {
+    return reading && millis > 0;
+  }
+
+  private void begin(SocketDeadline step, int configured) {
+    int timeout =
+        stepMillis > 0 && (configured == 0 || stepMillis < configured) ? stepMillis : configured;
+    long limit = stepsEnd;
+    if (timeout > 0 || limit != 0) {
+      long now = MonotonicClock.SYSTEM.nanos();
+      long nanos = timeout > 0 ? TimeUnit.MILLISECONDS.toNanos(timeout) : Long.MAX_VALUE;
+      long end =
+          now + (limit == 0 ? nanos : Math.min(nanos, Math.max(SHORTEST_STEP_NANOS, limit - now)));
       step.begin(end);
       watch.expect(end);
     }
@@ -204,10 +230,16 @@ public final class WatchedSocket extends Socket {
       }
       begin(due, millis);
       int count;
+      reading = true;
       try {
         count = in.read(into, offset, length);
       } catch (IOException e) {
         throw readTimedOut() ? new SocketTimeoutException("Read timed out") : e;
+      } finally {
+        reading = false;
+      }
+      if (count > 0) {
+        onInput.run();
       }
       if (readTimedOut() && count <= 0) { // Bytes that were read count, as in Jedis.
         throw new SocketTimeoutException("Read timed out");

@@ -46,7 +46,7 @@ class WatchedSocketTest {
   }
 
   private Socket connected(int millis) throws IOException {
-    Socket socket = new WatchedSocket(watch);
+    Socket socket = new WatchedSocket(watch, () -> {});
     opened.add(socket);
     socket.setSoTimeout(millis);
     socket.connect(server.getLocalSocketAddress(), NEVER);
@@ -151,7 +151,7 @@ class WatchedSocketTest {
       assertThatThrownBy(
               () -> {
                 for (int i = 0; i < 100; i++) { // until its queue is full
-                  Socket socket = new WatchedSocket(watch);
+                  Socket socket = new WatchedSocket(watch, () -> {});
                   opened.add(socket);
                   socket.connect(full.getLocalSocketAddress(), 100);
                 }
@@ -183,7 +183,7 @@ class WatchedSocketTest {
   @Tag("slow") // It asserts elapsed time.
   void withoutItsThreadTheSystemKeepsTheTime() throws IOException {
     TimeoutWatch none = new TimeoutWatch();
-    try (Socket socket = new WatchedSocket(none)) {
+    try (Socket socket = new WatchedSocket(none, () -> {})) {
       socket.setSoTimeout(30);
       socket.connect(server.getLocalSocketAddress(), NEVER);
 

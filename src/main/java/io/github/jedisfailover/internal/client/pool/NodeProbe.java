@@ -1,0 +1,194 @@
+package io.github.jedisfailover.internal.client.pool;
+
+import io.github.jedisfailover.internal.base.connection.Dialer;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
+import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
+import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
+import java.net.ConnectException;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * Checks on a connection outside the pool whether a node responds, and reports to its {@link
+ * NodeEvidence}. Only socket operations are timed, so slow credentials and JVM pauses do not count
+ * against the node. The probe runs on a thread of its own, which ends when the node responds.
+ * Thread-safe.
+ */
+@NullMarked
+public final class NodeProbe implements TimeoutWatch.Timer {
+  /** A node that has sent nothing for this long, in addition to a round trip, is probed. */
+  private static final int DELAY_MILLIS = 20;
+
+  private static final int TIMEOUT_MILLIS = 80;
+
+  /** The timeout until a round trip has been measured. */
+  private static final int FIRST_TIMEOUT_MILLIS = 480;
+
+  /** The timeout while the node is unresponsive. Short ones would fill its listen queue. */
+  private static final int RECOVERY_TIMEOUT_MILLIS = 2_000;
+
+  /** Limits how often a healthy node has to accept a connection. */
+  private static final long INTERVAL_NANOS = 100_000_000;
+
+  private final NodePool pool;
+  private final LiveConnections live;
+  private final NodeEvidence evidence;
+  private final TimeoutWatch watch;
+  private final MonotonicClock clock;
+  private final AtomicLong expectedAt = new AtomicLong(); // 0 while no read waits.
+  private final AtomicReference<@Nullable CountDownLatch> running = new AtomicReference<>();
+  private volatile long dueAt;
+
+  /**
+   * Whether a caller needs the result. Until then only a hang counts, because reads have a better
+   * choice than any replica if the master has exited: the replica with the highest offset.
+   */
+  private volatile boolean requested;
+
+  NodeProbe(NodePool pool, LiveConnections live, TimeoutWatch watch, MonotonicClock clock) {
+    this.pool = pool;
+    this.live = live;
+    this.evidence = live.evidence();
+    this.watch = watch;
+    this.clock = clock;
+    dueAt = clock.nanos();
+  }
+
+  void expectReply(long now) {
+    long known = expectedAt.get();
+    if ((known == 0 || evidence.heardAt() - known > 0) && expectedAt.getAndSet(now | 1) == 0) {
+      watch.expect(now + DELAY_MILLIS * 1_000_000L);
+    }
+  }
+
+  @Override
+  public long check(long now) {
+    long expected = expectedAt.get();
+    if (expected == 0) {
+      return Long.MAX_VALUE;
+    }
+    long heardAfter = evidence.heardAt() - expected;
+    long delay = evidence.plusRoundTrip(DELAY_MILLIS, DELAY_MILLIS) * 1_000_000L;
+    long left = Math.max(expected + Math.max(0, heardAfter) + delay - now, dueAt - now);
+    if (left > 0 && heardAfter < INTERVAL_NANOS) {
+      return left;
+    }
+    // The time of the last input is not exact, and that input may have been for another call.
+    if (left <= 0 && (live.awaitReplies() || pool.waiting() > 0 || heardAfter < -1_000_000)) {
+      start();
+    }
+    return expectedAt.compareAndSet(expected, 0) ? Long.MAX_VALUE : delay;
+  }
+
+  /**
+   * Probes the node, unless it has just answered a probe or is known to be unresponsive.
+   *
+   * @param waitNanos how long the caller can wait. An interrupt ends the wait and stays set.
+   * @return false if the node is known to be unresponsive
+   */
+  public boolean responds(long waitNanos) {
+    if (clock.nanos() - dueAt >= 0) {
+      requested = true;
+      start();
+    }
+    CountDownLatch result = running.get();
+    try {
+      if (result != null) {
+        result.await(Math.min(waitNanos, 3_000_000L * timeoutMillis()), TimeUnit.NANOSECONDS);
+      }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+    }
+    return !evidence.isUnresponsive();
+  }
+
+  private int timeoutMillis() {
+    return evidence.plusRoundTrip(TIMEOUT_MILLIS, FIRST_TIMEOUT_MILLIS);
+  }
+
+  private void start() {
+    CountDownLatch result = new CountDownLatch(1);
+    if (!pool.isRetired()
+        && running.compareAndSet(null, result)
+        && !watch.tryStart("ping-" + pool.address(), () -> run(result))) {
+      end(result); // A later read tries again.
+    }
+  }
+
+  private void run(CountDownLatch result) {
+    try {
+      // Open connections do not depend on DNS, so the first probe must not either.
+      ping(timeoutMillis(), !pool.needsNewConnection());
+      while (evidence.isUnresponsive() && !pool.isRetired()) {
+        result.countDown();
+        requested = true;
+        ping(RECOVERY_TIMEOUT_MILLIS, false);
+        if (evidence.isUnresponsive() && !DaemonThreads.pause(INTERVAL_NANOS / 1_000_000)) {
+          return;
+        }
+      }
+    } finally {
+      end(result);
+    }
+  }
+
+  private void end(CountDownLatch result) {
+    requested = false;
+    running.set(null);
+    result.countDown();
+  }
+
+  private void ping(int millis, boolean atKnownAddress) {
+    evidence.probeBegins();
+    ConnectLimit.set(0, millis);
+    try {
+      pool.ping(atKnownAddress);
+      answered();
+    } catch (RuntimeException e) {
+      if (Dialer.hasCause(e, SocketTimeoutException.class::isInstance)) {
+        evidence.probeUnanswered(clock.nanos() - TIMEOUT_MILLIS * 1_000_000L);
+      } else if (!isOutage(e)) {
+        answered();
+      } else if (requested && !pool.isRetired()) {
+        evidence.probeRefused();
+      }
+    }
+  }
+
+  private void answered() {
+    dueAt = clock.nanos() + INTERVAL_NANOS;
+    evidence.heard();
+    evidence.served();
+  }
+
+  /**
+   * If the node only rejects new connections, as it does at maxclients, the open ones still work.
+   */
+  private boolean isOutage(RuntimeException failure) {
+    return !Dialer.hasCause(failure, cause -> isError(cause, ServerError.NOPERM))
+        && (Dialer.hasCause(failure, NodeProbe::cannotServe) || pool.needsNewConnection());
+  }
+
+  private static boolean cannotServe(Throwable failure) {
+    return isError(failure, ServerError.LOADING)
+        || isError(failure, ServerError.BUSY)
+        || failure instanceof UnknownHostException
+        || failure instanceof ConnectException
+        || failure instanceof NoRouteToHostException;
+  }
+
+  private static boolean isError(Throwable failure, ServerError kind) {
+    return failure instanceof JedisDataException reply && ServerError.of(reply) == kind;
+  }
+}

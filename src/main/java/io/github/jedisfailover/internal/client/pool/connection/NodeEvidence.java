@@ -1,0 +1,174 @@
+package io.github.jedisfailover.internal.client.pool.connection;
+
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongConsumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
+
+/**
+ * What this client has observed of one node: whether it responds, and which role it had when. Every
+ * part of the client reports here, and none draws its own conclusions. Elapsed time only starts a
+ * probe, and only a failed probe makes the node unresponsive. Thread-safe.
+ */
+@NullMarked
+public final class NodeEvidence {
+  /** More frequent updates of the time of the last input would contend for its cache line. */
+  private static final long RESOLUTION_NANOS = 250_000;
+
+  private static final long LONG_AGO_NANOS = Long.MAX_VALUE / 4;
+  private static final long UNMEASURED = Long.MAX_VALUE;
+
+  private enum Service {
+    AVAILABLE,
+    PROBED,
+    REFUSED
+  }
+
+  private final MonotonicClock clock;
+  private final AtomicLong heardAt;
+  private final AtomicLong masterAt;
+  private final AtomicLong replicaAt;
+  private final AtomicLong roundTrip = new AtomicLong(UNMEASURED);
+  private final AtomicReference<Service> service = new AtomicReference<>(Service.AVAILABLE);
+  private final AtomicInteger expensiveReads = new AtomicInteger();
+  private volatile long unansweredSince;
+  private volatile long abandonedAt;
+  private volatile LongConsumer onExpected = now -> {};
+
+  public NodeEvidence(MonotonicClock clock) {
+    this.clock = clock;
+    long never = clock.nanos() - LONG_AGO_NANOS;
+    heardAt = new AtomicLong(never);
+    masterAt = new AtomicLong(never);
+    replicaAt = new AtomicLong(never);
+    unansweredSince = never;
+    abandonedAt = never;
+  }
+
+  private static long later(long one, long other) {
+    return one - other > 0 ? one : other;
+  }
+
+  /** Sets the receiver of {@link #expectReply}. */
+  public void onExpected(LongConsumer probe) {
+    onExpected = probe;
+  }
+
+  /** Announces a read that depends on this node, which is probed if it sends nothing. */
+  public void expectReply(long now) {
+    onExpected.accept(now);
+  }
+
+  /** Records input on any connection, which ends a hang. */
+  public void heard() {
+    long now = clock.nanos();
+    if (now - heardAt.get() > RESOLUTION_NANOS) {
+      heardAt.accumulateAndGet(now, NodeEvidence::later);
+    }
+  }
+
+  public long heardAt() {
+    return heardAt.get();
+  }
+
+  /** Records a reply that is no error, which ends a refusal. */
+  public void served() {
+    if (service.get() != Service.AVAILABLE) {
+      service.set(Service.AVAILABLE);
+    }
+  }
+
+  /** Records the start of a probe. A call that is served from now on overrules its refusal. */
+  public void probeBegins() {
+    service.compareAndSet(Service.AVAILABLE, Service.PROBED);
+  }
+
+  /** Records that the probe could not connect, or that the node cannot run commands. */
+  public void probeRefused() {
+    service.compareAndSet(Service.PROBED, Service.REFUSED);
+  }
+
+  /** Records that the probe has had no reply since this time. Later input overrules it. */
+  public void probeUnanswered(long since) {
+    unansweredSince = since;
+  }
+
+  public boolean isUnresponsive() {
+    return unansweredSince - heardAt.get() > 0 || service.get() == Service.REFUSED;
+  }
+
+  /** Records how long a request took. */
+  public void measured(long nanos) {
+    if (nanos < roundTrip.get()) {
+      roundTrip.accumulateAndGet(nanos, Math::min);
+    }
+  }
+
+  /** Adds the fastest round trip to a timeout. Returns {@code otherwise} until one is measured. */
+  public int plusRoundTrip(int millis, int otherwise) {
+    long fastest = roundTrip.get();
+    return fastest == UNMEASURED ? otherwise : millis + (int) (fastest / 1_000_000);
+  }
+
+  /** Runs a read that may keep the node from responding to any other request. */
+  public <T extends @Nullable Object> T whileBusy(Supplier<T> read) {
+    if (isUnresponsive()) {
+      return read.get();
+    }
+    expensiveReads.incrementAndGet();
+    try {
+      return read.get();
+    } catch (JedisConnectionException e) {
+      abandonedAt = clock.nanos();
+      throw e;
+    } finally {
+      expensiveReads.decrementAndGet();
+    }
+  }
+
+  /** Returns whether a caller waits for a read that explains the node's silence. */
+  public boolean isBusy() {
+    return expensiveReads.get() > 0;
+  }
+
+  /** Works like {@link #isBusy}, but includes a read that has timed out. */
+  public boolean mayBeBusy() {
+    return isBusy() || abandonedAt - heardAt.get() > 0;
+  }
+
+  /** Records the role in a reply that has just arrived, to a request sent after {@code askedAt}. */
+  public void sawRole(boolean master, long askedAt) {
+    if (master) {
+      masterAt.accumulateAndGet(askedAt, NodeEvidence::later);
+    } else {
+      sawReplica();
+    }
+  }
+
+  private void sawReplica() {
+    replicaAt.accumulateAndGet(clock.nanos(), NodeEvidence::later);
+  }
+
+  /** Records an error reply. A script can imitate {@code READONLY}, which costs one role check. */
+  public void sawError(JedisDataException error) {
+    if (String.valueOf(error.getMessage()).contains("READONLY ")) {
+      sawReplica();
+    }
+  }
+
+  /** Returns whether the node was seen as a replica, and not as a master since. */
+  public boolean isDemoted() {
+    return replicaAt.get() - masterAt.get() > 0;
+  }
+
+  /** Returns whether the node was the master at this time or later, and is not demoted. */
+  public boolean wasMasterSince(long nanos) {
+    return masterAt.get() - nanos >= 0 && !isDemoted();
+  }
+}
