@@ -62,6 +62,25 @@ class ReadsAtFullPoolIT {
     }
   }
 
+  @ParameterizedTest
+  @EnumSource(names = {"VARIABLE", "PIPELINE", "ITERATION"})
+  void everyKindOfReadWaitsForAConnection(ReadKind kind) throws Exception {
+    try (RedisFailoverClient redis = client();
+        Jedis admin =
+            new Jedis(stage.master.address().host(), stage.master.port(), FaultStage.CONNECTIONS)) {
+      stage.one.command("CLIENT", "PAUSE", "300000", "WRITE");
+      stage.two.command("CLIENT", "PAUSE", "300000", "WRITE");
+      redis.set("cart", "new");
+      stage.callers.submit(() -> redis.blpop(0, "jobs"));
+      await().until(() -> admin.info("clients").contains("blocked_clients:1"));
+      long before = connectionAttempts(admin);
+      Future<Boolean> found = stage.callers.submit(() -> kind.finds(redis));
+      await("a probe").until(() -> found.isDone() || connectionAttempts(admin) > before);
+      admin.rpush("jobs", "1");
+      assertThat(found.get()).isTrue();
+    }
+  }
+
   private RedisFailoverClient client() {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(1);

@@ -216,16 +216,11 @@ public final class NodePool {
       }
     }
     if (!master) {
-      throw demoted();
+      throw new LeaseFailedException(
+          LeaseFailedException.Reason.CONNECT,
+          "READONLY: " + address + " has become a replica",
+          null);
     }
-  }
-
-  /** Returns the failure of a call that has found a replica instead of the master. */
-  public LeaseFailedException demoted() {
-    return new LeaseFailedException(
-        LeaseFailedException.Reason.CONNECT,
-        "READONLY: " + address + " has become a replica",
-        null);
   }
 
   /**

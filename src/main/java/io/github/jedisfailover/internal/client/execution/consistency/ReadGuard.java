@@ -321,9 +321,7 @@ public final class ReadGuard {
       if (checksRole) {
         boolean isMaster = HelloRole.allowsMaster(exchange.replyBefore());
         lane.pool().evidence().sawRole(isMaster, askedNanos);
-        if (!isMaster) {
-          throw lane.pool().demoted();
-        }
+        refuseUnless(isMaster, lane.pool().address());
       }
       confirm(lane, last == null ? exchange.replyBefore() : exchange.replyAfter());
       return reply;
@@ -454,7 +452,7 @@ public final class ReadGuard {
           lane.pool().evidence().measured(clock.nanos() - askedNanos);
         }
         if (said.isPresent() && said.get().kind() != Progress.Kind.MASTER) {
-          throw lane.pool().demoted(); // it may lack what the next master has taken
+          throw new TooStaleException(node); // it may lack what the next master has taken
         }
       } else if (asks) {
         said.ifPresent(progress -> lost.replicaReported(reign, node, askedNanos, progress));
