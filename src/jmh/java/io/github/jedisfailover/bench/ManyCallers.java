@@ -38,12 +38,16 @@ import redis.clients.jedis.UnifiedJedis;
  *       sharedConnections}
  *   <li>{@code --commands get,set}, {@code --rounds N} (default 8), {@code --turn MILLIS} (default
  *       300)
- *   <li>{@code --busy N}: so many threads compute meanwhile
+ *   <li>{@code --busy N}: so many threads compute meanwhile, by default beside 8 and 64 callers
  * </ul>
+ *
+ * <p>Without {@code --callers} and {@code --busy}, it measures idle processors and then {@code
+ * --busy 2}.
  */
 public final class ManyCallers {
   private static final int KEYS = 10_000;
   private static final int WARM_UP_ROUNDS = 2;
+  private static final int WARM_UP_MILLIS = 700;
   private static final List<String> SHARING = List.of("on", "auto");
   private static final String[] NAMES =
       IntStream.range(0, KEYS).mapToObj(i -> "key:" + i).toArray(String[]::new);
@@ -52,7 +56,6 @@ public final class ManyCallers {
 
   private final String[] args;
   private final NodeAddress server;
-  private volatile boolean over;
 
   private record Subject(UnaryOperator<String> get, BinaryOperator<String> set, Runnable close) {
     static Subject of(UnifiedJedis client) {
@@ -98,8 +101,16 @@ public final class ManyCallers {
     try (Jedis jedis = new Jedis(server.host(), server.port())) {
       IntStream.range(0, KEYS).forEach(i -> jedis.set(NAMES[i], VALUES[i]));
     }
-    for (int i = 0; i < number("--busy", 0); i++) {
-      new Thread(this::compute).start();
+    table(number("--busy", 0));
+    if (Benchmarks.option(args, "--busy").isEmpty()
+        && Benchmarks.option(args, "--callers").isEmpty()) {
+      table(2);
+    }
+  }
+
+  private void table(int busy) throws InterruptedException {
+    if (busy > 0) {
+      System.out.printf("%nBeside %d threads that compute%n", busy);
     }
     System.out.printf(
         "%-7s %-4s %-8s %28s %8s %8s  %-24s %s%n",
@@ -111,52 +122,64 @@ public final class ManyCallers {
         "p99, ms",
         "/ our pool [95 %]",
         "/ best other [95 %]");
-    try {
-      for (String callers : list("--callers", "1,8,64,256,v100,v1000,v10000")) {
-        Optional<ThreadFactory> threads =
-            callers.startsWith("v") ? Threads.virtual() : Optional.of(Thread::new);
-        if (threads.isPresent()) {
-          measure(callers, threads.get());
-        } else {
-          System.out.println(callers + " needs Java 21 or later");
-        }
+    for (String callers : list("--callers", busy > 0 ? "8,64" : "1,8,64,256,v100,v1000,v10000")) {
+      Optional<ThreadFactory> threads =
+          callers.startsWith("v") ? Threads.virtual() : Optional.of(Thread::new);
+      if (threads.isPresent()) {
+        measure(callers, threads.get(), busy);
+      } else {
+        System.out.println(callers + " needs Java 21 or later");
       }
-    } finally {
-      over = true;
     }
   }
 
-  private void compute() {
-    while (!over) {
+  private static void compute() {
+    while (!Thread.currentThread().isInterrupted()) {
       ThreadLocalRandom.current().nextLong();
     }
   }
 
-  private void measure(String callers, ThreadFactory threads) throws InterruptedException {
+  private void measure(String callers, ThreadFactory threads, int busy)
+      throws InterruptedException {
     int size = Integer.parseInt(callers.replace("v", ""));
     Map<String, Subject> subjects = new LinkedHashMap<>();
     list("--clients", "jedis,lettuce,off,on")
         .forEach(name -> subjects.put(name, open(name, Math.min(256, Math.max(8, size)))));
     try (Crowd crowd = new Crowd(size, threads)) {
       for (String command : list("--commands", "get,set")) {
-        Map<String, List<Crowd.Turn>> turns = new HashMap<>();
-        List<String> order = new ArrayList<>(subjects.keySet());
-        for (int round = -WARM_UP_ROUNDS; round < number("--rounds", 8); round++) {
-          for (String name : order) {
-            Crowd.Turn turn =
-                crowd.turn(
-                    subjects.get(name).call(command), round < 0 ? 700 : number("--turn", 300));
-            if (round >= 0) {
-              turns.computeIfAbsent(name, n -> new ArrayList<>()).add(turn);
-            }
-          }
-          Collections.reverse(order);
+        // Busy threads would starve the compiler, so the warm-up begins without them.
+        rounds(crowd, subjects, command, WARM_UP_ROUNDS, WARM_UP_MILLIS);
+        List<Thread> computing =
+            IntStream.range(0, busy).mapToObj(i -> new Thread(ManyCallers::compute)).toList();
+        computing.forEach(Thread::start);
+        Map<String, List<Crowd.Turn>> turns;
+        try {
+          rounds(crowd, subjects, command, busy > 0 ? WARM_UP_ROUNDS : 0, WARM_UP_MILLIS);
+          turns = rounds(crowd, subjects, command, number("--rounds", 8), number("--turn", 300));
+        } finally {
+          computing.forEach(Thread::interrupt);
         }
         subjects.keySet().forEach(name -> print(callers, command, name, turns));
       }
     } finally {
       subjects.values().forEach(subject -> subject.close().run());
     }
+  }
+
+  private static Map<String, List<Crowd.Turn>> rounds(
+      Crowd crowd, Map<String, Subject> subjects, String command, int rounds, int millis)
+      throws InterruptedException {
+    Map<String, List<Crowd.Turn>> turns = new HashMap<>();
+    List<String> order = new ArrayList<>(subjects.keySet());
+    for (int round = 0; round < rounds; round++) {
+      for (String name : order) {
+        turns
+            .computeIfAbsent(name, n -> new ArrayList<>())
+            .add(crowd.turn(subjects.get(name).call(command), millis));
+      }
+      Collections.reverse(order);
+    }
+    return turns;
   }
 
   private Subject open(String name, int connections) {
