@@ -5,10 +5,12 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.ToDoubleFunction;
@@ -44,7 +46,11 @@ public final class CacheCost {
   /** The CPU time and the allocated bytes are those of the whole JVM, per operation. */
   private record Sample(double perSecond, double cpuMicros, double bytes) {}
 
-  private record Result(String name, CacheWorkload.Run run, List<Sample> samples) {
+  private record Result(Subject subject, CacheWorkload.Run run, List<Sample> samples) {
+    String name() {
+      return subject.name();
+    }
+
     double median(ToDoubleFunction<Sample> figure) {
       return Turns.median(samples.stream().map(figure::applyAsDouble).toList());
     }
@@ -55,7 +61,7 @@ public final class CacheCost {
     this.turnMillis = turnMillis;
   }
 
-  public static void main(String[] args) throws InterruptedException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     List<Integer> threads =
         Arrays.stream(Benchmarks.option(args, "--callers").orElse("1,8,64").split(","))
             .filter(callers -> !callers.startsWith("v")) // Only ManyCallers has virtual threads.
@@ -71,7 +77,9 @@ public final class CacheCost {
           servers.binary().version(),
           Runtime.version(),
           Runtime.getRuntime().availableProcessors());
-      benchmark.run(servers.start().address(), threads);
+      NodeAddress server = servers.start().address();
+      benchmark.run(server, threads);
+      benchmark.runBesideLargeMisses(server);
     }
   }
 
@@ -87,17 +95,40 @@ public final class CacheCost {
               new Subject("uncached", ours.uncached(), Optional.empty()),
               new Subject("eventual", eventual, Optional.of(eventual.getCache())));
       // An application also misses and writes, so the JIT compiler must see those paths first.
-      for (CacheWorkload workload : CacheWorkload.values()) {
+      for (CacheWorkload workload :
+          EnumSet.range(CacheWorkload.HIT, CacheWorkload.WRITE_THEN_HIT)) {
         measure(workload, 1, all.subList(0, 3), 0);
       }
       System.out.printf(
-          "%-7s %-15s %-8s %11s %8s %7s %9s  %s%n",
-          "threads", "", "client", "per second", "CPU, us", "bytes", "hits", "/ jedis [95 %]");
+          "%-7s %-15s %-8s %11s %8s %7s %9s  %-24s %s%n",
+          "threads",
+          "",
+          "client",
+          "per second",
+          "CPU, us",
+          "bytes",
+          "hits",
+          "/ jedis [95 %]",
+          "/ uncached [95 %]");
       for (int size : threads) {
         report(CacheWorkload.HIT, size, all.subList(0, 2));
       }
       report(CacheWorkload.MISS, 1, all.subList(0, 3));
       report(CacheWorkload.WRITE_THEN_HIT, 1, all);
+    }
+  }
+
+  private void runBesideLargeMisses(NodeAddress server) throws IOException, InterruptedException {
+    try (CacheSlowLink link = new CacheSlowLink(server);
+        RedisClient jedis = jedis(link.address(), 2);
+        RedisFailoverClient ours = ours(link.address()).build()) {
+      report(
+          CacheWorkload.BESIDE_LARGE,
+          1,
+          List.of(
+              new Subject("jedis", jedis, Optional.of(jedis.getCache())),
+              new Subject("ours", ours, Optional.of(ours.getCache())),
+              new Subject("uncached", ours.uncached(), Optional.empty())));
     }
   }
 
@@ -129,7 +160,7 @@ public final class CacheCost {
     List<Result> results = measure(workload, threads, subjects, rounds);
     for (Result result : results) {
       System.out.printf(
-          "%-7d %-15s %-8s %,11.0f %8.2f %7.0f %9s  %s%n",
+          "%-7d %-15s %-8s %,11.0f %8.2f %7.0f %9s  %-24s %s%n",
           threads,
           workload,
           result.name(),
@@ -137,7 +168,12 @@ public final class CacheCost {
           result.median(Sample::cpuMicros),
           result.median(Sample::bytes),
           result.run().hitRate().map(rate -> "%.2f %%".formatted(100 * rate)).orElse(""),
-          result == results.get(0) ? "" : ratio(result.samples(), results.get(0).samples()));
+          result == results.get(0) ? "" : ratio(result.samples(), results.get(0).samples()),
+          results.stream()
+              .filter(other -> other != result && other.subject().cache().isEmpty())
+              .map(other -> ratio(result.samples(), other.samples()))
+              .findAny()
+              .orElse(""));
     }
     results.forEach(result -> result.run().checkHitRate(result.name()));
   }
@@ -148,16 +184,24 @@ public final class CacheCost {
     List<Result> results = new ArrayList<>();
     for (Subject subject : subjects) {
       CacheWorkload.Run run = workload.on(subject.client(), subject.cache(), threads);
-      results.add(new Result(subject.name(), run, new ArrayList<>()));
+      results.add(new Result(subject, run, new ArrayList<>()));
     }
     List<Result> order = new ArrayList<>(results);
     try (Crowd crowd = new Crowd(threads, Thread::new)) {
       for (int round = -WARM_UP_ROUNDS; round < measuredRounds; round++) {
         for (Result result : order) {
-          if (round < 0) {
-            crowd.turn(result.run(), WARM_UP_MILLIS);
-          } else {
-            result.samples().add(sample(crowd, result.run(), workload.batch()));
+          Optional<CacheLargeMisses> misses =
+              Optional.of(result.subject())
+                  .filter(any -> workload == CacheWorkload.BESIDE_LARGE)
+                  .map(own -> new CacheLargeMisses(own.client(), own.cache()));
+          try {
+            if (round < 0) {
+              crowd.turn(result.run(), WARM_UP_MILLIS);
+            } else {
+              result.samples().add(sample(crowd, result.run(), workload.batch()));
+            }
+          } finally {
+            misses.ifPresent(CacheLargeMisses::stop);
           }
         }
         Collections.reverse(order);

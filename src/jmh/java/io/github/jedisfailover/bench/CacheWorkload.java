@@ -15,7 +15,9 @@ enum CacheWorkload {
   /** Reads a key that is not cached. The cache is flushed before each pass over the keys. */
   MISS(1),
   /** Writes a key that is not cached, and then reads a cached one. */
-  WRITE_THEN_HIT(1);
+  WRITE_THEN_HIT(1),
+  /** Works like {@link #WRITE_THEN_HIT}, while {@link CacheLargeMisses} uses the same client. */
+  BESIDE_LARGE(1);
 
   private static final int KEYS = 1_000;
   private static final double MIN_INTENDED_SHARE = 0.99;
@@ -74,7 +76,7 @@ enum CacheWorkload {
     private void operate(int key) {
       if (CacheWorkload.this == MISS && key == 0) {
         cache.ifPresent(Cache::flush);
-      } else if (CacheWorkload.this == WRITE_THEN_HIT) {
+      } else if (CacheWorkload.this == WRITE_THEN_HIT || CacheWorkload.this == BESIDE_LARGE) {
         client.set("written", VALUES[key]);
       }
       String reply = client.get(NAMES[key]);

@@ -8,6 +8,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicLong;
 import redis.clients.jedis.HostAndPort;
 
 /**
@@ -18,6 +19,7 @@ final class LateInvalidations implements AutoCloseable {
   private final RedisNode master;
   private final TcpServer server;
   private volatile CountDownLatch misses = new CountDownLatch(0);
+  private final AtomicLong bytesBeforeHold = new AtomicLong();
 
   LateInvalidations(RedisNode master) {
     this.master = master;
@@ -33,6 +35,16 @@ final class LateInvalidations implements AutoCloseable {
 
   /** Holds the replies on the connection for misses until the result is run. */
   Runnable holdMisses() {
+    return holdMissesAfter(0);
+  }
+
+  boolean isHolding() {
+    return bytesBeforeHold.get() < 0;
+  }
+
+  /** Passes on about this many bytes first. */
+  Runnable holdMissesAfter(int bytes) {
+    bytesBeforeHold.set(bytes);
     misses = new CountDownLatch(1);
     return misses::countDown;
   }
@@ -55,6 +67,12 @@ final class LateInvalidations implements AutoCloseable {
     }
   }
 
+  /** The other connection queries its ID before it sends any {@code CLIENT TRACKING}. */
+  private static boolean carriesMisses(StringBuffer greeting) {
+    int tracking = greeting.indexOf("TRACKING");
+    return tracking >= 0 && greeting.lastIndexOf("\nID\r", tracking) < 0;
+  }
+
   private void passReplies(Socket node, Socket client, StringBuffer greeting)
       throws IOException, InterruptedException {
     ByteArrayOutputStream held = new ByteArrayOutputStream();
@@ -64,10 +82,10 @@ final class LateInvalidations implements AutoCloseable {
       for (int n = in.read(buffer); n >= 0; n = in.read(buffer)) {
         held.write(buffer, 0, n);
         String text = held.toString(StandardCharsets.ISO_8859_1);
-        if (greeting.indexOf("TRACKING") >= 0) {
+        if (carriesMisses(greeting) && bytesBeforeHold.addAndGet(-n) < 0) {
           misses.await();
         }
-        if (!text.contains("invalidate") || text.contains("+PONG")) {
+        if (carriesMisses(greeting) || !text.contains("invalidate") || text.contains("+OK")) {
           held.writeTo(client.getOutputStream());
           held.reset();
         }

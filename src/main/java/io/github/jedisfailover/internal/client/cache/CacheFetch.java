@@ -18,6 +18,8 @@ final class CacheFetch {
   private static final long RECENT_NANOS = 500_000;
 
   private final TrackingSession session;
+  private final ReplyQueue reads;
+  private final ReplyQueue invalidations;
   private final EntryStore store;
   private final CacheCounters counters;
   private final MonotonicClock clock;
@@ -34,6 +36,8 @@ final class CacheFetch {
       Freshness needs,
       FetchTimeouts timeouts) {
     this.session = session;
+    reads = session.reads.replies;
+    invalidations = session.invalidations.replies;
     this.store = store;
     this.counters = counters;
     this.clock = clock;
@@ -53,45 +57,86 @@ final class CacheFetch {
     Entry known = found == null || needs.isOutdated(found, now) ? null : found;
     if (known != null && known.isTooLarge()) {
       return counted(Count.NON_CACHEABLE, null);
-    } else if (known != null && needs.admits(known, provenAt, now)) {
+    } else if (known != null && admits(known, provenAt, now)) {
       return join(known, provenAt);
+    }
+    if (known != null) {
+      if (!barrier(now)) {
+        return counted(Count.MISSES, null);
+      }
+      provenAt = session.provenAt();
+      Entry kept = store.find(request);
+      now = clock.nanos();
+      if (kept != null && admits(kept, provenAt, now)) {
+        return join(kept, provenAt);
+      }
+      invalidations.resume(); // The next invalidation may then arrive in time to save the barrier.
     }
     // Once a request is overdue, no further caller waits for the master.
     boolean ready =
-        session.waitingNanos(now) < quickNanos && (known == null ? probe(now) : barrier(now));
+        Math.max(reads.waitingNanos(now), invalidations.waitingNanos(now)) < quickNanos
+            && !reads.isBlocked(null)
+            && probe(now);
     return ready ? load(request, read, loader) : counted(Count.MISSES, null);
+  }
+
+  private boolean admits(Entry entry, long provenAt, long now) {
+    return !entry.isTooLarge() && needs.admits(entry, provenAt, session.masterAt(), now);
   }
 
   /**
    * While a slow read runs, silence means nothing. It is therefore sent only after a sign of life.
    */
   private boolean probe(long now) {
-    boolean heard =
-        Math.min(now - session.reads.heardAt(), now - session.invalidations.heardAt())
-            < RECENT_NANOS;
-    return !timeouts.slow() || heard || isAnswered(session.pings.since(now));
+    boolean heard = Math.min(now - reads.heardAt(), now - invalidations.heardAt()) < RECENT_NANOS;
+    return !timeouts.slow() || heard || isAnswered(session.barriers.since(now));
   }
 
+  /** A barrier uses only the connection for invalidations, so no miss is ahead of it. */
   private boolean barrier(long now) {
+    if (invalidations.waitingNanos(now) >= quickNanos
+        || reads.silentNanos(now) >= quickNanos && !reads.isBlocked(null)) {
+      return false;
+    }
     counters.add(Count.BARRIERS, 1);
-    long needed = needs.neededAt(now);
-    Heartbeats.Beat ping = session.pings.since(needed);
-    return isAnswered(session.roleChecks.since(needed)) && isAnswered(ping);
+    boolean roleKnown = session.masterAt() - needs.roleNeededAt(now) >= 0;
+    return isAnswered(
+        (roleKnown ? session.barriers : session.roleBarriers).since(needs.neededAt(now)));
   }
 
   private boolean isAnswered(Heartbeats.@Nullable Beat beat) {
-    return beat != null && Boolean.TRUE.equals(beat.answered.await(clock, quickNanos, end));
+    return beat != null && Boolean.TRUE.equals(await(invalidations, beat.answered, quickNanos));
+  }
+
+  /** A read leaves the queue behind a large reply, unless it is too expensive to run twice. */
+  private <T> @Nullable T await(ReplyQueue replies, PendingResult<T> result, long patienceNanos) {
+    replies.readFor(result, end);
+    return result.await(
+        clock,
+        patienceNanos,
+        end,
+        () -> {
+          if (patienceNanos == quickNanos) { // A slow read explains the master's silence.
+            session.master.evidence().expectReply(clock.nanos());
+          }
+          return !timeouts.expensive() && replies.isBlocked(result);
+        });
   }
 
   /** The role check that precedes the read ends the session if the node has been demoted. */
   private @Nullable CachedReply load(RequestKey request, CommandObject<?> read, MissLoader loader) {
     long provenAt = session.provenAt();
-    Heartbeats.Beat check = session.roleChecks.since(needs.neededAt(timeouts.start()));
-    if (check == null) {
-      return counted(Count.MISSES, null);
+    long masterAt = session.masterAt();
+    long roleNeeded = needs.roleNeededAt(timeouts.start());
+    if (masterAt - roleNeeded < 0) {
+      Heartbeats.Beat check = session.roleChecks.since(roleNeeded);
+      if (check == null) {
+        return counted(Count.MISSES, null);
+      }
+      masterAt = check.sentAt;
     }
-    Entry own = new Entry(request, read, check.sentAt, clock.nanos());
-    Entry entry = store.begin(own, e -> !e.isTooLarge() && needs.admits(e, provenAt, own.sentAt));
+    Entry own = new Entry(request, read, masterAt, clock.nanos());
+    Entry entry = store.begin(own, other -> admits(other, provenAt, own.sentAt));
     if (entry != own) {
       return join(entry, provenAt);
     }
@@ -107,10 +152,7 @@ final class CacheFetch {
     CachedReply reply = replyOf(entry);
     long now = clock.nanos();
     boolean hit =
-        reply != null
-            && reply.isShared()
-            && !reply.hasExpired(now)
-            && needs.admits(entry, provenAt, now);
+        reply != null && reply.isShared() && !reply.hasExpired(now) && admits(entry, provenAt, now);
     return hit ? counted(Count.HITS, reply) : counted(Count.MISSES, null);
   }
 
@@ -119,7 +161,7 @@ final class CacheFetch {
     if (entry.pending == null) {
       return entry.reply;
     }
-    return entry.pending.await(clock, timeouts.slow() ? Long.MAX_VALUE / 2 : quickNanos, end);
+    return await(reads, entry.pending, timeouts.slow() ? Long.MAX_VALUE / 2 : quickNanos);
   }
 
   private @Nullable CachedReply counted(Count count, @Nullable CachedReply reply) {

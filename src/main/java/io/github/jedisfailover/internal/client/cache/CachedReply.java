@@ -34,7 +34,7 @@ public final class CachedReply {
   private final long bytes;
   private final boolean shared;
   private final long receivedAt;
-  private final long expiresAt;
+  private volatile long expiresAt;
 
   private record Parts(List<byte[]> parts, int length) {}
 
@@ -60,6 +60,11 @@ public final class CachedReply {
   /** The master ran the read before this time. */
   public long receivedAt() {
     return receivedAt;
+  }
+
+  /** Replaces the provisional lifetime once the TTLs of the hash fields are known. */
+  void expireAt(long time) {
+    expiresAt = time;
   }
 
   boolean hasExpired(long now) {

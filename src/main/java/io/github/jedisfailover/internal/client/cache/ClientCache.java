@@ -52,7 +52,7 @@ public final class ClientCache implements AutoCloseable {
     limits = config.cacheLimits();
     store = new EntryStore(wanted.getMaxSize(), limits.maxBytes(), counters);
     cacheable = new CacheableReads(config.clientName(), wanted.getCacheable());
-    loader = new MissLoader(config.clientName(), store, clock);
+    loader = new MissLoader(config.clientName(), store, clock, limits.maxStaleness().toNanos());
     tracking = new TrackingLoop(settings, probes, store, counters, clock, threads, metrics);
     forJedis = new JedisCache(store, wanted.getMaxSize(), cacheable, counters);
     metrics.gauge(FailoverMeter.CACHE_SIZE, store::size);
@@ -84,7 +84,9 @@ public final class ClientCache implements AutoCloseable {
   public void start(Duration maxWait) {
     tracking.start();
     String refusal =
-        tracking.firstAttempt().await(clock, Long.MAX_VALUE / 2, clock.nanos() + maxWait.toNanos());
+        tracking
+            .firstAttempt()
+            .await(clock, Long.MAX_VALUE / 2, clock.nanos() + maxWait.toNanos(), () -> false);
     if (refusal != null && !refusal.isEmpty()) {
       throw new JedisCacheException(refusal);
     }
@@ -117,7 +119,9 @@ public final class ClientCache implements AutoCloseable {
     tracking.use();
     long provenAt = session.provenAt(); // First, so that the store reflects this time.
     Entry entry = store.get(new RequestKey(read));
-    if (entry == null || entry.reply == null || !needs.admits(entry, provenAt, now)) {
+    if (entry == null
+        || entry.reply == null
+        || !needs.admits(entry, provenAt, session.masterAt(), now)) {
       return null;
     }
     counters.add(Count.HITS, 1);

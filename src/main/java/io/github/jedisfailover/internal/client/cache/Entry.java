@@ -30,8 +30,8 @@ final class Entry {
   final CommandObject<?> command;
   final List<ByteBuffer> keys;
 
-  /** The reply reflects every write that ended before this time, when the node was the master. */
-  final long currentAt;
+  /** The read gets a reply only if the node was a master at this time. */
+  final long masterAt;
 
   final long sentAt;
 
@@ -42,12 +42,16 @@ final class Entry {
   final @Nullable PendingResult<CachedReply> pending;
 
   /** Creates the entry of a read that is about to be sent. */
-  Entry(RequestKey request, CommandObject<?> command, long currentAt, long now) {
+  Entry(RequestKey request, CommandObject<?> command, long masterAt, long now) {
     CommandArguments arguments = command.getArguments();
     this.request = request;
     this.command = command;
-    keys = List.copyOf(arguments.getKeys().stream().map(Entry::key).distinct().toList());
-    this.currentAt = currentAt;
+    List<Object> named = arguments.getKeys();
+    keys =
+        named.size() == 1
+            ? List.of(key(named.get(0)))
+            : List.copyOf(named.stream().map(Entry::key).distinct().toList());
+    this.masterAt = masterAt;
     sentAt = now;
     reply = null;
     pending = new PendingResult<>(now);
@@ -67,7 +71,7 @@ final class Entry {
     request = load.request;
     command = load.command;
     keys = load.keys;
-    currentAt = load.currentAt;
+    masterAt = load.masterAt;
     sentAt = load.sentAt;
     pending = null;
     this.reply = reply;

@@ -100,12 +100,11 @@ final class EntryStore {
   }
 
   /**
-   * Stores the reply unless the entry was invalidated meanwhile, and then wakes the callers.
+   * Stores the reply unless the entry was invalidated meanwhile.
    *
    * @param reply null if the read has failed
    */
   void finish(Entry load, @Nullable CachedReply reply) {
-
     lock.lock();
     try {
       if (loading.remove(load.request, load)) {
@@ -119,7 +118,6 @@ final class EntryStore {
       }
     } finally {
       lock.unlock();
-      Objects.requireNonNull(load.pending).complete(reply);
     }
   }
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param start when the call began
  * @param deadline when the call must end
  * @param slow whether the read itself may keep the master busy
+ * @param expensive whether that is likely
  * @param whileLoading runs the wait for the read's own reply
  */
 @NullMarked
@@ -20,6 +21,7 @@ public record FetchTimeouts(
     long start,
     long deadline,
     boolean slow,
+    boolean expensive,
     Function<Supplier<@Nullable CachedReply>, @Nullable CachedReply> whileLoading) {
 
   /**

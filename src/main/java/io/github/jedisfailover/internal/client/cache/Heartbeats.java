@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -9,67 +9,67 @@ import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 
 /**
- * Sends the heartbeats of one connection. The reply to one proves that the connection was intact,
- * and has delivered everything, up to the time at which the heartbeat was sent. Thread-safe.
+ * Sends one kind of heartbeat on a connection, and lets concurrent callers share it. Thread-safe.
  */
 @NullMarked
 final class Heartbeats {
   private final PipelinedConnection connection;
-  private final List<CommandArguments> command;
+  private final List<CommandArguments> commands;
   private final Supplier<Check> checks;
   private final MonotonicClock clock;
   private volatile Beat last;
-  private volatile long provenAt;
   private volatile long lastTripNanos;
   private volatile long roundTripNanos;
 
-  /** Examines the reply to one heartbeat. It is created before that heartbeat is sent. */
+  /** Examines the replies to one heartbeat. It is created before that heartbeat is sent. */
   @FunctionalInterface
   interface Check {
     /**
      * @throws JedisException if the connection must end
      */
-    void accept(long sentAt, @Nullable Object reply);
+    void accept(long sentAt, List<@Nullable Object> replies);
+
+    default Check andThen(Check next) {
+      return (sentAt, replies) -> {
+        accept(sentAt, replies);
+        next.accept(sentAt, replies);
+      };
+    }
   }
 
   /** One heartbeat that has been sent. */
-  final class Beat implements PipelinedConnection.Receiver {
+  final class Beat implements ReplyQueue.Receiver<Boolean> {
     final long sentAt = clock.nanos();
     final PendingResult<Boolean> answered = new PendingResult<>(sentAt);
     private final Check check = checks.get();
 
     @Override
-    public void receive(List<@Nullable Object> replies) {
+    public Boolean receive(List<@Nullable Object> replies) {
       if (!replies.isEmpty()) {
-        check.accept(sentAt, replies.get(0));
+        check.accept(sentAt, replies);
         long trip = clock.nanos() - sentAt;
         roundTripNanos = Math.min(trip, lastTripNanos); // One stall must not count.
         lastTripNanos = trip;
-        provenAt = sentAt - provenAt > 0 ? sentAt : provenAt;
       }
-      answered.complete(!replies.isEmpty());
+      return !replies.isEmpty();
     }
   }
 
   /** Runs the first heartbeat. The connection's reading thread must not have started. */
   Heartbeats(
       PipelinedConnection connection,
-      CommandArguments command,
+      List<CommandArguments> commands,
       Supplier<Check> checks,
       MonotonicClock clock) {
     this.connection = connection;
-    this.command = List.of(command);
+    this.commands = commands;
     this.checks = checks;
     this.clock = clock;
     lastTripNanos = Long.MAX_VALUE;
     last = new Beat();
-    provenAt = last.sentAt;
-    last.receive(Collections.singletonList(connection.call(command)));
-  }
-
-  /** Returns when the last heartbeat that has been answered was sent. */
-  long provenAt() {
-    return provenAt;
+    List<@Nullable Object> replies = new ArrayList<>();
+    commands.forEach(command -> replies.add(connection.call(command)));
+    last.answered.complete(last.receive(replies));
   }
 
   long roundTripNanos() {
@@ -86,10 +86,20 @@ final class Heartbeats {
       return beat;
     }
     beat = new Beat();
-    if (!connection.send(command, beat)) {
+    if (!connection.send(commands, beat.answered, beat)) {
       return null;
     }
     last = beat;
     return beat;
+  }
+
+  /**
+   * Sends a heartbeat that no caller waits for, unless a recent one exists or a reply is overdue.
+   */
+  void keepUp(long since, long overdueNanos) {
+    if (last.sentAt - since < 0 && connection.replies.waitingNanos(clock.nanos()) < overdueNanos) {
+      since(since);
+      connection.replies.resume();
+    }
   }
 }

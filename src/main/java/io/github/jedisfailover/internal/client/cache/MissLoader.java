@@ -30,9 +30,11 @@ final class MissLoader {
   private final EntryStore store;
   private final MonotonicClock clock;
 
+  private final FieldTtls fieldTtls;
   private final WarnPace warnings = new WarnPace();
 
-  MissLoader(String client, EntryStore store, MonotonicClock clock) {
+  MissLoader(String client, EntryStore store, MonotonicClock clock, long maxStalenessNanos) {
+    fieldTtls = new FieldTtls(client, store, clock, maxStalenessNanos);
     this.client = client;
     this.store = store;
     this.clock = clock;
@@ -46,35 +48,34 @@ final class MissLoader {
     try {
       List<CommandArguments> commands = new ArrayList<>(load.keys.size() + 1);
       load.keys.forEach(key -> commands.add(new CommandArguments(Command.PTTL).add(key.array())));
+      FieldTtls.Query fields = session.hasFieldTtls ? fieldTtls.query(session.reads, load) : null;
+      if (fields != null) {
+        fields.addTo(commands);
+      }
       commands.add(load.command.getArguments());
-      session.reads.send(commands, receiverOf(load));
+      session.reads.send(
+          commands,
+          Objects.requireNonNull(load.pending),
+          replies -> {
+            CachedReply reply = reply(load, replies, fields);
+            store.finish(load, reply);
+            return reply;
+          });
     } catch (RuntimeException | Error e) {
       store.finish(load, null); // Later callers would otherwise wait for this entry.
+      Objects.requireNonNull(load.pending).complete(null);
       throw e;
     }
   }
 
-  private PipelinedConnection.Receiver receiverOf(Entry load) {
-    return new PipelinedConnection.Receiver() {
-      @Override
-      public void receive(List<@Nullable Object> replies) {
-        store.finish(load, reply(load, replies));
-      }
-
-      @Override
-      public void progress(long now) {
-        Objects.requireNonNull(load.pending).progress(now);
-      }
-    };
-  }
-
   /** After an error, the caller repeats the read at a node, where the usual rules apply to it. */
-  private @Nullable CachedReply reply(Entry load, List<@Nullable Object> replies) {
+  private @Nullable CachedReply reply(
+      Entry load, List<@Nullable Object> replies, FieldTtls.@Nullable Query fields) {
     if (replies.isEmpty() || hasError(replies.get(replies.size() - 1))) {
       return null;
     }
     long lifetime = NO_TTL_NANOS;
-    for (Object ttl : replies.subList(0, replies.size() - 1)) {
+    for (Object ttl : replies.subList(0, load.keys.size())) {
       if (!(ttl instanceof Long millis)) {
         if (ttl instanceof JedisDataException e
             && !TRANSIENT.contains(ServerError.of(e))
@@ -89,11 +90,16 @@ final class MissLoader {
         lifetime = Math.min(lifetime, TimeUnit.MILLISECONDS.toNanos(millis));
       }
     }
-    return new CachedReply(
-        replies.get(replies.size() - 1),
-        store.maxReplyBytes(load),
-        clock.nanos(),
-        load.sentAt + lifetime);
+    CachedReply reply =
+        new CachedReply(
+            replies.get(replies.size() - 1),
+            store.maxReplyBytes(load),
+            clock.nanos(),
+            load.sentAt + lifetime);
+    if (fields != null && reply.isShared()) {
+      fields.limit(reply, lifetime, replies);
+    }
+    return reply;
   }
 
   private static boolean hasError(@Nullable Object reply) {

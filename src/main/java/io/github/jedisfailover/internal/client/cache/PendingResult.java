@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class PendingResult<T> {
+  private static final long FIRST_CHECK_NANOS = 1_000_000;
+
   private final CountDownLatch done = new CountDownLatch(1);
   private volatile @Nullable T result;
   private volatile long progressAt;
@@ -29,22 +33,45 @@ final class PendingResult<T> {
    * @param value null if there is no result
    */
   void complete(@Nullable T value) {
+    set(value);
+    release();
+  }
+
+  /** Stores the result without waking the callers. */
+  void set(@Nullable T value) {
     result = value;
+  }
+
+  void release() {
     done.countDown();
+  }
+
+  boolean isDone() {
+    return done.getCount() == 0;
   }
 
   /**
    * Returns null if the time runs out or the thread is interrupted. The interrupt stays set.
    *
-   * @param patienceNanos the longest time without progress
+   * @param patienceNanos the longest time without progress, which a JVM pause extends
+   * @param givesUp is checked after a millisecond, and then at growing intervals
    */
-  @Nullable T await(MonotonicClock clock, long patienceNanos, long deadline) {
+  @Nullable T await(
+      MonotonicClock clock, long patienceNanos, long deadline, BooleanSupplier givesUp) {
+    if (isDone()) {
+      return result;
+    }
+    TimedWait patience = new TimedWait();
+    long start = clock.nanos();
+    long now = start;
+    long left = Math.min(deadline - now, patienceNanos - (now - progressAt));
     try {
-      long left = 1;
-      while (left > 0 && done.getCount() > 0) {
-        long now = clock.nanos();
-        left = Math.min(deadline - now, patienceNanos - (now - progressAt));
-        left = done.await(left, TimeUnit.NANOSECONDS) ? 0 : left;
+      while (left > 0
+          && !done.await(
+              Math.min(left, FIRST_CHECK_NANOS + (now - start) / 4), TimeUnit.NANOSECONDS)
+          && !givesUp.getAsBoolean()) {
+        now = clock.nanos();
+        left = Math.min(deadline - now, patience.leftNanos(now, progressAt + patienceNanos));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

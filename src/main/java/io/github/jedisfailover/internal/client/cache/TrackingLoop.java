@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -192,9 +193,13 @@ final class TrackingLoop implements AutoCloseable {
 
   private void read(TrackingSession owner, PipelinedConnection connection) {
     try (owner) {
-      connection.read();
-    } catch (JedisException e) {
-      log.debug("[{}] The cache lost its connection to {}", threads.owner(), owner.master, e);
+      Throwable cause = connection.read();
+      if (cause instanceof Error error) {
+        throw error;
+      } else if (cause instanceof RuntimeException bug && !(bug instanceof JedisException)) {
+        throw bug;
+      }
+      log.debug("[{}] The cache lost its connection to {}", threads.owner(), owner.master, cause);
     } finally {
       news.release();
     }
@@ -203,20 +208,24 @@ final class TrackingLoop implements AutoCloseable {
   /** Returns when the session must end. */
   private void sendHeartbeats(TrackingSession open) throws InterruptedException {
     long usedAt = clock.nanos();
+    TimedWait silence = new TimedWait();
     while (!closed && open.isOpen() && open.reads.isUsable() && open.invalidations.isUsable()) {
       long now = clock.nanos();
       if (used) {
         used = false;
         usedAt = now;
       }
-      if (open.silentNanos(now) > timeoutNanos()) {
+      long due = now - open.silentNanos(now) + timeoutNanos();
+      silence = due - now > 0 ? new TimedWait() : silence;
+      long left = silence.leftNanos(now, due);
+      if (left == 0) {
         trouble = open.master.address() + " did not reply within the socket timeout";
         return;
-      } else if (now - usedAt < ACTIVE_NANOS && open.waitingNanos(now) < periodNanos) {
-        open.pings.since(now - heartbeatNanos / 2);
-        open.roleChecks.since(now - heartbeatNanos / 2);
+      } else if (now - usedAt < ACTIVE_NANOS) {
+        open.barriers.keepUp(now - heartbeatNanos / 2, periodNanos);
+        open.roleChecks.keepUp(now - heartbeatNanos / 2, periodNanos);
       }
-      await(periodNanos);
+      await(Math.min(periodNanos, left));
     }
   }
 

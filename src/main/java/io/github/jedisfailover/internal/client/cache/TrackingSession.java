@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -40,6 +40,11 @@ final class TrackingSession implements AutoCloseable {
   private static final Set<ServerError> UNFIT =
       EnumSet.of(ServerError.LOADING, ServerError.MASTERDOWN, ServerError.NOAUTH);
 
+  /** While callers read a connection, an invalidation can stay unread for this long. */
+  private static final long INVALIDATIONS_PAUSE_NANOS = 1_000_000;
+
+  private static final long READS_PAUSE_NANOS = 20_000_000;
+
   final NodePool master;
   final PipelinedConnection reads;
   final PipelinedConnection invalidations;
@@ -47,10 +52,21 @@ final class TrackingSession implements AutoCloseable {
   /** On the connection for reads. They are {@code INFO replication} if the user may run that. */
   final Heartbeats roleChecks;
 
-  final Heartbeats pings;
+  /**
+   * On the connection for invalidations. They prove that all earlier invalidations have arrived.
+   */
+  final Heartbeats barriers;
+
+  /** These barriers also check the role. */
+  final Heartbeats roleBarriers;
+
+  /** Whether the server lets hash fields expire. */
+  final boolean hasFieldTtls;
 
   private final EntryStore store;
   private final CacheCounters counters;
+  private final AtomicLong masterAt;
+  private final AtomicLong provenAt;
   private volatile boolean ended;
 
   /**
@@ -70,19 +86,30 @@ final class TrackingSession implements AutoCloseable {
     this.master = master;
     this.store = store;
     this.counters = counters;
+    masterAt = new AtomicLong(clock.nanos());
+    provenAt = new AtomicLong(masterAt.get());
     List<RawConnection> sockets = new ArrayList<>();
     try {
       sockets.add(master.dialRaw());
-      invalidations = new PipelinedConnection(sockets.get(0), clock, this::pushed);
+      invalidations =
+          new PipelinedConnection(sockets.get(0), clock, INVALIDATIONS_PAUSE_NANOS, this::pushed);
       require(invalidations, Command.HELLO, 3);
       Object id = require(invalidations, Command.CLIENT, "ID");
       sockets.add(master.dialRaw());
-      reads = new PipelinedConnection(sockets.get(1), clock, any -> {});
+      reads = new PipelinedConnection(sockets.get(1), clock, READS_PAUSE_NANOS, any -> {});
       require(reads, Command.CLIENT, "TRACKING", "ON", "REDIRECT", id);
       boolean mayAsk = ReplicationInfo.read(reads.call(ReplicationInfo.QUESTION)).isPresent();
-      Supplier<Heartbeats.Check> check = () -> check(master.address(), probes);
-      roleChecks = new Heartbeats(reads, mayAsk ? ReplicationInfo.QUESTION : PING, check, clock);
-      pings = new Heartbeats(invalidations, PING, () -> (sentAt, reply) -> checkFit(reply), clock);
+      CommandArguments role = mayAsk ? ReplicationInfo.QUESTION : PING;
+      CommandArguments barrier = barrier(require(reads, Command.CLIENT, "ID"));
+      hasFieldTtls = FieldTtls.areSupported(reads);
+      roleChecks = new Heartbeats(reads, List.of(role), () -> roleCheck(probes), clock);
+      barriers = new Heartbeats(invalidations, List.of(barrier), () -> this::passedBarrier, clock);
+      roleBarriers =
+          new Heartbeats(
+              invalidations,
+              List.of(role, barrier),
+              () -> roleCheck(probes).andThen(this::passedBarrier),
+              clock);
       sockets.clear();
     } finally {
       sockets.forEach(RawConnection::close);
@@ -97,23 +124,40 @@ final class TrackingSession implements AutoCloseable {
     return Objects.requireNonNullElse(reply, "");
   }
 
-  private static Heartbeats.Check check(NodeAddress node, Probes probes) {
+  /**
+   * Redis silently stops tracking when the connection for reads closes. This command fails in that
+   * case, which {@code PING} would not. It redirects no key, because its own connection reads none.
+   */
+  private static CommandArguments barrier(Object readsId) {
+    return new CommandArguments(Command.CLIENT).addObjects("TRACKING", "ON", "REDIRECT", readsId);
+  }
+
+  private void passedBarrier(long sentAt, List<@Nullable Object> replies) {
+    if (replies.get(replies.size() - 1) instanceof JedisDataException error) {
+      throw new JedisConnectionException(error);
+    }
+    raise(provenAt, sentAt);
+  }
+
+  private static void raise(AtomicLong time, long to) {
+    time.accumulateAndGet(to, (one, other) -> one - other > 0 ? one : other);
+  }
+
+  private Heartbeats.Check roleCheck(Probes probes) {
+    NodeAddress node = master.address();
     Proofs.Reign reign = probes.proofs().reign();
-    return (sentAt, reply) -> {
-      checkFit(reply);
+    return (sentAt, replies) -> {
+      Object reply = replies.get(0);
+      if (reply instanceof JedisDataException error && UNFIT.contains(ServerError.of(error))) {
+        throw new JedisConnectionException(error);
+      }
       Optional<Progress> progress = ReplicationInfo.read(reply);
       progress.ifPresent(reported -> probes.told(reign, node, sentAt, reported));
       if (progress.filter(reported -> reported.kind() != Progress.Kind.MASTER).isPresent()) {
         throw new JedisConnectionException(node + " is no longer a master");
       }
+      raise(masterAt, sentAt);
     };
-  }
-
-  /** Any other error is in order behind the invalidations, and so is as good as a reply. */
-  private static void checkFit(@Nullable Object reply) {
-    if (reply instanceof JedisDataException error && UNFIT.contains(ServerError.of(error))) {
-      throw new JedisConnectionException(error);
-    }
   }
 
   /** A flush of the server arrives as an invalidation without keys. */
@@ -133,24 +177,22 @@ final class TrackingSession implements AutoCloseable {
 
   /** The pool is retired before any call can use the next master. */
   boolean isOpen() {
-    return !ended && !master.isRetired();
+    return !ended && !master.isRetired() && !master.evidence().isDemoted();
   }
 
   /** Returns the time up to which every write has invalidated its entries. */
   long provenAt() {
-    long one = roleChecks.provenAt();
-    long other = pings.provenAt();
-    return one - other < 0 ? one : other;
+    return provenAt.get();
   }
 
-  /** Returns how long the oldest request has waited for the master. */
-  long waitingNanos(long now) {
-    return Math.max(reads.waitingNanos(now), invalidations.waitingNanos(now));
+  /** Returns the last time at which the node is known to have been a master. */
+  long masterAt() {
+    return masterAt.get();
   }
 
   /** Returns how long a connection has waited for the master without receiving anything. */
   long silentNanos(long now) {
-    return Math.max(reads.silentNanos(now), invalidations.silentNanos(now));
+    return Math.max(reads.replies.silentNanos(now), invalidations.replies.silentNanos(now));
   }
 
   @Override

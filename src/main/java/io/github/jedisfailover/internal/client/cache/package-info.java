@@ -7,9 +7,11 @@
  * the other, which uses RESP3. A single connection would need RESP3 for the misses too, and Redis
  * 6.2 can put an invalidation into the middle of a reply.
  *
- * <p>A reply on each connection, to heartbeats that were sent after time <i>t</i>, proves that all
- * writes before <i>t</i> have invalidated their entries. The same pair of requests is therefore the
- * barrier after a write, a lock or a job. One of them also checks that the node is still a master.
+ * <p>A barrier is one command on the connection for invalidations, which succeeds only while the
+ * other connection exists. If it was sent after time <i>t</i>, its reply proves that all of the
+ * node's writes before <i>t</i> have invalidated their entries. The node's role is checked as well
+ * if the read may depend on another node's writes. Heartbeats repeat both checks within {@code
+ * maxStaleness}.
  *
  * <p>An invalidation can overtake the reply that it concerns. The store therefore registers an
  * entry before its read is sent, and does not keep the reply if the entry was invalidated

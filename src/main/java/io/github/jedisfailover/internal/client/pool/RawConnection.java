@@ -33,9 +33,14 @@ public final class RawConnection implements AutoCloseable {
     return socket.output();
   }
 
-  /** Lets reads wait without a limit. */
-  public void disableReadTimeout() {
-    socket.connection().setSoTimeout(0);
+  /**
+   * Limits each further read. A timeout then leaves the connection usable.
+   *
+   * @param millis 0 for no limit
+   */
+  public void readTimeout(int millis) throws IOException {
+    socket.connection().socket().keepOpenOnTimeout();
+    socket.connection().setSoTimeout(millis);
   }
 
   /** Whether the credentials have been renewed, so that the connection must be replaced. */

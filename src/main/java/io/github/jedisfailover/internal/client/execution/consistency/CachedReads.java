@@ -93,7 +93,11 @@ public final class CachedReads {
       since = need.since() ? LastWriteTimes.later(since, need.sinceNanos()) : since;
     }
     long loadedSince = LastWriteTimes.later(following.lastUntrackedWrite(), start - maxAgeNanos);
-    return new Freshness(since, maxStalenessNanos, loadedSince);
+    long masterSince =
+        session != null
+            ? since
+            : LastWriteTimes.later(following.roleSinceForCache(since), start - maxStalenessNanos);
+    return new Freshness(since, masterSince, maxStalenessNanos, loadedSince);
   }
 
   /** The cache replaces the reads at the master, so it reports the round trip in their place. */
@@ -112,11 +116,13 @@ public final class CachedReads {
 
   /** As for any read at the master, other reads wait while an expensive one may keep it busy. */
   private FetchTimeouts timeouts(CommandArguments read, long start) {
+    boolean expensive = CommandTraits.has(read, Trait.EXPENSIVE_READ);
     return new FetchTimeouts(
         PATIENCE_NANOS,
         start,
         start + settings.get().callTimeout().toNanos(),
         !CommandTraits.has(read, Trait.QUICK_READ),
-        CommandTraits.has(read, Trait.EXPENSIVE_READ) ? master::whileBusy : Supplier::get);
+        expensive,
+        expensive ? master::whileBusy : Supplier::get);
   }
 }
