@@ -143,7 +143,8 @@ public final class FailoverPipeline extends AbstractPipeline {
   }
 
   private void send() {
-    List<QueuedCommand<?>> batch = sinceSync.subList(done, sinceSync.size());
+    List<QueuedCommand<?>> batch =
+        done == 0 ? sinceSync : sinceSync.subList(done, sinceSync.size());
     if (batch.isEmpty()) {
       return;
     }

@@ -23,7 +23,9 @@ public final class JobsAndLocks {
     ProtocolCommand name = command.getCommand();
     if (name == Protocol.Command.SET) {
       // With GET the reply is the old value, so nil means that the lock was acquired.
-      return has(command, "NX") && (reply == null) == has(command, "GET");
+      return command.size() > FIRST_OPTION
+          && has(command, "NX")
+          && (reply == null) == has(command, "GET");
     }
     if (reply == null || reply instanceof Long number && number == 0) {
       return false;

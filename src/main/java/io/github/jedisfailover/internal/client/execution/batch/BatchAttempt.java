@@ -50,6 +50,7 @@ final class BatchAttempt {
         connection.writingSince(rounds.start());
       }
       try {
+        connection.beginBatch(commands.size(), rounds.intent() == CommandIntent.ANY_NODE);
         if (write != null) {
           attempt.durable = write.begin(lane.pool(), connection);
         }
@@ -84,6 +85,8 @@ final class BatchAttempt {
       } catch (Error e) {
         connection.setBroken(); // replies may be under way to it
         attempt.end(e);
+      } finally {
+        connection.endBatch();
       }
     } catch (Error e) {
       attempt.end(e);

@@ -70,9 +70,8 @@ final class BatchCall {
     this.rounds = rounds;
     this.intent = intent;
     this.commands = commands;
-    boolean writes = commands.stream().anyMatch(BatchCall::isWrite);
     this.write =
-        writes && context.writes().isAsked()
+        context.writes().isAsked() && commands.stream().anyMatch(BatchCall::isWrite)
             ? context.writes().write(context, rounds.deadline())
             : null;
     if (write != null) {
@@ -151,7 +150,9 @@ final class BatchCall {
       }
       if (ledger == null && attempt.failure() == null && !attempt.hasErrors() && doubt == null) {
         rounds.succeeded(lane);
-        pending.forEach(QueuedCommand::settle);
+        for (QueuedCommand<?> command : pending) {
+          command.settle();
+        }
         return;
       }
       fatal = book(lane, attempt, pending);

@@ -14,10 +14,12 @@ import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -109,10 +111,7 @@ public final class BatchExecutor {
     int turn = turning ? turns.getAndIncrement() : 0;
     long start = context.clock().nanos();
     ReadGuard guard = intent == CommandIntent.ANY_NODE ? guards.apply(policy) : null;
-    ReadGuard.Call proof =
-        guard == null
-            ? null
-            : guard.call(commands.stream().map(c -> c.command().getArguments()).toList(), start);
+    ReadGuard.Call proof = guard == null ? null : guard.call(arguments(commands), start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     if (wanted == CommandIntent.ANY_NODE) {
@@ -146,8 +145,7 @@ public final class BatchExecutor {
       call.run(null);
       return;
     }
-    CallTrace trace =
-        context.watch().pipeline(commands.stream().map(c -> c.command().getArguments()).toList());
+    CallTrace trace = context.watch().pipeline(arguments(commands));
     try {
       call.run(trace);
     } catch (RuntimeException e) {
@@ -158,5 +156,13 @@ public final class BatchExecutor {
       throw e;
     }
     trace.ended(null);
+  }
+
+  private static List<CommandArguments> arguments(List<QueuedCommand<?>> commands) {
+    List<CommandArguments> arguments = new ArrayList<>(commands.size());
+    for (QueuedCommand<?> queued : commands) {
+      arguments.add(queued.command().getArguments());
+    }
+    return arguments;
   }
 }

@@ -145,16 +145,34 @@ public final class CausalReads implements ReadRequirement, CommandListener {
    */
   @Override
   public void ended(CommandArguments command, @Nullable Object reply) {
-    if (CommandTraits.has(command, Trait.REVEALS_NO_DATA)
-        || classifier.classify(command) == CommandIntent.ANY_NODE) {
-      return;
+    if (isRecorded(command)) {
+      record(command, reply, thisThread(), clock.nanos());
     }
-    long now = clock.nanos(); // The reply has arrived, so the command ran before this time.
+  }
+
+  @Override
+  public CommandListener forArrivedReplies() {
+    int thread = thisThread();
+    long now = clock.nanos();
+    return (command, reply) -> {
+      if (isRecorded(command)) {
+        record(command, reply, thread, now);
+      }
+    };
+  }
+
+  private boolean isRecorded(CommandArguments command) {
+    return !CommandTraits.has(command, Trait.REVEALS_NO_DATA)
+        && classifier.classify(command) != CommandIntent.ANY_NODE;
+  }
+
+  /** The reply has arrived, so the command ran before {@code now}. */
+  private void record(CommandArguments command, @Nullable Object reply, int thread, long now) {
     if (reply != null && now - lastReplyAt.get() > REPLY_RESOLUTION_NANOS) {
       lastReplyAt.lazySet(now);
     }
     changed(command, now);
-    writeTimes.wasAtMaster(thisThread(), now);
+    writeTimes.wasAtMaster(thread, now);
     if (JobsAndLocks.isIn(command, reply) || WideWrites.contain(command)) {
       writeTimes.messageReceived(now);
     }

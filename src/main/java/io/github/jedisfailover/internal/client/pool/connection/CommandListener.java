@@ -27,4 +27,11 @@ public interface CommandListener {
 
   /** This thread has received a reply of the master, and must not read older data afterwards. */
   default void visited() {}
+
+  /**
+   * Returns a listener for replies that have already arrived, so that one clock read serves all.
+   */
+  default CommandListener forArrivedReplies() {
+    return this;
+  }
 }

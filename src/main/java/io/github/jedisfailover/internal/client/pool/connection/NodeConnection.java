@@ -211,6 +211,28 @@ public final class NodeConnection extends Connection {
     }
   }
 
+  /** Reduces the bookkeeping for each command of a pipeline, until {@link #endBatch}. */
+  public void beginBatch(int size, boolean readOnly) {
+    if (transcript != null) {
+      transcript.beginBatch(size, readOnly);
+    }
+  }
+
+  /** Records the batch's writes. The application must not see their replies earlier. */
+  public void endBatch() {
+    if (transcript != null) {
+      transcript.endBatch();
+    }
+  }
+
+  /** Jedis checks the socket before each command, under a lock. A pipeline needs only one check. */
+  @Override
+  public void connect() {
+    if (!request.hasRequestInFlight() || isBroken()) {
+      super.connect();
+    }
+  }
+
   public KnownScripts scripts() {
     scripts = scripts == null ? new KnownScripts() : scripts;
     return scripts;
@@ -355,7 +377,7 @@ public final class NodeConnection extends Connection {
       return unanswered.replies(count, this::getAll);
     }
     boolean asks = count > 0 && server.hasQuestions();
-    return asks ? server.askBehind(count, super::getMany) : super.getMany(count);
+    return asks ? server.askBehind(count, super::getMany) : getAll(count);
   }
 
   private void fetchEarly() {
@@ -373,10 +395,14 @@ public final class NodeConnection extends Connection {
 
   private List<Object> getAll(int count) {
     inMany = true;
+    if (transcript != null) {
+      transcript.beginReplies(count);
+    }
     try {
       return super.getMany(count);
     } finally {
       inMany = false;
+      endBatch();
     }
   }
 

@@ -20,11 +20,17 @@ final class PendingCommands {
   private static final int MAX_WITH_VALUES = 64;
   private static final int SMALL_BYTES = 256;
 
+  /** Replies are reported in groups of this size, while the server works on the later commands. */
+  private static final int GROUP = 64;
+
   private final CommandListener listener;
-  private final Queue<CommandArguments> sent = new ArrayDeque<>(4);
+  private Queue<CommandArguments> sent = new ArrayDeque<>(4);
   private final List<CommandArguments> queued = new ArrayList<>(0);
   private boolean inMulti;
   private boolean held;
+  private boolean keepsValues;
+  private boolean muted;
+  private @Nullable List<@Nullable Object> unreported; // Null outside a batch.
 
   PendingCommands(CommandListener listener) {
     this.listener = listener;
@@ -35,8 +41,34 @@ final class PendingCommands {
     held = byApplication;
   }
 
+  /** Begins a batch whose sender retains the commands anyway. Reads need no report. */
+  void beginBatch(int size, boolean readOnly) {
+    muted = readOnly;
+    if (!readOnly) {
+      keepsValues = true;
+      // Storing into a new queue avoids the garbage collector's barrier for old objects.
+      sent = sent.isEmpty() ? new ArrayDeque<>(size) : sent;
+      beginReplies(size);
+    }
+  }
+
+  /** Reports the next replies in groups. The application must see none before {@link #endBatch}. */
+  void beginReplies(int count) {
+    unreported = new ArrayList<>(Math.min(count, GROUP));
+  }
+
+  void endBatch() {
+    reportGroup();
+    unreported = null;
+    keepsValues = false;
+    muted = false;
+  }
+
   void sent(CommandArguments command) {
-    sent.add(sent.size() < MAX_WITH_VALUES || isSmall(command) ? command : withoutValues(command));
+    if (!muted) {
+      boolean whole = keepsValues || sent.size() < MAX_WITH_VALUES || isSmall(command);
+      sent.add(whole ? command : withoutValues(command));
+    }
   }
 
   /** For a small command, a copy of its keys would save no memory. */
@@ -60,10 +92,38 @@ final class PendingCommands {
 
   /** Takes the next reply, which is null for an error. */
   void answered(@Nullable Object reply) {
-    CommandArguments command = sent.poll();
+    if (unreported != null) {
+      unreported.add(reply);
+      if (unreported.size() == GROUP) {
+        reportGroup();
+      }
+    } else if (!muted) {
+      reportVisit();
+      report(reply, listener);
+    }
+  }
+
+  private void reportGroup() {
+    List<@Nullable Object> replies = unreported;
+    if (replies == null || replies.isEmpty()) {
+      return;
+    }
+    reportVisit();
+    CommandListener group = listener.forArrivedReplies();
+    for (int i = 0; i < replies.size(); i++) {
+      report(replies.get(i), group);
+    }
+    replies.clear();
+  }
+
+  private void reportVisit() {
     if (held) {
       listener.visited();
     }
+  }
+
+  private void report(@Nullable Object reply, CommandListener to) {
+    CommandArguments command = sent.poll();
     if (command == null) {
       listener.messageReceived();
     } else if (command.getCommand() == Command.MULTI) {
@@ -75,7 +135,7 @@ final class PendingCommands {
     } else if (inMulti) {
       queued.add(command);
     } else {
-      listener.ended(command, reply);
+      to.ended(command, reply);
     }
   }
 
@@ -94,6 +154,7 @@ final class PendingCommands {
 
   /** Reports all pending commands after the connection broke. They may have run. */
   void broken() {
+    reportGroup();
     for (CommandArguments command : queued) {
       listener.ended(command, null);
     }

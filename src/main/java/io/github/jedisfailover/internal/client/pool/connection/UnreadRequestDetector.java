@@ -45,6 +45,10 @@ final class UnreadRequestDetector {
     inFlight++;
   }
 
+  boolean hasRequestInFlight() {
+    return inFlight > 0;
+  }
+
   void answered() {
     inFlight--;
   }
