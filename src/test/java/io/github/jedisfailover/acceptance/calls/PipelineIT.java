@@ -365,4 +365,21 @@ class PipelineIT {
       assertThat(stage.master.calls("set")).as("sent already").isGreaterThanOrEqualTo(16);
     }
   }
+
+  @Test
+  void smallAndLargeCommandsStayInOrder() {
+    try (RedisFailoverClient redis = stage.client();
+        FailoverPipeline pipeline = redis.pipelined()) {
+      StringBuilder expected = new StringBuilder();
+      for (int i = 1; i <= 3_000; i++) {
+        String part = (i + ",").repeat(i % 700 == 0 ? 10_000 : 1);
+        expected.append(part);
+        pipeline.append("text", part);
+        if (i % 1_000 == 0) {
+          pipeline.sync();
+          assertThat(redis.get("text")).isEqualTo(expected.toString());
+        }
+      }
+    }
+  }
 }

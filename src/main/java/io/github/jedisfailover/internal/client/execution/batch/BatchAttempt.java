@@ -55,7 +55,9 @@ final class BatchAttempt {
           attempt.durable = write.begin(lane.pool(), connection);
         }
         ScriptMemory.Speller speller = scripts.speller(connection);
-        if (guard == null) {
+        if (guard == null
+            || rounds.round().candidates(CommandIntent.ANY_NODE) == 1
+                && guard.needsNoChecksAlone(lane)) {
           attempt.send(connection, commands, speller);
           attempt.receive(connection, commands);
         } else {

@@ -111,14 +111,21 @@ public final class BatchExecutor {
     int turn = turning ? turns.getAndIncrement() : 0;
     long start = context.clock().nanos();
     ReadGuard guard = intent == CommandIntent.ANY_NODE ? guards.apply(policy) : null;
-    ReadGuard.Call proof = guard == null ? null : guard.call(arguments(commands), start);
+    ReadCost cost = ReadCost.QUICK;
+    List<CommandArguments> reads = new ArrayList<>(guard == null ? 0 : commands.size());
+    if (wanted == CommandIntent.ANY_NODE) {
+      for (QueuedCommand<?> queued : commands) {
+        CommandArguments read = queued.command().getArguments();
+        cost = cost.and(ReadCost.of(read));
+        if (guard != null) {
+          reads.add(read);
+        }
+      }
+    }
+    ReadGuard.Call proof = guard == null ? null : guard.call(reads, cost, start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     if (wanted == CommandIntent.ANY_NODE) {
-      ReadCost cost = ReadCost.QUICK;
-      for (QueuedCommand<?> read : commands) {
-        cost = cost.and(ReadCost.of(read.command().getArguments()));
-      }
       rounds.ofRead(cost);
     }
     if (guarded && commands.stream().anyMatch(QueuedCommand::reads)) {
@@ -145,7 +152,8 @@ public final class BatchExecutor {
       call.run(null);
       return;
     }
-    CallTrace trace = context.watch().pipeline(arguments(commands));
+    CallTrace trace =
+        context.watch().pipeline(commands.stream().map(c -> c.command().getArguments()).toList());
     try {
       call.run(trace);
     } catch (RuntimeException e) {
@@ -156,13 +164,5 @@ public final class BatchExecutor {
       throw e;
     }
     trace.ended(null);
-  }
-
-  private static List<CommandArguments> arguments(List<QueuedCommand<?>> commands) {
-    List<CommandArguments> arguments = new ArrayList<>(commands.size());
-    for (QueuedCommand<?> queued : commands) {
-      arguments.add(queued.command().getArguments());
-    }
-    return arguments;
   }
 }

@@ -452,7 +452,7 @@ public final class CandidateRounds {
   }
 
   /** The table of this round. */
-  RouteTable<Lane> round() {
+  public RouteTable<Lane> round() {
     return round;
   }
 

@@ -15,7 +15,6 @@ import io.github.jedisfailover.internal.client.routing.WideWrites;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -31,22 +30,16 @@ import redis.clients.jedis.args.Rawable;
  */
 @NullMarked
 public final class CausalReads implements ReadRequirement, CommandListener {
-  /**
-   * The resolution of {@link #lastReplyAt}. More frequent updates would contend for its cache line.
-   */
-  private static final long REPLY_RESOLUTION_NANOS = 1_000_000;
 
   private final CommandClassifier classifier = new CommandClassifier();
   private final MonotonicClock clock;
   private final ThreadLocal<LastRead> lastReads = ThreadLocal.withInitial(LastRead::new);
   private volatile LastWriteTimes writeTimes = new LastWriteTimes();
   private volatile @Nullable NodeAddress ownMaster;
-  private final AtomicLong lastReplyAt;
   private final Supplier<FailoverConfig> settings;
 
   public CausalReads(MonotonicClock clock, Supplier<FailoverConfig> settings) {
     this.settings = settings;
-    this.lastReplyAt = new AtomicLong(clock.nanos());
     this.clock = clock;
   }
 
@@ -72,15 +65,39 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     if (settings.get().consistency() == Consistency.EVENTUAL) {
       return LastWriteTimes.NEVER;
     }
-    long since = writeTimes.seenBy(thisThread());
-    List<Object> keys = read.getKeys();
-    if (keys.isEmpty() || read.getCommand() == Command.SORT_RO) { // It may read any key.
-      return LastWriteTimes.later(since, writeTimes.lastChange());
+    LastWriteTimes times = writeTimes;
+    return LastWriteTimes.later(
+        times.seenBy(thisThread()),
+        mayReadAnyKey(read) ? times.lastChange() : lastChangeOfKeys(times, read));
+  }
+
+  /** Returns the latest of these times for the reads of a pipeline. */
+  long since(List<CommandArguments> reads) {
+    if (settings.get().consistency() == Consistency.EVENTUAL) {
+      return LastWriteTimes.NEVER;
     }
-    for (int i = 0; i < keys.size(); i++) {
-      since = LastWriteTimes.later(since, writeTimes.lastChange(KeyHashes.of(keys.get(i))));
+    LastWriteTimes times = writeTimes;
+    long since = times.seenBy(thisThread());
+    for (CommandArguments read : reads) {
+      if (mayReadAnyKey(read)) {
+        return LastWriteTimes.later(since, times.lastChange());
+      }
+      since = LastWriteTimes.later(since, lastChangeOfKeys(times, read));
     }
     return since;
+  }
+
+  private static boolean mayReadAnyKey(CommandArguments read) {
+    return read.getKeys().isEmpty() || read.getCommand() == Command.SORT_RO;
+  }
+
+  private static long lastChangeOfKeys(LastWriteTimes times, CommandArguments read) {
+    List<Object> keys = read.getKeys();
+    long last = LastWriteTimes.NEVER;
+    for (int i = 0; i < keys.size(); i++) {
+      last = LastWriteTimes.later(last, times.lastChange(KeyHashes.of(keys.get(i))));
+    }
+    return last;
   }
 
   /** As {@link #since}. For monotonic reads, the cache also needs what a node may have returned. */
@@ -168,9 +185,6 @@ public final class CausalReads implements ReadRequirement, CommandListener {
 
   /** The reply has arrived, so the command ran before {@code now}. */
   private void record(CommandArguments command, @Nullable Object reply, int thread, long now) {
-    if (reply != null && now - lastReplyAt.get() > REPLY_RESOLUTION_NANOS) {
-      lastReplyAt.lazySet(now);
-    }
     changed(command, now);
     writeTimes.wasAtMaster(thread, now);
     if (JobsAndLocks.isIn(command, reply) || WideWrites.contain(command)) {
@@ -204,16 +218,6 @@ public final class CausalReads implements ReadRequirement, CommandListener {
     if (isMonotonic()) {
       visited();
     }
-  }
-
-  /** Records a reply of the master. */
-  void heard() {
-    lastReplyAt.lazySet(clock.nanos());
-  }
-
-  /** Returns the nanoseconds since the master's last reply. */
-  long silence() {
-    return clock.nanos() - lastReplyAt.get();
   }
 
   /** Makes later reads observe everything that the sender of a message wrote before it. */

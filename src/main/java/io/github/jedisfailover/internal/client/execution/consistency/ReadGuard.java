@@ -151,13 +151,8 @@ public final class ReadGuard {
   }
 
   /** For reads that one node is to serve together. */
-  public Call call(List<CommandArguments> reads, long start) {
-    long since = LastWriteTimes.NEVER;
-    ReadCost cost = ReadCost.QUICK;
-    for (CommandArguments read : reads) {
-      cost = cost.and(ReadCost.of(read));
-      since = LastWriteTimes.later(since, since(read));
-    }
+  public Call call(List<CommandArguments> reads, ReadCost cost, long start) {
+    long since = ((CausalReads) past).since(reads);
     return new Call(since == LastWriteTimes.NEVER ? bounds : bounds.since(since), start, cost);
   }
 
@@ -260,6 +255,11 @@ public final class ReadGuard {
       long left = PATIENCE_NANOS - (clock.nanos() - start);
       long next = left > 0 ? Math.max(1_000_000, left) : PATIENCE_NANOS;
       return isWaivable() ? next : Long.MAX_VALUE;
+    }
+
+    /** Whether quick reads can omit their checks at a master that is their only candidate. */
+    public boolean needsNoChecksAlone(Lane lane) {
+      return isPlain() && !slow && isMaster(lane) && needsNoProof(lane, LastWriteTimes.NEVER);
     }
 
     public boolean admits(Lane lane) {

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
+import io.github.jedisfailover.internal.base.jedis.CommandWriter;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -46,6 +48,8 @@ public final class NodeConnection extends Connection {
   private boolean replied; // only touched by the borrower
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
   private CheckedWrites checked; // null unless somebody looks after its writes
+  private CommandWriter writer; // Null before the first pipeline.
+  private boolean usesWriter; // Jedis' buffer is then empty.
   private boolean inMany;
   private boolean imported; // only touched by the borrower
   private int usualTimeout = -1; // unless the present one is shorter
@@ -213,6 +217,7 @@ public final class NodeConnection extends Connection {
 
   /** Reduces the bookkeeping for each command of a pipeline, until {@link #endBatch}. */
   public void beginBatch(int size, boolean readOnly) {
+    usesWriter = CommandWriter.isUsable();
     if (transcript != null) {
       transcript.beginBatch(size, readOnly);
     }
@@ -220,6 +225,10 @@ public final class NodeConnection extends Connection {
 
   /** Records the batch's writes. The application must not see their replies earlier. */
   public void endBatch() {
+    if (usesWriter && writer != null && !writer.isEmpty()) {
+      setBroken(); // The rest would be sent with the next batch.
+    }
+    usesWriter = false;
     if (transcript != null) {
       transcript.endBatch();
     }
@@ -228,7 +237,7 @@ public final class NodeConnection extends Connection {
   /** Jedis checks the socket before each command, under a lock. A pipeline needs only one check. */
   @Override
   public void connect() {
-    if (!request.hasRequestInFlight() || isBroken()) {
+    if (!request.hasSeveralInFlight() || isBroken()) {
       super.connect();
     }
   }
@@ -434,8 +443,7 @@ public final class NodeConnection extends Connection {
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
-      request.sent();
-      super.sendCommand(command);
+      write(command);
     } catch (RuntimeException | Error e) {
       setBroken(); // the next command would follow a half one
       throw e;
@@ -455,6 +463,7 @@ public final class NodeConnection extends Connection {
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
+      flushWriter();
       super.flush();
     } catch (RuntimeException | Error e) {
       setBroken(); // what is left would go out with the next command
@@ -466,8 +475,47 @@ public final class NodeConnection extends Connection {
 
   /** Sends what is no command of the borrower's; {@link #questions} has the answer. */
   public void ask(CommandArguments what) {
+    write(what);
+  }
+
+  private void write(CommandArguments command) {
     request.sent();
-    super.sendCommand(what);
+    usesWriter = usesWriter && buffer(command);
+    if (!usesWriter) {
+      super.sendCommand(command);
+    }
+  }
+
+  /** Returns false if Jedis must send the rest of the batch, or report the broken connection. */
+  private boolean buffer(CommandArguments command) {
+    connect();
+    if (isBroken()) {
+      flushWriter();
+      return false;
+    }
+    try {
+      if (writer == null) {
+        writer = new CommandWriter(socket.borrowersOutput());
+      }
+      return writer.write(command);
+    } catch (IOException e) {
+      throw brokenBy(e);
+    }
+  }
+
+  private void flushWriter() {
+    try {
+      if (usesWriter && writer != null) {
+        writer.flush();
+      }
+    } catch (IOException e) {
+      throw brokenBy(e);
+    }
+  }
+
+  private JedisConnectionException brokenBy(IOException failure) {
+    setBroken();
+    return new JedisConnectionException(failure);
   }
 
   public void send(CommandArguments command) {

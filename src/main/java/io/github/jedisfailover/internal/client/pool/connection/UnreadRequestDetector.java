@@ -45,8 +45,8 @@ final class UnreadRequestDetector {
     inFlight++;
   }
 
-  boolean hasRequestInFlight() {
-    return inFlight > 0;
+  boolean hasSeveralInFlight() {
+    return inFlight > 1;
   }
 
   void answered() {

@@ -93,4 +93,40 @@ class PendingCommandsTest {
     transcript.broken();
     assertThat(ended).containsExactly("SET=null", "EXEC=null");
   }
+
+  @Test
+  void aBatchIsReportedCompletelyAndInOrder() {
+    List<String> expected = new ArrayList<>();
+    transcript.beginBatch(150, false);
+    for (int i = 0; i < 150; i++) {
+      sent(Command.INCR);
+    }
+    for (int i = 0; i < 150; i++) {
+      answered(i);
+      expected.add("INCR=" + i);
+    }
+    transcript.endBatch();
+    assertThat(ended).isEqualTo(expected);
+  }
+
+  @Test
+  void aBrokenBatchKeepsTheRepliesThatArrived() {
+    transcript.beginBatch(2, false);
+    sent(Command.LPOP, Command.SET);
+    answered("job");
+    transcript.broken();
+    transcript.endBatch();
+    assertThat(ended).containsExactly("LPOP=job", "SET=null");
+  }
+
+  @Test
+  void writesAreReportedAgainAfterABatchOfReads() {
+    transcript.beginBatch(1, true);
+    sent(Command.GET);
+    answered("value");
+    transcript.endBatch();
+    sent(Command.SET);
+    answered("OK");
+    assertThat(ended).containsExactly("SET=OK");
+  }
 }
