@@ -200,10 +200,9 @@ class PipelineIT {
       stage.one.kill();
       readPipelines(redis, 4);
       stage.two.freeze();
-      Future<?> reads = stage.callers.submit(() -> readPipelines(redis, 1));
-      stage.callers.stayBlocked(reads);
+      resultOf(stage.callers.submit(() -> readPipelines(redis, 1))); // The topology still lists it.
       stage.source.say(stage.master);
-      resultOf(reads);
+      readPipelines(redis, 1);
     } finally {
       stage.two.thaw();
     }
