@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /** The operations that the library's topology sources offer in addition to the public interface. */
@@ -21,6 +22,14 @@ public interface BuiltInSource extends TopologySource {
    */
   default String trouble(NodeAddress master) {
     return "";
+  }
+
+  /**
+   * The addresses, as the master lists them, whose acknowledgements the monitors do not count. It
+   * is called for each replicated write. Thread-safe, and does no I/O.
+   */
+  default Set<String> streamReaders() {
+    return Set.of();
   }
 
   /** Whether the source may report a master's failure only together with its successor. */

@@ -9,12 +9,14 @@ import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.acceptance.fixture.MigrationTool;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.integration.spring.FailoverConnectionFactory;
 import io.github.jedisfailover.topology.WritePromise;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -147,6 +149,14 @@ class DurableDoorsIT {
       }
       redis.opsForSet().add((K) "set", (V) "x");
       return inMulti ? redis.exec() : null;
+    }
+  }
+
+  @Test
+  void aMigrationToolDoesNotReplaceAReplica() throws IOException {
+    MigrationTool tool = new MigrationTool(stage.master, 0, true);
+    try (tool) {
+      nothingIsConfirmedWithoutCopies();
     }
   }
 

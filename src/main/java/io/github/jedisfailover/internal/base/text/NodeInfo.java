@@ -272,6 +272,31 @@ public final class NodeInfo {
     return List.copyOf(replicas);
   }
 
+  /**
+   * Returns the connections that {@code WAIT} counts. The channels of a full sync are not online.
+   */
+  public List<ReplicationLink> onlineLinks() {
+    return numbered("slave").values().stream()
+        .map(NodeInfo::parts)
+        .filter(p -> "online".equals(p.get("state")))
+        .map(
+            p ->
+                ReplicationLink.of(
+                    p.getOrDefault("ip", ""),
+                    p.getOrDefault("port", ""),
+                    p.getOrDefault("offset", "")))
+        .toList();
+  }
+
+  /** Returns the distinct addresses of the stream readers that announce no port. */
+  public List<String> readersWithoutPort() {
+    return onlineLinks().stream()
+        .filter(link -> !link.hasPort())
+        .map(ReplicationLink::address)
+        .distinct()
+        .toList();
+  }
+
   /** Skips the second connection that a replica of Redis 8 or Valkey 8 opens for a full sync. */
   private static Optional<Replica> replica(String line) {
     String[] old = line.split(","); // before Redis 2.8: address, port, state

@@ -18,6 +18,7 @@ public record Problem(Kind kind, String node, String text, String remedy) {
     LEFT_OUT(" is not made a replica because "),
     SECOND_MASTER(" is a second master"),
     UNMANAGED(" is not managed, because "),
+    STREAM_READER(" reads the master's replication stream but is not a reachable Redis server"),
     OTHER("");
 
     public final String phrase;

@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.base.text;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -37,6 +39,20 @@ public final class ReadinessFields {
   /** Splits a field into its remarks. A missing field is passed as an empty string. */
   public static List<String> split(String field) {
     return field.isEmpty() ? List.of() : Arrays.asList(field.split(BETWEEN));
+  }
+
+  /** Returns the addresses that these remarks report as stream readers. */
+  public static Set<String> streamReaders(List<String> remarks) {
+    return remarks.isEmpty()
+        ? Set.of()
+        : remarks.stream()
+            .filter(ReadinessFields::reportsStreamReader)
+            .map(remark -> parse(remark).node())
+            .collect(Collectors.toUnmodifiableSet());
+  }
+
+  public static boolean reportsStreamReader(String remark) {
+    return remark.contains(Problem.Kind.STREAM_READER.phrase);
   }
 
   /** Reads one remark. Monitors exchange only the text, and no other code may interpret it. */

@@ -10,6 +10,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -62,6 +63,11 @@ final class ElectionLease implements MasterLease, AutoCloseable {
   WritePromise managersPromise() {
     VoterLease delegate = fromManagers;
     return delegate == null ? UNREPORTED : delegate.promise();
+  }
+
+  Set<String> managersStreamReaders() {
+    VoterLease delegate = fromManagers;
+    return delegate == null ? Set.of() : delegate.streamReaders();
   }
 
   void extend(long endMillis) {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.JedisClientConfig;
@@ -91,6 +93,14 @@ public final class ElectionSource implements SwitchoverSource {
   @Override
   public MasterProcess masterProcess() {
     return process;
+  }
+
+  @Override
+  public Set<String> streamReaders() {
+    ElectionAction.Status now = status;
+    return now.managed()
+        ? lease.managersStreamReaders()
+        : ReadinessFields.streamReaders(now.readiness().limits());
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.embedded;
 
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -59,7 +60,8 @@ public final class EmbeddedLeaseVoter implements LeaseVoter {
         group.quorum(),
         group.peers().size() + 1,
         group.promise(),
-        !group.settings().promotesUncertain());
+        !group.settings().promotesUncertain(),
+        ReadinessFields.streamReaders(group.readiness().limits()));
   }
 
   @Override

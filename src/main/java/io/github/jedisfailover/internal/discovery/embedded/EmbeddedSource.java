@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
 import io.github.jedisfailover.internal.discovery.lease.LeaseVoter;
@@ -20,6 +21,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import redis.clients.jedis.JedisClientConfig;
@@ -69,6 +71,15 @@ public final class EmbeddedSource implements SwitchoverSource {
   @Override
   public MasterProcess masterProcess() {
     return runtime.masterProcess(group.masterName());
+  }
+
+  @Override
+  public Set<String> streamReaders() {
+    return runtime
+        .glimpse()
+        .flatMap(view -> view.master(group.masterName()))
+        .map(master -> ReadinessFields.streamReaders(master.readiness().limits()))
+        .orElse(Set.of());
   }
 
   @Override

@@ -56,7 +56,9 @@ final class LeaseQueries {
         (int) number(fields, "quorum"),
         (int) number(fields, "num-other-sentinels") + 1,
         promise(fields),
-        fields.get("copies-when-uncertain", "").equals("wait"));
+        fields.get("copies-when-uncertain", "").equals("wait"),
+        ReadinessFields.streamReaders(
+            ReadinessFields.split(fields.get(ReadinessFields.LIMITS, ""))));
   }
 
   private static long votedEpoch(InstanceFields fields, LastVote vote) {

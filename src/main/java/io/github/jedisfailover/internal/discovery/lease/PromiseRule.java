@@ -5,7 +5,9 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -58,6 +60,13 @@ public final class PromiseRule {
         .findFirst()
         .or(() -> promises.stream().max(Comparator.comparingInt(WritePromise::copies)))
         .orElse(UNREPORTED);
+  }
+
+  /** The addresses whose acknowledgements some monitor does not count. */
+  static Set<String> streamReaders(Collection<TimedVoterStatus> all) {
+    return current(all).stream()
+        .flatMap(status -> status.streamReaders().stream())
+        .collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether some monitor may promote a replica while others still acknowledge writes. */

@@ -62,6 +62,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   private volatile long until = LeaseRule.NEVER;
   private volatile WritePromise promise = PromiseRule.UNREPORTED;
   private volatile boolean neededForReplicated = true;
+  private volatile Set<String> streamReaders = Set.of();
 
   /**
    * Starts no thread and opens no connection.
@@ -106,6 +107,11 @@ public final class VoterLease implements MasterLease, AutoCloseable {
             && current.equals(WritePromise.NONE)
             && withoutCopies.size() < voters.size();
     return incomplete ? PromiseRule.INCOMPLETE : current;
+  }
+
+  /** The stream readers that the monitors reported together with the {@link #promise}. */
+  public Set<String> streamReaders() {
+    return streamReaders;
   }
 
   private void use(long now) {
@@ -231,6 +237,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     if (PromiseRule.replacesPrevious(status)) {
       promiseReplies.put(voter, replies.get(voter));
       neededForReplicated = PromiseRule.needsLease(promiseReplies.values());
+      streamReaders = PromiseRule.streamReaders(promiseReplies.values());
       promise = PromiseRule.of(promiseReplies.values());
     }
     updateLease();

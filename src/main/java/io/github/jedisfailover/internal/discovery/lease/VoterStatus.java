@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.lease;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -21,6 +22,7 @@ import org.jspecify.annotations.NullMarked;
  * @param voters how many monitors it knows, including itself
  * @param promise its guarantee for writes that replicas have acknowledged; a Sentinel gives none
  * @param waitsForReplicas whether it promotes only after it has detached enough replicas
+ * @param streamReaders the addresses whose acknowledgements it does not count
  */
 @NullMarked
 public record VoterStatus(
@@ -34,7 +36,8 @@ public record VoterStatus(
     int quorum,
     int voters,
     WritePromise promise,
-    boolean waitsForReplicas) {
+    boolean waitsForReplicas,
+    Set<String> streamReaders) {
   /** The monitor started without state. It may have elected a master that it no longer knows. */
   public static final long VOTE_UNKNOWN = -1;
 
@@ -60,7 +63,8 @@ public record VoterStatus(
         quorum,
         voters,
         promise,
-        waitsForReplicas);
+        waitsForReplicas,
+        streamReaders);
   }
 
   /**

@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -129,6 +130,11 @@ public final class ObserverSource implements SwitchoverSource {
   @Override
   public MasterLease lease() {
     return lease;
+  }
+
+  @Override
+  public Set<String> streamReaders() {
+    return lease.streamReaders();
   }
 
   @Override

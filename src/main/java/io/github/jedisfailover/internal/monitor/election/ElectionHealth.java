@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.ElectionAction.Status;
@@ -42,7 +43,10 @@ final class ElectionHealth {
     String role = leads ? "this client leads" : other;
     String warning = verdict.problem();
     if (!warning.isEmpty()) {
-      readiness = new Readiness(List.of(warning), List.of(), List.of());
+      // Replicated writes must still exclude the stream readers.
+      List<String> readers =
+          announced.limits().stream().filter(ReadinessFields::reportsStreamReader).toList();
+      readiness = new Readiness(List.of(warning), readers, List.of());
     } else if (managed) {
       role = "suspended";
       warning = SUSPENDED;

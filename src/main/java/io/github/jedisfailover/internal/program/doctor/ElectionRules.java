@@ -134,7 +134,7 @@ final class ElectionRules {
     List<?> where = election.leader().address().<List<?>>map(List::of).orElse(nodes);
     return remarks.stream()
         .map(ReadinessFields::parse)
-        .filter(problem -> !MonitorRules.reportsSeveralMasters(facts, problem))
+        .filter(problem -> !MonitorRules.hasTopologyFinding(facts, problem))
         .map(problem -> MonitorRules.finding(field, problem, where));
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -10,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -115,6 +117,18 @@ public record Facts(
 
   Optional<ElectionFacts.Stored> stored() {
     return activeElection().flatMap(ElectionFacts::stored);
+  }
+
+  /**
+   * The tools that read the master's replication stream, as the master or the monitors report them.
+   */
+  Set<String> streamReaders() {
+    List<String> limits = new ArrayList<>();
+    watching().forEach(m -> limits.addAll(ReadinessFields.split(m.field(ReadinessFields.LIMITS))));
+    activeElection().ifPresent(e -> limits.addAll(e.leader().limits()));
+    Set<String> readers = new TreeSet<>(ReadinessFields.streamReaders(limits));
+    master().ifPresent(m -> readers.addAll(m.info().readersWithoutPort()));
+    return readers;
   }
 
   /** Whether anybody answered. */

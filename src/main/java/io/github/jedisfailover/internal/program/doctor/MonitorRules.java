@@ -108,18 +108,20 @@ final class MonitorRules {
                     r.getValue().stream().map(MonitorFacts::address).toList()));
   }
 
-  /** Whether {@code quorum-unreachable} or {@code several-masters} reports the same problem. */
+  /** Whether another finding reports the same problem. */
   private static boolean hasOwnFinding(Facts facts, MonitorFacts monitor, Problem problem) {
     if (problem.kind() == Kind.TOO_FEW_VOTERS) {
       return ServerError.of(monitor.quorumCheck()) == ServerError.NOQUORUM;
     }
-    return reportsSeveralMasters(facts, problem);
+    return hasTopologyFinding(facts, problem);
   }
 
-  static boolean reportsSeveralMasters(Facts facts, Problem problem) {
-    return problem.kind() == Kind.SECOND_MASTER
-        && facts.masters().size() > 1
-        && facts.masters().stream().anyMatch(m -> m.address().toString().equals(problem.node()));
+  static boolean hasTopologyFinding(Facts facts, Problem problem) {
+    return problem.kind() == Kind.STREAM_READER
+        || problem.kind() == Kind.SECOND_MASTER
+            && facts.masters().size() > 1
+            && facts.masters().stream()
+                .anyMatch(m -> m.address().toString().equals(problem.node()));
   }
 
   static Finding finding(String field, Problem problem, List<?> where) {

@@ -52,6 +52,7 @@ public enum Rule {
   UNMONITORED(WARNING, false, "No monitor watches the master."),
   MONITOR_PASSWORD_UNSET(WARNING, false, "A monitor needs no password on a non-loopback address."),
   COPIES_UNCOUNTED(WARNING, false, "`copies` is set on only some monitors."),
+  STREAM_READER(WARNING, false, "A tool reads the master's replication stream."),
   MIN_REPLICAS_UNSET(WARNING, false, "`min-replicas-to-write` or `min-replicas-max-lag` is 0."),
   BACKLOG_SMALL(
       WARNING, false, "`repl-backlog-size` is at most 1 MiB, or under a minute of writes."),

@@ -15,7 +15,12 @@ final class TopologyRules {
 
   static Stream<Finding> of(Facts facts) {
     return Stream.of(
-            refused(facts), silent(facts), masters(facts), candidates(facts), watchers(facts))
+            refused(facts),
+            silent(facts),
+            masters(facts),
+            candidates(facts),
+            watchers(facts),
+            readers(facts))
         .flatMap(s -> s);
   }
 
@@ -53,9 +58,19 @@ final class TopologyRules {
                 + " for monitors.");
   }
 
+  private static Stream<Finding> readers(Facts facts) {
+    return Finding.ifAny(
+        List.copyOf(facts.streamReaders()),
+        Rule.STREAM_READER,
+        "A program that is not a reachable Redis server reads the master's replication stream."
+            + " WAIT and min-replicas-to-write can count it, but no failover can promote it.",
+        "Attach migration and backup tools to a replica.");
+  }
+
   private static Stream<Finding> silent(Facts facts) {
     return facts.nodes().stream()
         .filter(n -> !n.answered() && !n.refuses())
+        .filter(n -> !facts.streamReaders().contains(n.address().toString()))
         .map(
             n ->
                 aliveForOthers(facts, n.address())
@@ -78,7 +93,8 @@ final class TopologyRules {
             + " Clients on this host cannot use it after a failover.",
         "Set replica-announce-ip and replica-announce-port to an address that all"
             + " hosts can reach, or give clients an addressMap and this program"
-            + " --address-map. If the node has just failed, check again in a moment.");
+            + " --address-map. If the node has just failed, check again in a moment."
+            + " If it is a migration tool, attach it to a replica.");
   }
 
   /** A monitor, its master or a replica of it says that it is there. */

@@ -7,6 +7,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
@@ -58,7 +59,8 @@ class LeaseQueriesTest {
                 2,
                 3,
                 WritePromise.NONE,
-                false));
+                false,
+                Set.of()));
   }
 
   @Test

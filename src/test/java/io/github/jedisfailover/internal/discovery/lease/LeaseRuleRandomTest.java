@@ -7,6 +7,7 @@ import io.github.jedisfailover.topology.WritePromise;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -119,7 +120,8 @@ class LeaseRuleRandomTest {
                   quorum,
                   voters.size(),
                   WritePromise.NONE,
-                  false);
+                  false,
+                  Set.of());
         }
         if (now >= arrivesAt) {
           if (heardByClient && word != null) {

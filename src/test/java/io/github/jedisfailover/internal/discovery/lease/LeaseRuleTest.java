@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +30,8 @@ class LeaseRuleTest {
         QUORUM,
         VOTERS,
         WritePromise.NONE,
-        false);
+        false,
+        Set.of());
   }
 
   private static VoterStatus well() {
@@ -48,7 +50,8 @@ class LeaseRuleTest {
         QUORUM,
         VOTERS,
         WritePromise.NONE,
-        false);
+        false,
+        Set.of());
   }
 
   /** Answered after 10 ms. */
@@ -155,7 +158,8 @@ class LeaseRuleTest {
             1,
             VOTERS,
             WritePromise.NONE,
-            false);
+            false,
+            Set.of());
     VoterStatus voted =
         new VoterStatus(
             MASTER,
@@ -168,7 +172,8 @@ class LeaseRuleTest {
             1,
             VOTERS,
             WritePromise.NONE,
-            false);
+            false,
+            Set.of());
     TimedVoterStatus again =
         TimedVoterStatus.after(heard(voted, 300), voted, nanos(500), nanos(510));
     assertThat(until(600, again, heard(well, 320), heard(well, 305))).isNegative();
@@ -179,13 +184,35 @@ class LeaseRuleTest {
   void theMostVotersAndTheLeastQuorumThatAnybodyNamesCount() {
     VoterStatus five =
         new VoterStatus(
-            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 3, 5, WritePromise.NONE, false);
+            MASTER,
+            List.of("master"),
+            "",
+            0,
+            DOWN_AFTER,
+            5,
+            5,
+            3,
+            5,
+            WritePromise.NONE,
+            false,
+            Set.of());
     TimedVoterStatus one = heard(five, 100);
     assertThat(until(400, one, one)).isNegative();
     assertThat(until(400, one, one, one)).isEqualTo(100 + DOWN_AFTER);
     VoterStatus alone =
         new VoterStatus(
-            MASTER, List.of("master"), "", 0, DOWN_AFTER, 5, 5, 1, 5, WritePromise.NONE, false);
+            MASTER,
+            List.of("master"),
+            "",
+            0,
+            DOWN_AFTER,
+            5,
+            5,
+            1,
+            5,
+            WritePromise.NONE,
+            false,
+            Set.of());
     assertThat(until(400, one, one, one, heard(alone, 100))).isNegative();
   }
 }

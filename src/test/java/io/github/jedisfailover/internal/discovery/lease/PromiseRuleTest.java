@@ -6,6 +6,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,8 @@ class PromiseRuleTest {
   private static TimedVoterStatus says(long atMillis, int copies, String obstacle, boolean waits) {
     WritePromise promise = new WritePromise(copies, obstacle);
     VoterStatus word =
-        new VoterStatus(MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, waits);
+        new VoterStatus(
+            MASTER, List.of("master"), "", 0, DOWN_AFTER, 1, 1, 2, 3, promise, waits, Set.of());
     return new TimedVoterStatus(word, TimeUnit.MILLISECONDS.toNanos(atMillis), 0, 0);
   }
 

@@ -10,6 +10,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,18 @@ class VoterLeaseTest {
           .map(
               m ->
                   new VoterStatus(
-                      m, List.of("master"), "", 0, 240_000, 1, 1, 2, 3, WritePromise.NONE, false));
+                      m,
+                      List.of("master"),
+                      "",
+                      0,
+                      240_000,
+                      1,
+                      1,
+                      2,
+                      3,
+                      WritePromise.NONE,
+                      false,
+                      Set.of()));
     }
 
     @Override

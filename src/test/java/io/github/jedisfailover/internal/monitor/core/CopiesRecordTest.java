@@ -12,12 +12,14 @@ import static io.github.jedisfailover.internal.monitor.core.TestNode.RECORD;
 import static io.github.jedisfailover.internal.monitor.core.TestNode.runId;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState.Nodes;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
+import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
@@ -109,6 +111,52 @@ class CopiesRecordTest {
     start();
     run(30_000);
     assertThat(g.storedGroup().attached()).contains(TRANSLATED);
+  }
+
+  /** The master lists these addresses, and connections to the translated one are refused. */
+  private void startRefused(NodeAddress... listed) {
+    g.script.silent.add(TRANSLATED);
+    g.script.listed = List.of(listed);
+    start();
+    g.script.give(
+        new CoreInput.LinkDown(
+            new Target.Redis(GROUP, TRANSLATED), "refused", CoreInput.LinkDown.Sign.REFUSED));
+  }
+
+  private Set<String> readers() {
+    return ReadinessFields.streamReaders(g.script.master().readiness().limits());
+  }
+
+  @Test
+  void aStreamReaderCountsUntilClientsKnowItAndAgainOnceRedisAnswers() {
+    startRefused(TRANSLATED, REPLICA_1, REPLICA_2);
+    run(1_500);
+    assertThat(readers()).containsExactly(TRANSLATED.toString());
+    assertThat(g.storedGroup().attached()).contains(TRANSLATED);
+    run(15_000);
+    assertThat(g.storedGroup().attached()).containsExactlyInAnyOrder(REPLICA_1, REPLICA_2);
+
+    g.script.data.put(TRANSLATED, SYNCED);
+    g.reconnect(TRANSLATED);
+    run(2_000);
+    assertThat(readers()).isEmpty();
+    assertThat(g.storedGroup().attached()).contains(TRANSLATED);
+  }
+
+  @Test
+  void aStreamReaderThatLeftBeforeItWasRecognizedIsForgotten() {
+    startRefused(TRANSLATED, REPLICA_1, REPLICA_2);
+    g.script.listed = List.of(REPLICA_1, REPLICA_2);
+    run(10_000);
+    assertThat(readers()).isEmpty();
+    assertThat(g.storedGroup().attached()).containsExactlyInAnyOrder(REPLICA_1, REPLICA_2);
+  }
+
+  @Test
+  void aTranslatedAddressIsNotTakenForAStreamReader() {
+    startRefused(TRANSLATED, REPLICA_2);
+    run(3_000);
+    assertThat(readers()).isEmpty();
   }
 
   @Test

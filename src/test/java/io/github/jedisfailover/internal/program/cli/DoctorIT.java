@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.EmbeddedMonitor;
+import io.github.jedisfailover.acceptance.fixture.MigrationTool;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.program.cli.deployment.Collector;
@@ -19,6 +20,7 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -110,6 +112,31 @@ class DoctorIT {
       assertThat(rules(options(redis.monitorAddresses().get(0), redis.masterName())))
           .contains(Rule.START_ROLE_UNSEEN)
           .doesNotContain(Rule.COPIES_UNCOUNTED);
+    }
+  }
+
+  @Test
+  void aToolThatAnnouncesAPortIsNotReportedAsAnUnreachableNode() throws IOException {
+    try (ReplicatedRedis redis = ReplicatedRedis.builder().copies(1).start()) {
+      ConnectionOptions options = options(redis.monitorAddresses().get(0), redis.masterName());
+      MigrationTool tool = new MigrationTool(redis.master(), 2, true);
+      try (tool) {
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(rules(options))
+                        .containsOnlyOnce(Rule.STREAM_READER)
+                        .doesNotContain(
+                            Rule.ADDRESS_UNREACHABLE,
+                            Rule.FAILOVER_LIMITED,
+                            Rule.FAILOVER_PREVENTED));
+      }
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(rules(options))
+                      .doesNotContain(
+                          Rule.STREAM_READER, Rule.NODE_SILENT, Rule.FAILOVER_PREVENTED));
     }
   }
 

@@ -87,6 +87,12 @@ class DoctorTest {
         spoil(d -> evicting(d, "volatile-lfu"), Rule.EVICTS_WHAT_IS_READ),
         spoil(d -> evicting(d, "allkeys-random")),
         spoil(
+            d -> d.server(MASTER).info.put("slave9", "ip=10.9.9.9,port=0,state=online,offset=7"),
+            Rule.STREAM_READER),
+        spoil(
+            d ->
+                d.server(MASTER).info.put("slave9", "ip=10.9.9.9,port=0,state=send_bulk,offset=0")),
+        spoil(
             d -> d.watchers.values().forEach(w -> w.master.put("copies", "1")),
             Rule.START_ROLE_UNSEEN),
         spoil(

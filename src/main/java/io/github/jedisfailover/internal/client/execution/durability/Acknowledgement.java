@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.WritePromise;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -15,11 +16,17 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * <p>While the lease holds, the configured number of replicas is enough. Without it the master may
  * have been replaced, and a replica may have restarted and attached to it again. The promoted
  * replica has not, so an acknowledgement of all replicas proves that there was no failover.
+ *
+ * <p>{@code WAIT} also counts stream readers, which no failover can promote. If the master lists
+ * one, the offset that each replica has acknowledged decides.
  */
 @NullMarked
 final class Acknowledgement {
   /** The lease is checked again after this time. It returns shortly after a switchover. */
   private static final long LEASE_CHECK_MILLIS = 50;
+
+  /** The offsets are read again after this time, because a counted reader may have disconnected. */
+  private static final long OFFSET_CHECK_MILLIS = 20;
 
   private final CallScope context;
   private final NodeConnection connection;
@@ -51,7 +58,7 @@ final class Acknowledgement {
   void await(boolean needsTrace, BooleanSupplier leased) {
     waitStart = context.clock().nanos();
     try {
-      count = pending.answer(() -> rest(Long.MAX_VALUE));
+      count = replicasOf(pending, wanted, Long.MAX_VALUE);
       if (needsTrace && reaches(wanted)) {
         count = waitAgain(false, wanted, Long.MAX_VALUE);
       }
@@ -75,8 +82,47 @@ final class Acknowledgement {
   }
 
   private @Nullable Object waitAgain(boolean traced, int replicas, long mostMillis) {
+    return replicasOf(ask(traced, replicas, mostMillis), replicas, mostMillis);
+  }
+
+  private WaitCommand.Pending ask(boolean traced, int links, long mostMillis) {
+    return context.writes().waitCommand().ask(connection, traced, links, rest(mostMillis));
+  }
+
+  /**
+   * Returns the reply to {@code WAIT} without the stream readers, and waits for replicas in their
+   * place.
+   */
+  private @Nullable Object replicasOf(WaitCommand.Pending first, int replicas, long mostMillis) {
     WaitCommand wait = context.writes().waitCommand();
-    return wait.ask(connection, traced, replicas, rest(mostMillis)).answer(() -> rest(mostMillis));
+    Object reply = first.answer(() -> rest(mostMillis));
+    Set<String> reported = context.writes().streamReaders();
+    // INFO replaces a ROLE that the server has just denied.
+    MasterReport before =
+        reply instanceof Long && first.report().position() == null ? query() : first.report();
+    if (replicas == 0 || !wait.mayCountReaders(before.readers(reported) > 0, context.clock())) {
+      return reply;
+    }
+    long start = spentMillis();
+    long known = 0;
+    while (reply instanceof Long counted) {
+
+      known = Math.max(known, before.replicasAmong(counted, query(), reported));
+      long spent = spentMillis();
+      if (known >= replicas || spent >= timeouts.serverMillis() || spent - start >= mostMillis) {
+        return known;
+      }
+      reply = ask(true, counted.intValue() + 1, OFFSET_CHECK_MILLIS).answer(() -> rest(mostMillis));
+    }
+    return reply;
+  }
+
+  private MasterReport query() {
+    return context
+        .writes()
+        .waitCommand()
+        .offsets()
+        .query(connection, (int) rest(Long.MAX_VALUE).millis());
   }
 
   private WaitCommand.Timeouts rest(long mostMillis) {
@@ -100,7 +146,7 @@ final class Acknowledgement {
 
   /** Returns the master's position after the writes, or null if it is not known. */
   @Nullable Position position() {
-    return pending.position();
+    return pending.report().position();
   }
 
   /** Whether no other master can have been promoted before the replicas acknowledged. */

@@ -5,12 +5,14 @@ import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -93,6 +95,11 @@ public final class DurabilityGuard {
   /** Returns how many replicas must acknowledge a write now. */
   WritePromise promise() {
     return source.writePromise();
+  }
+
+  /** Returns the addresses whose acknowledgements the monitors do not count. */
+  Set<String> streamReaders() {
+    return source instanceof BuiltInSource builtIn ? builtIn.streamReaders() : Set.of();
   }
 
   /**

@@ -1,16 +1,20 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
+import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ReplicationLink;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * Queries the master's replication offset in the packet of each replicated write. After a failover,
@@ -44,33 +48,58 @@ final class MasterOffsets {
     return query;
   }
 
-  /**
-   * Reads the reply to the command that {@link #ask} has sent.
-   *
-   * @return the master's position, or null if it did not report one
-   */
-  @Nullable Position answer(NodeConnection connection, @Nullable CommandArguments sent) {
+  /** Reads the reply to the command that {@link #ask} has sent. */
+  MasterReport answer(NodeConnection connection, @Nullable CommandArguments sent) {
+    return answer(connection, sent, 0);
+  }
+
+  /** Queries the master in a round trip of its own. */
+  MasterReport query(NodeConnection connection, int timeoutMillis) {
+    return answer(connection, ask(connection), timeoutMillis);
+  }
+
+  private MasterReport answer(
+      NodeConnection connection, @Nullable CommandArguments sent, int timeoutMillis) {
     if (sent == null) {
-      return null;
+      return MasterReport.NONE;
     }
-    Object reply = connection.questions().replyWithin(0);
+    Object reply = connection.questions().replyWithin(timeoutMillis);
     if (reply instanceof JedisDataException error) {
       if (!FailureClassifier.isRefusal(error.getMessage())) {
         denied(connection, sent);
       }
-      return null;
+      return MasterReport.NONE;
     }
     if (sent != ROLE) {
       return ReplicationInfo.read(reply)
-          .map(progress -> position(connection, progress))
-          .orElse(null);
+          .map(progress -> new MasterReport(position(connection, progress), links(progress, reply)))
+          .orElse(MasterReport.NONE);
     }
     if (reply instanceof List<?> role && role.get(1) instanceof Long offset) {
       Position reported = new Position(connection.server().replicationId(), offset);
       advance(reported);
-      return reported;
+      return new MasterReport(reported, links((List<?>) role.get(2)));
     }
-    return null;
+    return MasterReport.NONE;
+  }
+
+  private static List<ReplicationLink> links(List<?> entries) {
+    List<ReplicationLink> links = new ArrayList<>(entries.size());
+    for (Object entry : entries) {
+      List<?> fields = (List<?>) entry;
+      links.add(ReplicationLink.of(text(fields.get(0)), text(fields.get(1)), text(fields.get(2))));
+    }
+    return links;
+  }
+
+  private static String text(Object reply) {
+    return reply instanceof byte[] bytes ? SafeEncoder.encode(bytes) : reply.toString();
+  }
+
+  private static List<ReplicationLink> links(Progress progress, Object info) {
+    return progress.kind() == Progress.Kind.MASTER
+        ? NodeInfo.parse(text(info)).onlineLinks()
+        : List.of();
   }
 
   private void denied(NodeConnection connection, CommandArguments sent) {
@@ -90,7 +119,7 @@ final class MasterOffsets {
       return null;
     }
     connection.ask(ReplicationInfo.QUESTION);
-    return answer(connection, ReplicationInfo.QUESTION);
+    return answer(connection, ReplicationInfo.QUESTION).position();
   }
 
   private @Nullable Position position(NodeConnection connection, Progress progress) {

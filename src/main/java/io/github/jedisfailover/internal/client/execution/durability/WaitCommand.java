@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,12 +50,26 @@ public final class WaitCommand {
 
   private static final int NO_TRACE = TRACES.size();
 
+  private static final long READER_MEMORY_MILLIS = 60_000;
+
   private final MasterOffsets offsets = new MasterOffsets();
   private final AtomicInteger denied = new AtomicInteger(); // One bit for each trace.
   private volatile boolean answered;
+  private volatile long readersUntilMillis = Long.MIN_VALUE;
 
   MasterOffsets offsets() {
     return offsets;
+  }
+
+  /**
+   * Returns whether a reply to {@code WAIT} may include a stream reader. A reader that was listed
+   * recently may have reconnected while the command was blocked.
+   */
+  boolean mayCountReaders(boolean listed, MonotonicClock clock) {
+    if (listed) {
+      readersUntilMillis = clock.millis() + READER_MEMORY_MILLIS;
+    }
+    return readersUntilMillis != Long.MIN_VALUE && clock.millis() < readersUntilMillis;
   }
 
   /** Returns whether {@code WAIT} has ever succeeded, which shows that the user may run it. */
@@ -130,7 +144,7 @@ public final class WaitCommand {
     private final @Nullable CommandArguments offset;
     private final int replicas;
     private final Timeouts timeouts;
-    private @Nullable Position position;
+    private MasterReport report = MasterReport.NONE;
 
     private Pending(
         NodeConnection connection,
@@ -155,10 +169,10 @@ public final class WaitCommand {
      */
     @Nullable Object answer(Supplier<Timeouts> rest) {
       Object traced = trace == NO_TRACE ? null : connection.questions().replyWithin(0);
-      position = offsets.answer(connection, offset);
+      report = offsets.answer(connection, offset);
       Object count = connection.questions().blockingReplyWithin((int) timeouts.millis());
-      if (count instanceof JedisDataException && position == null) {
-        position = offsets.askDemoted(connection);
+      if (count instanceof JedisDataException && report.position() == null) {
+        report = new MasterReport(offsets.askDemoted(connection), List.of());
       }
       if (traced instanceof JedisDataException error) {
         return FailureClassifier.isRefusal(error.getMessage()) ? error : withNextTrace(error, rest);
@@ -177,12 +191,9 @@ public final class WaitCommand {
           : askBehind(connection, next, replicas, rest.get()).answer(rest);
     }
 
-    /**
-     * Returns the master's position before {@code WAIT}, even if {@code WAIT} got no reply; null if
-     * it is not known.
-     */
-    @Nullable Position position() {
-      return position;
+    /** Returns what the master reported before {@code WAIT}, even if {@code WAIT} got no reply. */
+    MasterReport report() {
+      return report;
     }
   }
 }

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.durability;
 
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Names;
@@ -8,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
@@ -25,6 +27,9 @@ public final class DurabilityReadiness {
    */
   public static void addTo(List<String> obstacles, List<String> limits, CoreState s, Group g) {
     int copies = g.settings.copies();
+    if (copies > 0) {
+      StreamReaderRule.addTo(limits, g);
+    }
     if (copies == 0 || g.failover().promoted() != null) {
       return;
     }
@@ -63,13 +68,27 @@ public final class DurabilityReadiness {
     if (missing.size() >= g.provenCopies()) {
       (waits ? obstacles : limits)
           .add(
-              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. Start these replicas or repair their replication, or, if they are permanently gone, %s"
-                  .formatted(
-                      missing,
-                      s.elected
-                          ? "remove them from 'nodes' in every application"
-                          : "send SENTINEL RESET " + g.name() + " to each monitor"));
+              "If the master fails now, it is not replaced automatically, because some acknowledged writes may exist only on %s. %s"
+                  .formatted(missing, remedy(s, g, missing)));
     }
+  }
+
+  private static String remedy(CoreState s, Group g, Set<NodeAddress> missing) {
+    String reset = "send SENTINEL RESET " + g.name() + " to each monitor";
+    if (g.readers.keySet().containsAll(missing)) {
+      return "Wait until the replicas have these writes";
+    } else if (missing.stream().map(g::node).allMatch(n -> n != null && isOnlyListed(g, n))) {
+      return "No Redis server has answered there. If it is a replica, make it reachable. If it is a tool, attach it to a replica instead"
+          + (s.elected ? "" : ", and " + reset);
+    }
+    return "Start these replicas or repair their replication, or, if they are permanently gone, "
+        + (s.elected ? "remove them from 'nodes' in every application" : reset);
+  }
+
+  private static boolean isOnlyListed(Group g, WatchedNode n) {
+    return n.listedAs() != null
+        && AddressAliasRule.isUnreachable(g, n)
+        && !g.seeds.isFormer(n.address());
   }
 
   /** Whether this monitor can use enough replicas to find all acknowledged writes. */

@@ -228,7 +228,9 @@ public final class SyncReplicaJoinRule {
     Set<NodeAddress> connected = new TreeSet<>();
     for (NodeAddress listed : g.master().info().replicas()) {
       WatchedNode n = g.node(g.known(s.names, listed));
-      if (n != null && !AddressAliasRule.isTranslated(g, n, s.now)) {
+      if (n != null
+          && !AddressAliasRule.isTranslated(g, n, s.now)
+          && !StreamReaderRule.isIgnored(s, g, n.address())) {
         connected.add(n.address());
       }
       if (n != null && AddressAliasRule.isUnreachable(g, n)) {

@@ -66,6 +66,16 @@ public final class Group {
    */
   public final SeedList seeds = new SeedList();
 
+  /** The stream readers that announce a port, by the address at which they are watched. */
+  public final Map<NodeAddress, StreamReader> readers = new TreeMap<>();
+
+  /**
+   * @param listedAs its address in the master's replies
+   * @param since when it was first reported to clients
+   * @param confirmedAt when the master last listed it, and it could not be one of the replicas
+   */
+  public record StreamReader(NodeAddress listedAs, long since, long confirmedAt) {}
+
   /** The replica that has reported each address while a named node is missing. */
   public final Map<NodeAddress, NodeAddress> reportedBy = new TreeMap<>();
 

@@ -79,6 +79,11 @@ public final class HostSigns {
     }
   }
 
+  /** Whether the last attempt to connect was refused. */
+  public boolean refuses() {
+    return refusals > 0;
+  }
+
   public int failedDials() {
     return failedDials;
   }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.watch;
 
 import io.github.jedisfailover.internal.monitor.core.durability.CaughtUpRule;
 import io.github.jedisfailover.internal.monitor.core.durability.RaisedCopiesRule;
+import io.github.jedisfailover.internal.monitor.core.durability.StreamReaderRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaRemovalRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
@@ -35,6 +36,7 @@ public final class InfoRule {
   private final SyncReplicaJoinRule attaching;
   private final CaughtUpRule levels;
   private final SyncReplicaRemovalRule removals;
+  private final StreamReaderRule readers;
 
   public InfoRule(
       CoreState state,
@@ -54,6 +56,7 @@ public final class InfoRule {
     this.attaching = attaching;
     this.levels = new CaughtUpRule(state);
     this.removals = new SyncReplicaRemovalRule(state);
+    this.readers = new StreamReaderRule(state, aliases);
   }
 
   public void askIfDue(Group g) {
@@ -118,6 +121,7 @@ public final class InfoRule {
   }
 
   void read(Group g, WatchedNode n, InfoReport info, long number) {
+    g.readers.remove(n.address());
     boolean changed = noteRunId(g, n, info);
     n.process().read(info, number, s.now);
     WatchedNode node = aliases.nodeBehind(g, n);
@@ -141,6 +145,9 @@ public final class InfoRule {
     }
     masters.read(g, n);
     levels.read(g);
+    if (n == g.master()) {
+      readers.read(g);
+    }
     removals.read(g);
     RaisedCopiesRule.read(s, g);
     if (n == g.master()) {
@@ -190,6 +197,9 @@ public final class InfoRule {
     NodeAddress address = g.known(s.names, heard);
     WatchedNode node = s.watch(g, address);
     node.wasListedAs(heard);
+    if (g.readers.containsKey(address)) {
+      return;
+    }
     if (g.seeds.isFormer(address) && (node.info() == null || node.isAbsent(s.now))) {
       return; // A master lists a vanished replica until repl-timeout.
     }
