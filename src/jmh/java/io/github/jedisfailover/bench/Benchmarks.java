@@ -3,6 +3,7 @@ package io.github.jedisfailover.bench;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -24,7 +25,8 @@ import org.openjdk.jmh.runner.options.VerboseMode;
  * in the same JVM and take turns every 200 ms: what the machine does to one it does to the others,
  * and only neighbours in time are compared. Options: {@code --forks N} (JVMs, default 3), {@code
  * --rounds N} (of six turns each, default 20), {@code --only NAME} (one of get, set, pipeline,
- * callers, cache). Then {@link ManyCallers} and {@link CacheCost} run, with their own options.
+ * pipelines, callers, cache, frozen). Then {@link PipelineCost}, {@link ManyCallers}, {@link
+ * CacheCost} and {@link FrozenMaster} run, with their own options.
  */
 public final class Benchmarks {
   private static final List<String> COMMANDS = List.of("get", "set", "pipeline");
@@ -54,14 +56,41 @@ public final class Benchmarks {
     int forks = Integer.parseInt(option(args, "--forks").orElse("3"));
     int rounds = Integer.parseInt(option(args, "--rounds").orElse("20"));
     Optional<String> only = option(args, "--only");
-    if (only.filter(List.of("callers", "cache")::contains).isEmpty()) {
+    if (only.filter(List.of("pipelines", "callers", "cache", "frozen")::contains).isEmpty()) {
       new Benchmarks(forks, rounds, only.map(List::of).orElse(COMMANDS)).run();
+    }
+    if (only.orElse("pipelines").equals("pipelines")) {
+      fork(PipelineCost.class, args);
     }
     if (only.orElse("callers").equals("callers")) {
       ManyCallers.main(args);
     }
     if (only.orElse("cache").equals("cache")) {
       CacheLauncher.run(args);
+    }
+    if (only.orElse("frozen").equals("frozen")) {
+      fork(FrozenMaster.class, args);
+    }
+  }
+
+  /** Runs a benchmark in its own JVM, so that the others do not influence how it is compiled. */
+  static void fork(Class<?> benchmark, String[] args, String... jvmOptions)
+      throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of(jvmOptions));
+    command.addAll(
+        List.of(
+            "-Xms512m",
+            "-Xmx512m",
+            "-classpath",
+            System.getProperty("java.class.path"),
+            benchmark.getName()));
+    command.addAll(List.of(args));
+    int status = new ProcessBuilder(command).inheritIO().start().waitFor();
+    if (status != 0) {
+      throw new IllegalStateException(
+          benchmark.getSimpleName() + " failed with exit status " + status);
     }
   }
 

@@ -6,8 +6,6 @@ import java.io.IOException;
 import java.lang.module.ModuleDescriptor.Version;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -28,7 +26,7 @@ final class CacheLauncher {
               ? Optional.of(usual.path())
               : Optional.of(UNPACKED).filter(Files::isExecutable);
       if (server.isPresent()) {
-        fork(server.get(), args);
+        Benchmarks.fork(CacheCost.class, args, "-Dredis.server=" + server.get().toAbsolutePath());
       } else {
         System.out.printf(
             "%nClient-side cache: skipped, because Jedis' cache needs Redis 7.4 or later, and %s is %s %s.%n"
@@ -42,23 +40,5 @@ final class CacheLauncher {
   private static boolean isAccepted(RedisBinary server) {
     return server.serverName().equals("Redis")
         && Version.parse(server.version()).compareTo(OLDEST_FOR_JEDIS) >= 0;
-  }
-
-  private static void fork(Path server, String[] args) throws IOException, InterruptedException {
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xms512m",
-                "-Xmx512m",
-                "-Dredis.server=" + server.toAbsolutePath(),
-                "-classpath",
-                System.getProperty("java.class.path"),
-                CacheCost.class.getName()));
-    command.addAll(List.of(args));
-    int status = new ProcessBuilder(command).inheritIO().start().waitFor();
-    if (status != 0) {
-      throw new IllegalStateException("The cache benchmark failed with exit status " + status);
-    }
   }
 }
