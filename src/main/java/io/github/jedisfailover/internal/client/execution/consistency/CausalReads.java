@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 import io.github.jedisfailover.config.Consistency;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.OwnedThreadLocal;
 import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
@@ -33,7 +34,7 @@ public final class CausalReads implements ReadRequirement, CommandListener {
 
   private final CommandClassifier classifier = new CommandClassifier();
   private final MonotonicClock clock;
-  private final ThreadLocal<LastRead> lastReads = ThreadLocal.withInitial(LastRead::new);
+  private final OwnedThreadLocal<LastRead> lastReads = new OwnedThreadLocal<>(LastRead::new);
   private volatile LastWriteTimes writeTimes = new LastWriteTimes();
   private volatile @Nullable NodeAddress ownMaster;
   private final Supplier<FailoverConfig> settings;

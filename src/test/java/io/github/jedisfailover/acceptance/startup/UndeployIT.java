@@ -1,0 +1,144 @@
+package io.github.jedisfailover.acceptance.startup;
+
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.FailoverPipeline;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.testing.RedisServers;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
+import java.lang.runtime.ObjectMethods;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.commands.ProtocolCommand;
+
+/** A closed client does not keep the class loader of an undeployed application alive. */
+class UndeployIT {
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "staticNodes=true consistency=monotonic",
+        "election=nodes cache.enabled=true sharedConnections=on jmx=true"
+      })
+  void theLibraryIsUnloadedWithTheApplication(String settings) throws Throwable {
+    assertUnloaded("io.github.jedisfailover.", settings);
+  }
+
+  @Test
+  void aLibraryOfTheContainerDoesNotKeepTheApplicationsCommands() throws Throwable {
+    assertUnloaded(UndeployIT.class.getName(), "staticNodes=true");
+  }
+
+  private static void assertUnloaded(String ownClasses, String settings) throws Throwable {
+    ExecutorService container = Executors.newSingleThreadExecutor();
+    try (RedisServers servers = RedisServers.open()) {
+      String nodes =
+          Arrays.stream(servers.group(2).addresses())
+              .map(Object::toString)
+              .collect(Collectors.joining(","));
+      Reference<ClassLoader> loader =
+          container.submit(() -> deploy(ownClasses, settings + " nodes=" + nodes)).get();
+      replaceCachedRecordType();
+      await("the collection of the class loader")
+          .until(
+              () -> {
+                System.gc();
+                return loader.refersTo(null);
+              });
+    } finally {
+      container.shutdownNow();
+    }
+  }
+
+  private static Reference<ClassLoader> deploy(String ownClasses, String settings)
+      throws Exception {
+    List<URL> path = new ArrayList<>();
+    for (Class<?> type : List.of(UndeployIT.class, RedisFailoverClient.class)) {
+      path.add(type.getProtectionDomain().getCodeSource().getLocation());
+    }
+    ClassLoader usual = Thread.currentThread().getContextClassLoader();
+    try (URLClassLoader loader =
+        new URLClassLoader(path.toArray(URL[]::new), new ContainerLoader(ownClasses))) {
+      Thread.currentThread().setContextClassLoader(loader);
+      loader
+          .loadClass(Application.class.getName())
+          .getMethod("run", String.class)
+          .invoke(null, settings);
+      return new WeakReference<>(loader);
+    } finally {
+      Thread.currentThread().setContextClassLoader(usual);
+    }
+  }
+
+  /**
+   * Java 17 caches the last record whose methods it linked, until the next deployment replaces it.
+   */
+  private static void replaceCachedRecordType() throws Throwable {
+    MethodHandle component = MethodHandles.identity(String.class);
+    for (String method : List.of("equals", "hashCode", "toString")) {
+      ObjectMethods.bootstrap(
+          MethodHandles.lookup(), method, MethodHandle.class, String.class, "text", component);
+    }
+  }
+
+  /** Provides all classes except those that the application brings. */
+  private static final class ContainerLoader extends ClassLoader {
+    private final String hidden;
+
+    ContainerLoader(String hidden) {
+      super(UndeployIT.class.getClassLoader());
+      this.hidden = hidden;
+    }
+
+    @Override
+    protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
+      if (name.startsWith(hidden)) {
+        throw new ClassNotFoundException(name);
+      }
+      return super.loadClass(name, resolve);
+    }
+  }
+
+  private enum OwnCommand implements ProtocolCommand {
+    STRLEN;
+
+    @Override
+    public byte[] getRaw() {
+      return name().getBytes(StandardCharsets.US_ASCII);
+    }
+  }
+
+  /** Uses a client on the container's thread, and closes it. */
+  public static final class Application {
+    private Application() {}
+
+    public static void run(String settings) {
+      var values =
+          Arrays.stream(settings.split(" "))
+              .map(s -> s.split("="))
+              .collect(Collectors.toMap(s -> s[0], s -> s[1]));
+      try (RedisFailoverClient redis = RedisFailoverClient.builder().settings(values).build();
+          FailoverPipeline pipeline = redis.pipelined()) {
+        redis.set("k", "v");
+        redis.get("k");
+        redis.executeCommand(new CommandArguments(OwnCommand.STRLEN).key("k"));
+        redis.session().get("k");
+        pipeline.get("k");
+        redis.health();
+      }
+    }
+  }
+}
