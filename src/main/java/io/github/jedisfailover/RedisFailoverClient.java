@@ -201,6 +201,7 @@ public final class RedisFailoverClient extends RoutedJedis {
   /**
    * This client as one of Jedis' own, for code with fields of that type: {@code RedisClient}, which
    * Jedis has from 7.2 on, or {@code JedisPooled}, which it has up to 7. They are closed together.
+   * Like a view, it copies the current key prefix, JSON mapper and search dialect.
    *
    * @param <T> the type
    * @param type a client of Jedis' own that can be made from a {@code PooledConnectionProvider}
@@ -208,7 +209,7 @@ public final class RedisFailoverClient extends RoutedJedis {
    * @throws IllegalArgumentException if it cannot
    */
   public <T extends UnifiedJedis> T as(Class<T> type) {
-    return JedisClientFactory.of(type, runtime);
+    return alike(JedisClientFactory.of(type, runtime));
   }
 
   /**

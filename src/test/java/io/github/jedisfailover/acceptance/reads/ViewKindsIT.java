@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.ScanIteration;
 import redis.clients.jedis.UnifiedJedis;
@@ -267,6 +268,7 @@ class ViewKindsIT {
       assertThat(redis.reading(ReadFrom.MASTER).retrying(COUNTING).get("k")).isEqualTo("v");
       assertThat(redis.session().get("k")).isEqualTo("v");
       assertThat(redis.session().reading(ReadFrom.MASTER).get("k")).isEqualTo("v");
+      assertThat(redis.as(RedisClient.class).get("k")).isEqualTo("v");
     }
   }
 
