@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
@@ -14,9 +13,9 @@ import redis.clients.jedis.commands.ProtocolCommand;
  * The table of commands: the traits that follow from a command's name alone, as one bit each. Rules
  * that also read the arguments have their own classes.
  *
- * <p>A lookup reads an array for Jedis' {@link Command} constants and a map for other enums, such
- * as those of modules. Only a command that is not an enum constant needs an allocation, for its
- * name. Thread-safe.
+ * <p>A lookup reads an array for Jedis' {@link Command} constants and for other enums, such as
+ * those of modules. Only a command that is not an enum constant needs an allocation, for its name.
+ * Thread-safe.
  */
 @NullMarked
 public final class CommandTraits {
@@ -119,6 +118,16 @@ public final class CommandTraits {
         PSUBSCRIBE PSYNC PUBLISH PUBSUB PUNSUBSCRIBE QUIT READONLY READWRITE REPLCONF REPLICAOF
         RESET ROLE SAVE SCRIPT SELECT SENTINEL SHUTDOWN SLAVEOF SLOWLOG SPUBLISH SSUBSCRIBE
         SUBSCRIBE SUNSUBSCRIBE SYNC TIME UNSUBSCRIBE UNWATCH WAIT WAITAOF WATCH XINFO
+        CLUSTERSCAN COMMANDLOG PFSELFTEST STRALGO
+        """),
+
+    /** The write changes only keys among its arguments, even if it has no retry class. */
+    NAMES_ITS_KEYS(
+        Match.NAME,
+        """
+        ARDEL ARDELRANGE ARINSERT ARMSET ARRING ARSEEK ARSET GEOADD HEXPIRE HEXPIREAT HPEXPIRE
+        HPEXPIREAT HSETEX MIGRATE MSETEX PFDEBUG RESTORE-ASKING SET VADD VREM VSETATTR XCFGSET
+        XGROUP XIDMPRECORD XNACK XSETID ZADD
         """),
 
     /** The arguments decide whether the command writes. */
@@ -132,11 +141,14 @@ public final class CommandTraits {
         HINCRBYFLOAT LPUSH RPUSH
         """),
 
-    /** If the write changes anything, the replication stream contains it as it was sent. */
+    /**
+     * If the write changes anything, the replication stream contains it as it was sent. Valkey
+     * rewrites {@code HINCRBY} and {@code HSETNX} if fields expire.
+     */
     REPLICATED_AS_SENT(
         Match.CONSTANT,
         """
-        MSET INCR INCRBY DECR DECRBY APPEND SETNX DEL HSET HMSET HSETNX HINCRBY HDEL LPUSH RPUSH
+        MSET INCR INCRBY DECR DECRBY APPEND SETNX DEL HSET HMSET HDEL LPUSH RPUSH
         LPOP RPOP LREM LTRIM SADD SREM ZADD ZINCRBY ZREM
         """),
 
@@ -242,8 +254,19 @@ public final class CommandTraits {
   private static final long[] BY_ORDINAL =
       Arrays.stream(Command.values()).mapToLong(c -> listed(CommandNames.upper(c))).toArray();
 
-  /** Only enum constants are cached, because their number is bounded. */
-  private static final Map<ProtocolCommand, Long> OTHER_ENUMS = new ConcurrentHashMap<>();
+  /**
+   * Only enum constants are cached, because their number is bounded. A map would keep the class
+   * loader of an application's enum alive.
+   */
+  private static final ClassValue<long[]> OTHER_ENUMS =
+      new ClassValue<>() {
+        @Override
+        protected long[] computeValue(Class<?> type) {
+          return Arrays.stream(type.getEnumConstants())
+              .mapToLong(c -> ofName(CommandNames.upper((ProtocolCommand) c)))
+              .toArray();
+        }
+      };
 
   private CommandTraits() {}
 
@@ -265,13 +288,10 @@ public final class CommandTraits {
     if (command instanceof Command known) {
       return BY_ORDINAL[known.ordinal()];
     }
-    if (!(command instanceof Enum<?>)) {
+    if (!(command instanceof Enum<?> constant)) {
       return ofName(CommandNames.upper(command));
     }
-    Long cached = OTHER_ENUMS.get(command);
-    return cached != null
-        ? cached
-        : OTHER_ENUMS.computeIfAbsent(command, c -> ofName(CommandNames.upper(c)));
+    return OTHER_ENUMS.get(constant.getDeclaringClass())[constant.ordinal()];
   }
 
   /** Returns the traits of a raw command with this upper-case name. */

@@ -18,7 +18,9 @@ public final class SideEffects {
         SideEffect.LAST_WRITE_WINS,
         "DEL UNLINK MSET SETEX PSETEX SETBIT SETRANGE GETEX PERSIST HSET HMSET HDEL HGETEX HPERSIST"
             + " LSET SADD SREM ZREM ZREMRANGEBYSCORE ZREMRANGEBYLEX PFADD PFMERGE XDEL XACK XTRIM");
-    put(SideEffect.CHECKED, "SETNX MSETNX HSETNX GETSET GETDEL HGETDEL RENAME RENAMENX MOVE SMOVE");
+    put(
+        SideEffect.CHECKED,
+        "SETNX MSETNX HSETNX GETSET GETDEL HGETDEL DELIFEQ RENAME RENAMENX MOVE SMOVE");
     put(
         SideEffect.ACCUMULATES,
         "INCR INCRBY INCRBYFLOAT INCREX DECR DECRBY APPEND HINCRBY HINCRBYFLOAT ZINCRBY"
@@ -49,11 +51,13 @@ public final class SideEffects {
       return known;
     }
     return switch (name) {
-      case "SET" -> set(command);
+      case "SET" -> byOptions(command, 3, 0);
       case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT" -> plain(command.size() == 3);
-      case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT" ->
-          plain(CommandNames.upper(command, 3).equals("FIELDS"));
-      case "HSETEX" -> plain(!CommandNames.upper(command, 2).matches("FNX|FXX"));
+      case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT" -> byOptions(command, 3, 1);
+      case "HSETEX" -> byOptions(command, 2, 2);
+      case "MSETEX" -> byOptions(command, endOfList(command, 1, 2), 0);
+      case "XDELEX" -> plain(!has(command, 2, "ACKED"));
+      case "XACKDEL" -> plain(!has(command, 3, "ACKED"));
       case "DELEX" -> plain(command.size() == 2);
       case "COPY" -> plain(has(command, 3, "REPLACE"));
       case "RESTORE" -> plain(has(command, 4, "REPLACE"));
@@ -97,13 +101,32 @@ public final class SideEffects {
     return false;
   }
 
-  private static SideEffect set(CommandArguments command) {
+  /**
+   * Returns the index after a list that begins with its length. An invalid list exceeds the
+   * command.
+   */
+  private static int endOfList(CommandArguments command, int start, int width) {
+    String length = CommandNames.exact(command, start);
+    return length.matches("\\d{1,9}")
+        ? start + 1 + Integer.parseInt(length) * width
+        : command.size() + 1;
+  }
+
+  /**
+   * Servers accept options in any order, also after the list of fields.
+   *
+   * @param fieldWidth the number of arguments for each field, or 0 if the command has no fields
+   */
+  private static SideEffect byOptions(CommandArguments command, int first, int fieldWidth) {
     SideEffect effect = SideEffect.LAST_WRITE_WINS;
-    for (int i = 3; i < command.size(); i++) {
+    int i = first;
+    for (; i < command.size(); i++) {
       String option = CommandNames.upper(command, i);
       if (SET_TIMES.contains(option)) {
         i++;
-      } else if (option.matches("NX|XX|GET")) {
+      } else if (fieldWidth > 0 && option.equals("FIELDS")) {
+        i = endOfList(command, i + 1, fieldWidth) - 1;
+      } else if (option.matches("NX|XX|FNX|FXX|GT|LT|GET")) {
         effect = SideEffect.CHECKED;
       } else if (option.matches("IFEQ|IFNE|IFDEQ|IFDNE")) {
         effect = SideEffect.CHECKED;
@@ -112,7 +135,7 @@ public final class SideEffects {
         return SideEffect.NEVER;
       }
     }
-    return effect;
+    return i > command.size() ? SideEffect.NEVER : effect;
   }
 
   /** Options stand between the key and the first number; CH changes the reply only. */

@@ -21,6 +21,8 @@ public final class WideWrites {
     String name = CommandNames.name(command);
     // An ordinary command that is sent raw has no keys either, but its side effect is known.
     return name.startsWith("FT.")
-        || keyless && (name.equals("FUNCTION") || SideEffects.of(command) == SideEffect.NEVER);
+        || keyless
+            && !CommandTraits.has(command, CommandTraits.Trait.NAMES_ITS_KEYS)
+            && (name.equals("FUNCTION") || SideEffects.of(command) == SideEffect.NEVER);
   }
 }

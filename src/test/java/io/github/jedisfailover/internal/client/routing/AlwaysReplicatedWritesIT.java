@@ -6,6 +6,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.Arrays;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
@@ -50,8 +51,6 @@ class AlwaysReplicatedWritesIT {
     "SETNX new v",
     "HSET h f 1",
     "HMSET h f 1 g 2",
-    "HSETNX h i 1",
-    "HINCRBY h f 1",
     "HDEL h f",
     "LPUSH l a b",
     "RPUSH l c",
@@ -66,6 +65,14 @@ class AlwaysReplicatedWritesIT {
     "ZREM z a",
     "DEL k k2"
   };
+
+  /** A server without {@code HEXPIRE} ignores that step. */
+  private static final String EXPIRE_LATER =
+      """
+      redis.call('HSET', KEYS[1], 'f', '1', 'g', '1')
+      redis.pcall('HEXPIRE', KEYS[1], '3600', 'FIELDS', '2', 'f', 'g')
+      return redis.call('EXPIRE', KEYS[2], '3600')
+      """;
 
   /** Bytes of what a master tells its replicas now and then. */
   private static final long PING = 14;
@@ -127,8 +134,32 @@ class AlwaysReplicatedWritesIT {
 
   @Test
   void otherFormsAreNotKnown() {
-    for (String line : new String[] {"SET k v EX 10", "SETEX k 10 v", "SPOP s", "EXPIRE k 10"}) {
+    for (String line :
+        new String[] {
+          "SET k v EX 10", "SETEX k 10 v", "SPOP s", "EXPIRE k 10", "HSETNX h i 1", "HINCRBY h f 1"
+        }) {
       assertThat(ReplicationStreamSize.of(command(line))).as(line).isZero();
+    }
+  }
+
+  /** Valkey rewrites some writes to a hash whose fields expire. */
+  @Test
+  void aKnownSizeIsExactAlsoIfKeysAndFieldsExpire() {
+    List<String> lines = List.of(AS_SENT);
+    assertThat(lines.stream().map(line -> line.split(" ")[0]))
+        .containsAll(CommandTraits.Trait.REPLICATED_AS_SENT.names());
+    try (RedisServers servers = RedisServers.open()) {
+      RedisNode master = servers.group(1).master();
+      master.command("CONFIG", "SET", "repl-ping-replica-period", "3600");
+      for (String line : lines) {
+        String[] words = line.split(" ");
+        master.command("EVAL", EXPIRE_LATER, "2", "h", words[1]);
+        long before = offset(master);
+        master.command(words[0], Arrays.copyOfRange(words, 1, words.length));
+        assertThat(offset(master) - before)
+            .as(line)
+            .isIn(0L, ReplicationStreamSize.of(command(line)));
+      }
     }
   }
 }

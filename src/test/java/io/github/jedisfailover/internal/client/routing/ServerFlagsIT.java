@@ -22,6 +22,7 @@ class ServerFlagsIT {
   /** Read-only for the server, and kept on the master for a reason of our own. */
   private static final Set<String> KEPT_ON_THE_MASTER =
       Set.of(
+          "CLUSTERSCAN",
           "DBSIZE",
           "LOLWUT",
           "MEMORY|USAGE",
@@ -42,7 +43,7 @@ class ServerFlagsIT {
   /** What a browser would send. */
   private static final Set<String> NO_COMMANDS = Set.of("HOST:", "POST");
 
-  private record Known(String name, Set<String> flags) {}
+  private record Known(String name, Set<String> flags, boolean hasKeys) {}
 
   @Test
   void theServerInstalled() {
@@ -60,6 +61,12 @@ class ServerFlagsIT {
 
   private static void check(RedisServers servers, RedisNode node) {
     List<Known> all = commandsOf(node);
+    assertThat(all)
+        .as("raw commands that count as writes to all keys, but are none")
+        .filteredOn(ServerFlagsIT::changesOnlyItsKeys)
+        .extracting(Known::name)
+        .filteredOn(name -> WideWrites.contain(command(name)))
+        .isEmpty();
     Set<String> kept = new TreeSet<>();
     int reads = 0;
     for (Known known : all) {
@@ -90,6 +97,15 @@ class ServerFlagsIT {
     assertThat(KEPT_ON_THE_MASTER).containsAll(kept);
     assertThat(all).hasSizeGreaterThan(200);
     assertThat(reads).isGreaterThan(60);
+  }
+
+  private static boolean changesOnlyItsKeys(Known known) {
+    boolean runsCode = known.name().matches("EVAL|EVALSHA|FCALL|FUNCTION.*");
+    boolean ofModule = known.name().contains(".");
+    return !runsCode
+        && !ofModule
+        && !NO_COMMANDS.contains(known.name())
+        && (known.hasKeys() || !known.flags().contains("write"));
   }
 
   private static boolean isRead(CommandArguments command) {
@@ -123,7 +139,11 @@ class ServerFlagsIT {
       ((Iterable<?>) fields.get(2)).forEach(f -> flags.add(text(f)));
       List<?> subcommands = fields.size() > 9 ? (List<?>) fields.get(9) : List.of();
       if (subcommands.isEmpty()) {
-        into.add(new Known(text(fields.get(0)).toUpperCase(Locale.ROOT), flags));
+        into.add(
+            new Known(
+                text(fields.get(0)).toUpperCase(Locale.ROOT),
+                flags,
+                (Long) fields.get(3) > 0 || flags.contains("movablekeys")));
       }
       collect(subcommands, into);
     }

@@ -77,6 +77,17 @@ class SideEffectsTest {
           XADD s MAXLEN 5 * f v | ACCUMULATES
           XADD s 5-* f v        | ACCUMULATES
           HSET k f EX           | LAST_WRITE_WINS
+          HSETEX h NX FIELDS 1 f v | CHECKED
+          HSETEX h xx EX 9 FIELDS 1 f v | CHECKED
+          HSETEX h EX 9 FNX FIELDS 1 f v | CHECKED
+          HSETEX h FIELDS 1 f v FXX | CHECKED
+          HSETEX NX FIELDS 1 NX XX | LAST_WRITE_WINS
+          HSETEX h FUTURE FIELDS 1 f v | NEVER
+          HSETEX h FIELDS x f v | NEVER
+          HEXPIRE h 9 FIELDS 1 f GT | CHECKED
+          HEXPIRE h 9 FIELDS 2 f GT | LAST_WRITE_WINS
+          MSETEX 1 NX XX KEEPTTL | LAST_WRITE_WINS
+          MSETEX 2 k v          | NEVER
           SORT k BY nosort      | READ
           SORT k STORE k        | ACCUMULATES
           EVAL x 0              | NEVER
