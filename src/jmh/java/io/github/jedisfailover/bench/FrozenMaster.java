@@ -2,6 +2,7 @@ package io.github.jedisfailover.bench;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class FrozenMaster {
       for (int i = 0; i <= freezes; i++) {
         try (RedisFailoverClient client =
             RedisFailoverClient.builder().nodes(group.addresses()).staticNodes().build()) {
-          millis.add(new FrozenMaster(client).longestReadNanos(group) / 1e6);
+          millis.add(new FrozenMaster(client).longestReadNanos(group.master()) / 1e6);
         }
       }
     }
@@ -45,7 +46,7 @@ public final class FrozenMaster {
         freezes, Turns.withInterval(millis.subList(1, millis.size())), millis.get(0));
   }
 
-  private long longestReadNanos(RedisGroup group) throws InterruptedException, ExecutionException {
+  private long longestReadNanos(RedisNode master) throws InterruptedException, ExecutionException {
     ExecutorService threads = Executors.newCachedThreadPool();
     List<Future<Long>> readers = new ArrayList<>();
     List<Future<Long>> writers = new ArrayList<>();
@@ -57,12 +58,12 @@ public final class FrozenMaster {
       }
       Thread.sleep(PHASE_MILLIS);
       measuring = true;
-      group.master().freeze();
+      master.freeze();
       Thread.sleep(PHASE_MILLIS);
     } finally {
       over = true;
       threads.shutdown();
-      group.master().thaw();
+      master.thaw();
     }
     long longest = 0;
     for (int i = 0; i < PAIRS; i++) {
