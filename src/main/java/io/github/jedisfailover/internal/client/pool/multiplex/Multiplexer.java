@@ -5,7 +5,6 @@ import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.NullMarked;
@@ -62,8 +61,8 @@ final class Multiplexer implements Transport {
   private final AtomicBoolean reading = new AtomicBoolean();
   // 0 unless a caller is about to write.
   private final AtomicLong gatheringSince = new AtomicLong();
-  // Callers with replies; the last one writes.
-  private final AtomicInteger waking = new AtomicInteger();
+  private final ResumingCallers resuming = new ResumingCallers();
+  private volatile @Nullable SharedCall timekeeper; // The held call whose caller has set a timer.
   private volatile long quickestNanos; // The fastest round trip; 0 before the first.
   private volatile @Nullable SharedCall endOfSegment; // Set if all in flight fit into one segment.
   private volatile int lastBurstSize; // How many replies arrived together last.
@@ -79,7 +78,7 @@ final class Multiplexer implements Transport {
     this.clock = clock;
     this.connectionThread = connectionThread;
     out = new RedisOutputStream(socket.output(), CallQueue.WINDOW_BYTES);
-    reader = new ReplyReader(socket.input(), clock, this::clogged);
+    reader = new ReplyReader(socket.input(), clock, resuming::wake, this::clogged);
     replies = reader.stream();
     yields = new YieldPolicy(clock);
     socketMillis = socket.connection().getSoTimeout();
@@ -87,15 +86,29 @@ final class Multiplexer implements Transport {
 
   @Override
   public void offered(SharedCall call) {
+    // Waiting for all resuming callers would let one that is preempted stall the connection.
     if (call.mayRead
         && !yields.pay(call.queuedAt)
-        && (queue.oldestSent() != null || waking.get() > 0)) {
-      sleep(call, HOLD_NANOS); // It is sent with others once the calls ahead of it are done.
-      if (call.state() == State.QUEUED) {
-        write();
-      }
+        && (queue.oldestSent() != null || resuming.count() > queue.waiting())) {
+      hold(call);
     } else if (gather(call.queuedAt)) {
       write();
+    }
+  }
+
+  /**
+   * Leaves a call queued, so that it is sent with others once the calls ahead of it are done. Only
+   * the first such caller sets a timer, and sends all calls when it expires.
+   */
+  private void hold(SharedCall call) {
+    SharedCall first = timekeeper;
+    if (first == null || first.state() != State.QUEUED) {
+      timekeeper = call;
+      sleep(call, HOLD_NANOS);
+      if (call.state() == State.QUEUED) {
+        timekeeper = null;
+        write();
+      }
     }
   }
 
@@ -229,6 +242,7 @@ final class Multiplexer implements Transport {
       fail(e);
     } finally {
       reading.set(false);
+      resuming.wake();
     }
     findReader();
     return true;
@@ -254,16 +268,18 @@ final class Multiplexer implements Transport {
 
   /** Sends the calls that were held back, unless another thread is about to. */
   private void writeHeld() {
-    if (gatheringSince.get() == 0 && waking.get() <= 0) {
+    if (gatheringSince.get() == 0 && resuming.count() <= 0) {
       write();
     }
   }
 
   @Override
   public void answered(SharedCall call) {
-    if (call.waking) {
-      waking.decrementAndGet();
-      writeHeld();
+    if (call.resuming) {
+      resuming.resumed();
+      if (queue.oldestSent() == null) { // Otherwise held calls follow the next replies.
+        writeHeld();
+      }
     }
   }
 
@@ -280,10 +296,10 @@ final class Multiplexer implements Transport {
         call = replies.hasMore() && call != last ? queue.oldestSent() : null) {
       reader.read(call);
       recordRoundTrip(replies.heardAt() - call.sentAt);
-      call.waking = call.mayRead && !yields.pay(replies.heardAt());
+      call.resuming = call.mayRead && !yields.pay(replies.heardAt());
       queue.answered();
-      if (call.waking && call.state() == State.ANSWERED) {
-        waking.incrementAndGet();
+      if (call.resuming && call.state() == State.ANSWERED) {
+        resuming.add(call);
       }
       count++;
     }

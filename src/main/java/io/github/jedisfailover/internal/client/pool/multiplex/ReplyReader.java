@@ -17,6 +17,7 @@ final class ReplyReader implements ReplyStream.Listener {
 
   private static final long SHORTLY_NANOS = 100_000_000;
 
+  private final Runnable onWait;
   private final Runnable onClog;
   private final ReplyStream in;
   private @Nullable SharedCall current;
@@ -25,9 +26,11 @@ final class ReplyReader implements ReplyStream.Listener {
   private long largeSince;
 
   /**
+   * @param onWait is called before each read of the socket
    * @param onClog is called before each further read within a blocking reply; it may throw
    */
-  ReplyReader(InputStream socket, MonotonicClock clock, Runnable onClog) {
+  ReplyReader(InputStream socket, MonotonicClock clock, Runnable onWait, Runnable onClog) {
+    this.onWait = onWait;
     this.onClog = onClog;
     in = new ReplyStream(socket, clock, this);
   }
@@ -61,6 +64,7 @@ final class ReplyReader implements ReplyStream.Listener {
 
   @Override
   public void awaitsInput() {
+    onWait.run();
     long bytes = in.position() - currentBegin;
     if (bytes > LARGE_BYTES && current != null) {
       current.large = true;

@@ -61,7 +61,7 @@ public final class SharedCall {
   @Nullable Object replyAfter;
   private @Nullable Object reply;
   private boolean replied;
-  boolean waking; // Whether other calls wait until this caller has resumed.
+  boolean resuming; // Whether ResumingCallers wakes the caller once the call is answered.
   volatile boolean large;
   int batchSize; // Only set in the first call of a batch.
   long queuedNanos; // Only set in the first call of a batch.
@@ -217,10 +217,12 @@ public final class SharedCall {
     return change(State.SENT, State.LEFT);
   }
 
-  /** Ends the call from another thread, and wakes its caller. */
+  /** Ends the call from another thread, and wakes its caller unless that is deferred. */
   void end(State from, State to) {
     if (change(from, to)) {
-      wake();
+      if (to != State.ANSWERED || !resuming) {
+        wake();
+      }
     } else if (state.get() == State.LEFT) {
       Objects.requireNonNull(settled).complete(null);
     }
