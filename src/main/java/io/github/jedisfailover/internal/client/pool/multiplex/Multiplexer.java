@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
@@ -87,7 +88,7 @@ final class Multiplexer implements Transport {
   @Override
   public void offered(SharedCall call) {
     // Waiting for all resuming callers would let one that is preempted stall the connection.
-    if (call.mayRead
+    if (call.mayBeHeld
         && !yields.pay(call.queuedAt)
         && (queue.oldestSent() != null || resuming.count() > queue.waiting())) {
       hold(call);
@@ -102,7 +103,11 @@ final class Multiplexer implements Transport {
    */
   private void hold(SharedCall call) {
     SharedCall first = timekeeper;
-    if (first == null || first.state() != State.QUEUED) {
+    // A virtual thread may wait long for a carrier, so a platform thread does not rely on its
+    // timer.
+    if (first == null
+        || first.state() != State.QUEUED
+        || VirtualThreads.is(first.caller) && !VirtualThreads.is(call.caller)) {
       timekeeper = call;
       sleep(call, HOLD_NANOS);
       if (call.state() == State.QUEUED) {

@@ -49,6 +49,7 @@ public final class SharedCall {
   long answerBy;
   int timeoutMillis;
   boolean mayRead;
+  boolean mayBeHeld; // Whether the call has the time to wait for a batch.
   boolean mayBeSentLate; // A late write without time for its reply would have an unknown outcome.
   boolean expires; // Whether no thread may send the call once it is overdue.
   @Nullable Batch batch;
@@ -87,6 +88,7 @@ public final class SharedCall {
     sendBy = sentNanos;
     answerBy = answeredNanos;
     mayBeSentLate = patient;
+    mayBeHeld = patient;
     mayRead = patient && !VirtualThreads.is(caller);
   }
 
