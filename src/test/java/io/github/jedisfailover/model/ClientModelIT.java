@@ -18,7 +18,7 @@ import org.junit.jupiter.api.TestFactory;
  * client keeps its guarantees.
  *
  * <ul>
- *   <li>By default a fixed set of seeds runs, which takes about a minute.
+ *   <li>By default a fixed set of seeds runs, which takes about two minutes.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
  *       determines the configuration, the programs and the faults, but not the timing of threads,
  *       so a race may need several replays.
@@ -28,18 +28,22 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 2000000 on use the client-side cache with voters, and those from 3000000 on
  *       with node election. Their faults include partitions. A seed with a partition is skipped
  *       without root and iptables.
+ *   <li>The seeds from 4000000 on use small pools and long socket timeouts, and add a {@link Trial}
+ *       each with a full pool, frozen replicas and a demotion by hand. They draw the election mode
+ *       and the cache.
+ *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
  */
 @NeedsRedis7("EVAL_RO")
 class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
-   * node election that is closed as the master crashes. The last two use the cache. Most of them
-   * have found a fault. Any change to the order of the draws gives them other scenarios, so check
-   * what they cover after such a change.
+   * node election that is closed as the master crashes. Two use the cache, and those from 4000000
+   * on add trials. Most of them have found a fault. Any change to the order of the draws gives them
+   * other scenarios, so check what they cover after such a change.
    */
   private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039";
+      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Pipeline;
 import redis.clients.jedis.Protocol;
@@ -148,14 +149,14 @@ final class FaultInjector {
   }
 
   /** Sends a command again if a monitor that reconfigures the node closes the connection. */
-  private static void operate(RedisNode node, String name, String... arguments) {
-    await(name + " at " + node)
+  static Object operate(RedisNode node, String name, String... arguments) {
+    return await(name + " at " + node)
         .dontCatchUncaughtExceptions()
         .pollInSameThread()
         .pollDelay(Duration.ZERO)
         .atMost(Waits.DEFAULT)
         .ignoreExceptionsInstanceOf(JedisException.class)
-        .until(() -> node.command(name, arguments) != null);
+        .until(() -> node.command(name, arguments), Objects::nonNull);
   }
 
   private void dropSomeConnections(RedisNode node) {

@@ -44,7 +44,7 @@ final class Program {
   private int slowLeft = SLOW_BUDGET;
   private Optional<Command> cleanUp = Optional.empty();
 
-  Program(Draw draw, Phase phase, int thread) {
+  Program(Draw draw, Phase phase, int thread, boolean maySubscribe) {
     this.draw = draw;
     this.phase = phase.number();
     this.thread = thread;
@@ -59,6 +59,9 @@ final class Program {
     boolean isSpecialist = draw.percent(isMixed ? 20 : 60);
     for (Kind kind : Kind.values()) {
       kinds.addAll(Collections.nCopies(isSpecialist ? 0 : draw.oneOf(0, 1, 6), kind));
+    }
+    if (!maySubscribe) {
+      Collections.replaceAll(kinds, Kind.SUBSCRIPTION, Kind.SINGLE);
     }
     verbs.addAll(List.of(Verb.RPUSH, Verb.INCRBY));
     int share = draw.oneOf(15, 50, 100);

@@ -4,14 +4,19 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** Everything that a seed determines, except for the programs, which are drawn as they run. */
-record Scenario(long seed, Setup setup, List<Phase> phases) {
+record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) {
 
   /** The seeds from this one on use node election, except for the first million with a cache. */
   private static final long FIRST_ELECTION_SEED = 1_000_000;
 
   private static final long FIRST_CACHE_SEED = 2_000_000;
 
+  private static final long FIRST_TRIAL_SEED = 4_000_000;
+
   static Scenario draw(long seed) {
+    if (seed >= FIRST_TRIAL_SEED) {
+      return drawWithTrials(seed);
+    }
     boolean hasCache = seed >= FIRST_CACHE_SEED;
     boolean nodeElection = (hasCache ? seed - FIRST_CACHE_SEED : seed) >= FIRST_ELECTION_SEED;
     Setup plain = Setup.draw(new Draw(seed, 0), nodeElection);
@@ -27,11 +32,27 @@ record Scenario(long seed, Setup setup, List<Phase> phases) {
         setup,
         IntStream.range(0, count)
             .mapToObj(n -> Phase.draw(n, setup, new Draw(seed, 1, n)))
-            .toList());
+            .toList(),
+        List.of());
+  }
+
+  private static Scenario drawWithTrials(long seed) {
+    Draw draw = new Draw(seed, 7);
+    Setup plain = Setup.draw(new Draw(seed, 0), draw.percent(40)).forTrials(draw);
+    Setup setup = draw.percent(25) ? plain.withCache(new Draw(seed, 5)) : plain;
+    return new Scenario(
+        seed,
+        setup,
+        List.of(Phase.draw(0, setup, new Draw(seed, 1, 0))),
+        List.of(
+            FullPoolTrial.draw(new Draw(seed, 8)),
+            FrozenReplicaTrial.draw(new Draw(seed, 9)),
+            DemotionTrial.draw(new Draw(seed, 10))));
   }
 
   Program program(Phase phase, int thread) {
-    return new Program(new Draw(seed, 2, phase.number(), thread), phase, thread);
+    return new Program(
+        new Draw(seed, 2, phase.number(), thread), phase, thread, setup.maySubscribe(thread));
   }
 
   Rereads rereads(Phase phase, int thread) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.model;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -9,11 +10,14 @@ import java.util.stream.Stream;
 /** Runs one scenario on a deployment of its own, so that its seed alone can replay it. */
 final class ScenarioRun {
   private static final int STEPS_AFTER_FAULT = 60;
+  private static final int TRIAL_ATTEMPTS = 5;
 
   private final Scenario scenario;
   private final List<String> findings = new ArrayList<>();
   private final Set<Violation.Kind> kinds = EnumSet.noneOf(Violation.Kind.class);
+  private Object stage = "the start";
   private long cacheHits;
+  private final List<Long> trialMillis = new ArrayList<>();
 
   private ScenarioRun(Scenario scenario) {
     this.scenario = scenario;
@@ -26,19 +30,47 @@ final class ScenarioRun {
   }
 
   private void run() {
-    Object stage = "the start";
-    try (Deployment deployment = deploy();
-        Application application = start(deployment.endpoints())) {
-      for (Phase phase : scenario.phases()) {
-        stage = phase;
-        run(deployment, application, phase).forEach(violation -> add(phase, violation));
-      }
-      if (scenario.setup().cache().isPresent() && cacheHits == 0) {
-        add("all phases", new Violation(Violation.Kind.CACHE_UNUSED, "the cache had no hit"));
-      }
+    try (Deployment deployment = deploy()) {
+      runPhases(deployment);
+      scenario.trials().forEach(trial -> runTrial(deployment, trial));
     } catch (RuntimeException e) {
       String origin = Stream.of(e.getStackTrace()).limit(8).toList().toString();
-      add(stage, new Violation(Violation.Kind.ABORTED, e + " at " + origin));
+      add(new Violation(Violation.Kind.ABORTED, e + " at " + origin));
+    }
+  }
+
+  private void runPhases(Deployment deployment) {
+    try (Application application = start(deployment.endpoints())) {
+      for (Phase phase : scenario.phases()) {
+        stage = phase;
+        run(deployment, application, phase).forEach(this::add);
+      }
+    }
+    if (scenario.setup().cache().isPresent() && cacheHits == 0) {
+      stage = "all phases";
+      add(new Violation(Violation.Kind.CACHE_UNUSED, "the cache had no hit"));
+    }
+  }
+
+  /** A violation that an overloaded machine can explain counts only if every attempt has one. */
+  private void runTrial(Deployment deployment, Trial trial) {
+    stage = trial;
+    int known = findings.size();
+    for (int attempt = 1; attempt <= TRIAL_ATTEMPTS; attempt++) {
+      long start = System.nanoTime();
+      TrialRun run = new TrialRun(scenario.setup(), deployment);
+      try (run) {
+        trial.run(run);
+      } finally {
+        trialMillis.add(Duration.ofNanos(System.nanoTime() - start).toMillis());
+        run.violations().drain().forEach(this::add);
+      }
+      List<Violation> suspicions = run.suspicions().drain();
+      if (suspicions.isEmpty() || findings.size() > known || attempt == TRIAL_ATTEMPTS) {
+        suspicions.forEach(this::add);
+        return;
+      }
+      System.out.println("seed " + scenario.seed() + " repeats a trial after " + suspicions);
     }
   }
 
@@ -81,7 +113,7 @@ final class ScenarioRun {
     return application.audit(deployment.group().master().address());
   }
 
-  private void add(Object stage, Violation violation) {
+  private void add(Violation violation) {
     String heading = "  in " + stage;
     if (!findings.contains(heading)) {
       findings.add(heading);
@@ -102,6 +134,7 @@ final class ScenarioRun {
         + " through "
         + scenario.faults()
         + (scenario.setup().cache().isPresent() ? " and " + cacheHits + " cache hits" : "")
+        + (scenario.trials().isEmpty() ? "" : " and trials of " + trialMillis + " ms")
         + " with "
         + scenario.setup();
   }

@@ -37,13 +37,20 @@ record Setup(
     Discovery discovery,
     boolean childJvm,
     int threads,
+    int poolSize,
+    Duration socketTimeout,
     Optional<CacheSetup> cache) {
 
   /** The name of the client's connections in {@code CLIENT LIST}. */
   static final String CONNECTION_NAME = "model-application";
 
   /** With the default backlog, each large pipeline could force a full resynchronization. */
-  static final List<String> SERVER_ARGUMENTS = List.of("--repl-backlog-size", "64mb");
+  static final List<String> SERVER_ARGUMENTS =
+      List.of(
+          "--repl-backlog-size",
+          "64mb",
+          "--io-threads",
+          System.getProperty("model.ioThreads", "1"));
 
   /** The faults that a scenario may contain. */
   enum Conditions {
@@ -111,7 +118,29 @@ record Setup(
         childJvm && discovery == Discovery.EMBEDDED_VOTER ? Discovery.OBSERVER : discovery,
         childJvm,
         threads,
+        // A thread needs a second connection to publish while it is subscribed.
+        2 * threads + 2,
+        Duration.ofMillis(hasFaults(conditions) ? 700 : 10_000),
         Optional.empty());
+  }
+
+  /** Draws a small pool and a long socket timeout. The monitors start no failover. */
+  Setup forTrials(Draw draw) {
+    return new Setup(
+        Conditions.CALM,
+        client,
+        durability,
+        shared,
+        consistency,
+        readFrom,
+        retriesWrites,
+        protocol,
+        discovery,
+        false,
+        threads,
+        draw.oneOf(1, 2, 3, 8),
+        Duration.ofSeconds(draw.oneOf(10, 20, 60)),
+        cache);
   }
 
   /**
@@ -132,6 +161,8 @@ record Setup(
         discovery,
         childJvm,
         threads,
+        poolSize,
+        socketTimeout,
         Optional.of(CacheSetup.draw(draw)));
   }
 
@@ -148,8 +179,9 @@ record Setup(
     return Duration.ofSeconds(hasFaults() ? 2 : 20);
   }
 
-  Duration socketTimeout() {
-    return Duration.ofMillis(hasFaults() ? 700 : 10_000);
+  /** Subscribers must leave one connection of the pool free, because they also publish. */
+  boolean maySubscribe(int thread) {
+    return thread < poolSize - 1;
   }
 
   Duration downAfter() {
@@ -170,10 +202,9 @@ record Setup(
   }
 
   <B extends FailoverBuilder<B>> B configure(B builder, Endpoints endpoints, CacheProbe probe) {
-    // A thread needs a second connection to publish while it is subscribed.
     GenericObjectPoolConfig<Object> pool = new GenericObjectPoolConfig<>();
-    pool.setMaxTotal(2 * threads + 2);
-    pool.setMaxIdle(2 * threads + 2);
+    pool.setMaxTotal(poolSize);
+    pool.setMaxIdle(poolSize);
     builder
         .masterName(endpoints.masterName())
         .nodes(endpoints.nodes().toArray(NodeAddress[]::new))

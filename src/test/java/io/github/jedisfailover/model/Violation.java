@@ -19,6 +19,8 @@ record Violation(Kind kind, String detail) {
     DIFFERS_FROM_JEDIS,
     /** The cache had no hit during the load, so the scenario proves nothing about it. */
     CACHE_UNUSED,
+    /** A trial did not reach the state that it is meant to check. */
+    STATE_NOT_REACHED,
     /** The client did not recover after a fault, or a call never returned. */
     NO_PROGRESS,
     /** The scenario could not be completed, for example because the monitors did not fail over. */

@@ -11,6 +11,9 @@
  * cache serves is checked strictly even during faults, and {@code CacheAudit} checks what remains
  * cached.
  *
+ * <p>Some scenarios end with trials. A {@code Trial} holds one fault while clients with different
+ * {@code ReadStyle}s read, and checks the guarantees for reads that hold during that fault.
+ *
  * <p>Uses public packages and the test kit only.
  *
  * <p><b>Why</b> random programs: tests of single features miss the faults that occur only where
