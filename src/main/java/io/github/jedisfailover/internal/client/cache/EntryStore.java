@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Predicate;
@@ -40,7 +41,7 @@ final class EntryStore {
   private final long largestBytes;
   private final Cache<RequestKey, Entry> entries;
   private final ReentrantLock lock = new ReentrantLock();
-  private final Map<RequestKey, Entry> loading = new HashMap<>();
+  private final Map<RequestKey, Entry> loading = new ConcurrentHashMap<>();
   private final Map<ByteBuffer, Set<Entry>> byRedisKey = new HashMap<>();
 
   /** Caffeine reports evictions under its own lock, so its listener must not take ours. */
@@ -73,12 +74,11 @@ final class EntryStore {
     return entries.getIfPresent(request);
   }
 
-  /** Returns the entry, even if it is loading. */
+  /**
+   * Returns the entry, even if it is loading. Without the lock, it can miss one that is just being
+   * stored.
+   */
   @Nullable Entry find(RequestKey request) {
-    return locked(() -> current(request));
-  }
-
-  private @Nullable Entry current(RequestKey request) {
     Entry load = loading.get(request);
     return load != null ? load : entries.policy().getIfPresentQuietly(request);
   }
@@ -87,7 +87,7 @@ final class EntryStore {
   Entry begin(Entry load, Predicate<Entry> isUsable) {
     return locked(
         () -> {
-          Entry existing = current(load.request);
+          Entry existing = find(load.request);
           if (existing != null && isUsable.test(existing)) {
             return existing;
           } else if (existing != null) {

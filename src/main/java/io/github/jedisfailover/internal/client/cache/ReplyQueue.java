@@ -32,8 +32,8 @@ final class ReplyQueue implements ReplyStream.Listener {
 
   private static final long CALLER_READ_NANOS = CALLER_READ_MILLIS * 1_000_000L;
 
-  /** The thread pauses only if callers come at this rate. */
-  private static final int CALLERS_PER_PAUSE = 4;
+  /** On a network that is too slow for this many round trips, a pause would save little. */
+  private static final int TRIPS_PER_PAUSE = 10;
 
   /** A large reply blocks the connection once it has been arriving for this long. */
   private static final long BLOCKING_NANOS = 1_000_000;
@@ -49,15 +49,19 @@ final class ReplyQueue implements ReplyStream.Listener {
   private volatile @Nullable Thread thread;
   private volatile @Nullable LargeReply large;
   private volatile @Nullable Throwable failure;
-  private volatile long lastCallerAt;
   private volatile long pausedUntil;
   private volatile boolean closed;
+
+  /** Whether requests were left to the cache's thread. During its pause, it reads no others. */
+  private volatile boolean handedOver;
 
   /** Guards the input and the following fields. */
   private final ReentrantLock reading = new ReentrantLock();
 
   private int timeoutMillis = -1;
   private long replyPosition;
+  private long lastReplyAt;
+  private boolean near;
 
   /** Makes a result of the replies to one request. */
   @FunctionalInterface
@@ -99,7 +103,7 @@ final class ReplyQueue implements ReplyStream.Listener {
     input = new PrefetchedInput(socket.input());
     stream = new ReplyStream(input, clock, this);
     pausedUntil = clock.nanos();
-    lastCallerAt = pausedUntil - pauseNanos;
+    lastReplyAt = pausedUntil;
   }
 
   /** Reads a reply of the handshake, within the socket timeout. */
@@ -154,22 +158,20 @@ final class ReplyQueue implements ReplyStream.Listener {
     if (!result.isDone()
         && deadline - now > 2 * CALLER_READ_NANOS
         && !VirtualThreads.is(Thread.currentThread())) {
-      if (now - lastCallerAt < pauseNanos / CALLERS_PER_PAUSE) {
-        pausedUntil = now + pauseNanos;
-      }
-      lastCallerAt = now;
       boolean reads = true;
       while (reads && !result.isDone()) {
         reads = tryRead(true, now + CALLER_READ_NANOS);
       }
     }
-    if (!unanswered.isEmpty() && !reading.isLocked()) { // Each reader checks this after it unlocks.
+    if (!unanswered.isEmpty()) {
+      handedOver = true;
       LockSupport.unpark(thread);
     }
   }
 
   /** Ends the pause of the cache's thread. */
   void resume() {
+    handedOver = true;
     pausedUntil = clock.nanos();
     LockSupport.unpark(thread);
   }
@@ -180,7 +182,7 @@ final class ReplyQueue implements ReplyStream.Listener {
   @Nullable Throwable serve() {
     thread = Thread.currentThread();
     while (!closed) {
-      long pause = unanswered.isEmpty() ? pausedUntil - clock.nanos() : 0;
+      long pause = handedOver && !unanswered.isEmpty() ? 0 : pausedUntil - clock.nanos();
       if (pause > 0 || !tryRead(false, 0)) {
         InterruptFlag.putAside(); // Only close() ends this thread.
         LockSupport.parkNanos(this, pause > 0 ? pause : pauseNanos);
@@ -250,7 +252,21 @@ final class ReplyQueue implements ReplyStream.Listener {
     large = null;
     unanswered.remove();
     unansweredBytes.addAndGet(-request.bytes());
+    handedOver = false; // This comes first, so that it cannot undo a concurrent handover.
+    if (!unanswered.isEmpty()) {
+      handedOver = true;
+    }
+    pauseIfBusy(request.sentAt());
     return request;
+  }
+
+  private void pauseIfBusy(long sentAt) {
+    long now = heardAt();
+    near |= now - sentAt < pauseNanos / TRIPS_PER_PAUSE;
+    if (near && sentAt - lastReplyAt < 2 * pauseNanos) {
+      pausedUntil = now + pauseNanos;
+    }
+    lastReplyAt = now;
   }
 
   @Override

@@ -198,8 +198,9 @@ final class TrackingLoop implements AutoCloseable {
         throw error;
       } else if (cause instanceof RuntimeException bug && !(bug instanceof JedisException)) {
         throw bug;
+      } else if (cause != null) {
+        log.debug("[{}] The cache lost its connection to {}", threads.owner(), owner.master, cause);
       }
-      log.debug("[{}] The cache lost its connection to {}", threads.owner(), owner.master, cause);
     } finally {
       news.release();
     }

@@ -41,7 +41,7 @@ final class TrackingSession implements AutoCloseable {
       EnumSet.of(ServerError.LOADING, ServerError.MASTERDOWN, ServerError.NOAUTH);
 
   /** While callers read a connection, an invalidation can stay unread for this long. */
-  private static final long INVALIDATIONS_PAUSE_NANOS = 1_000_000;
+  private static final long INVALIDATIONS_PAUSE_NANOS = 2_000_000;
 
   private static final long READS_PAUSE_NANOS = 20_000_000;
 
