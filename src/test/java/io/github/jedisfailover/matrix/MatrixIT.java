@@ -54,6 +54,7 @@ class MatrixIT {
               "acceptance.cache.CachedRepliesIT",
               "acceptance.cache.CacheConsistencyIT",
               "acceptance.cache.CacheFaultsIT",
+              "acceptance.cache.CacheBarrierIT",
               "acceptance.cache.JedisCacheContractIT",
               "acceptance.durability.DurableDoorsIT",
               "acceptance.durability.DurableWritesIT",
@@ -75,9 +76,13 @@ class MatrixIT {
   /** Tests that older servers skip, by the server that runs them. */
   private static final Map<String, List<String>> NEWER_FEATURES =
       Map.of(
-          "Redis 8.8", List.of(HA + "acceptance.cache.JedisCacheContractIT"),
+          "Redis 8.8",
+              List.of(
+                  HA + "acceptance.cache.JedisCacheContractIT",
+                  HA + "acceptance.cache.CachedHashFieldsIT"),
           "Valkey 9.1",
               List.of(
+                  HA + "acceptance.cache.CachedHashFieldsIT",
                   HA
                       + "acceptance.observers.SentinelObserverIT"
                       + "#aSwitchoverLosesNothingWhereTheyCanCoordinateIt"));
