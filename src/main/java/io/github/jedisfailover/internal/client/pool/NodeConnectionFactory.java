@@ -125,7 +125,8 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       } else {
         copies.admit(made, () -> made.open(config));
       }
-      Progress.parse(made.server().replication().text()).ifPresent(said -> reported(said, askedAt));
+      Progress.parse(made.server().knownReplication().text())
+          .ifPresent(said -> reported(said, askedAt));
       made.socket().limitSteps(0, 0);
       made.openedAt(clock.nanos());
       made.witnessedBy(witness);

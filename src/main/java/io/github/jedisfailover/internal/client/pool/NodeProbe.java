@@ -30,6 +30,14 @@ public final class NodeProbe implements TimeoutWatch.Timer {
   /** A node that has sent nothing for this long, in addition to a round trip, is probed. */
   private static final int DELAY_MILLIS = 20;
 
+  /**
+   * The delay for a while after the node has answered a probe. If many clients reconnected at each
+   * short stall, their TLS handshakes would cause the next one.
+   */
+  private static final int CALM_DELAY_MILLIS = 100;
+
+  private static final long CALM_NANOS = 5_000_000_000L;
+
   private static final int TIMEOUT_MILLIS = 80;
 
   /** The timeout until a round trip has been measured. */
@@ -62,7 +70,7 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     this.evidence = live.evidence();
     this.watch = watch;
     this.clock = clock;
-    dueAt = clock.nanos();
+    dueAt = clock.nanos() - CALM_NANOS;
   }
 
   void expectReply(long now) {
@@ -79,8 +87,9 @@ public final class NodeProbe implements TimeoutWatch.Timer {
       return Long.MAX_VALUE;
     }
     long heardAfter = evidence.heardAt() - expected;
-    long delay = evidence.plusRoundTrip(DELAY_MILLIS, DELAY_MILLIS) * 1_000_000L;
-    long left = Math.max(expected + Math.max(0, heardAfter) + delay - now, dueAt - now);
+    int millis = now - dueAt < CALM_NANOS ? CALM_DELAY_MILLIS : DELAY_MILLIS;
+    long delay = evidence.plusRoundTrip(millis, millis) * 1_000_000L;
+    long left = expected + Math.max(0, heardAfter) + delay - now;
     if (left > 0 && heardAfter < INTERVAL_NANOS) {
       return left;
     }

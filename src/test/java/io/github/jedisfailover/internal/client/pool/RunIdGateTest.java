@@ -67,20 +67,18 @@ class RunIdGateTest {
   private void serve(Socket client) {
     StringBuilder replies = new StringBuilder();
     boolean known = false;
-    boolean ofClient = false;
     try (client;
         BufferedReader in =
             new BufferedReader(new InputStreamReader(client.getInputStream(), ISO_8859_1))) {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
-        if (line.equals("INFO") && !ofClient) {
+        if (line.equals("server")) {
           asked.incrementAndGet();
           String info = "run_id:" + runId + "\r\n";
           replies.append("$%d\r\n%s\r\n".formatted(info.length(), info));
           known = true;
-        } else if (line.equals("CLIENT")) {
+        } else if (line.equals("CLIENT") || line.equals("replication")) {
           replies.append("+OK\r\n");
         }
-        ofClient = line.equals("CLIENT") || ofClient && line.startsWith("$");
         if (known) {
           client.getOutputStream().write(replies.toString().getBytes(ISO_8859_1));
           replies.setLength(0);

@@ -107,11 +107,8 @@ public final class Attempt {
   }
 
   /** Of a call that may have less time than its node usually has. */
-  static RuntimeException outOfTime(CallContext context, long start, RuntimeException failure) {
-    boolean late =
-        context.isLimited()
-            && FailureClassifier.trouble(failure) == NodeFault.SLOW
-            && Deadline.replyMillis(context.config(), true, context.clock().nanos() - start) <= 1;
+  static RuntimeException outOfTime(RuntimeException failure) {
+    boolean late = FailureClassifier.trouble(failure) == NodeFault.SLOW;
     return late ? new CallDeadlineException(failure) : failure;
   }
 

@@ -76,6 +76,9 @@ public final class CandidateRounds {
     this.deadline = context.deadline(start);
     this.roundNanos = start;
     this.guard = guard;
+    if (guard != null && context.isLimited()) {
+      guard.endsWithin(deadline.leftNanos());
+    }
     this.what = what;
     this.state = new RetryState(context, retry, deadline, what);
     this.hasChoice = table.candidates(intent) > 1;
@@ -121,7 +124,7 @@ public final class CandidateRounds {
     return replicaMillis(lane) > 0 && read.needsPing(lane);
   }
 
-  public boolean isExpensiveRead() {
+  boolean isExpensiveRead() {
     return read != null && read.cost() == ReadCost.EXPENSIVE;
   }
 
@@ -261,7 +264,7 @@ public final class CandidateRounds {
   /** Not again in this round, after a failure that is no attempt of a call. */
   void leave(Lane lane, RuntimeException failure, NodeFault why) {
     tried.add(lane);
-    if ((lane.isReplica() || guard != null) && FailureClassifier.isTimeout(failure)) {
+    if ((lane.isReplica() || guard != null && why.hints) && FailureClassifier.isTimeout(failure)) {
       lane.pool().probe().responds(0);
     }
     if (!lane.isReplica()) {
@@ -422,7 +425,7 @@ public final class CandidateRounds {
 
   /** A timeout that only the short deadline of a view has caused says nothing about the node. */
   public RuntimeException explained(RuntimeException failure) {
-    return Attempt.outOfTime(context, start(), failure);
+    return context.isLimited() ? Attempt.outOfTime(failure) : failure;
   }
 
   /** Whether there will be no further attempt. */

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
-import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.util.ArrayList;
@@ -66,7 +65,7 @@ final class ReadLimits {
    * Records a failure if it is only the end of {@link #patienceMillis}, and returns whether it is.
    */
   boolean gaveUpOn(Lane lane, RuntimeException failure) {
-    boolean sent = !(failure instanceof LeaseFailedException);
+    boolean sent = FailureClassifier.classify(failure, null) != Failure.NOT_SENT;
     if (!FailureClassifier.isTimeout(failure) || sent && !limitsReply()) {
       return false;
     }

@@ -56,7 +56,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final SharedConnection shared;
   private final CommandObject<T> command;
   private final SharedCall call;
-  private long start;
+
   private int replicaMillis;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
@@ -140,7 +140,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       call.withdrawIfLate(); // The pause may have ended the lease, and no time is left to await it.
     }
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
-    attempt.start = start;
+
     if (waitsForReplicas) {
       attempt.replicated = write;
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
@@ -189,7 +189,7 @@ final class SharedAttempt<T> implements Exchange<T> {
       lane.answered();
       throw e;
     } catch (JedisConnectionException e) {
-      throw Attempt.outOfTime(context, start, e);
+      throw context.isLimited() ? Attempt.outOfTime(e) : e;
     } catch (Error e) {
       lane.released();
       throw e;

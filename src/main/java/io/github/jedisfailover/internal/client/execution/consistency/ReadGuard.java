@@ -163,6 +163,7 @@ public final class ReadGuard {
     private final boolean expensive;
     private Need need;
     private boolean takesAny;
+    private boolean mayProbe = true;
     private final RefusedMaster lost = new RefusedMaster(probes);
     private final LastRead footing; // null if it may go back in time
     // Of the question under way:
@@ -428,10 +429,15 @@ public final class ReadGuard {
           : 0;
     }
 
+    /** A call that ends before a probe could has no use for one. */
+    public void endsWithin(long nanos) {
+      mayProbe = nanos > PATIENCE_NANOS;
+    }
+
     /** Returns {@link #patienceMillis}, and has the master probed if it sends nothing. */
     public int beginWait(Lane lane) {
       int millis = patienceMillis(lane);
-      if (millis > 0) {
+      if (millis > 0 && mayProbe) {
         lane.pool().evidence().expectReply(clock.nanos());
       }
       return millis;

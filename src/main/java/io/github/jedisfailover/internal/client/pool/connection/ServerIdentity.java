@@ -122,6 +122,11 @@ public final class ServerIdentity {
     return replication;
   }
 
+  /** Works like {@link #replication}, but never spends a round trip. */
+  public NodeInfo knownReplication() {
+    return replication == null ? NodeInfo.NONE : replication;
+  }
+
   private <T> T timed(Supplier<T> request) {
     long start = MonotonicClock.SYSTEM.nanos();
     T reply = request.get();
