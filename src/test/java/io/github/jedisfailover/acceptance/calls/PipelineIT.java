@@ -148,6 +148,7 @@ class PipelineIT {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("k", "v");
       stage.syncReplicas();
+      stage.warmUpTrusted(redis, 1);
       stage.master.freeze();
       FailoverPipeline pipeline = redis.pipelined();
       Response<String> set = pipeline.set("a", "1");

@@ -15,6 +15,7 @@ import org.apache.commons.pool2.PooledObjectFactory;
 import org.apache.commons.pool2.PooledObjectState;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.authentication.AuthXManager;
@@ -68,7 +69,9 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   public PooledObject<Connection> makeObject() {
     boolean interrupted = InterruptFlag.putAside();
     try {
-      return new DefaultPooledObject<>(withNewTokens(opened(false)));
+      JedisClientConfig config = settings.get();
+      return new DefaultPooledObject<>(
+          withNewTokens(opened(new NodeSocket(node, config, live), config)));
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -94,11 +97,14 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   }
 
   /** Sends {@code PING} on a new connection, and throws if that fails. */
-  void ping(boolean atKnownAddress) {
-    NodeConnection connection = opened(atKnownAddress);
+  void ping(int millis, boolean atKnownAddress) {
+    JedisClientConfig config =
+        DefaultJedisClientConfig.builder().from(settings.get()).timeoutMillis(millis).build();
+    NodeSocket socket = new NodeSocket(node, config, live);
+    socket.forProbe(atKnownAddress);
+    NodeConnection connection = opened(socket, config);
     try {
       connection.witnessedBy(CommandListener.NOBODY);
-      ConnectLimit.applyTo(connection.socket());
       connection.ping();
     } finally {
       live.remove(connection);
@@ -106,14 +112,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
   }
 
-  private NodeConnection opened(boolean atKnownAddress) {
-    JedisClientConfig config = settings.get();
+  private NodeConnection opened(NodeSocket socket, JedisClientConfig config) {
     long askedAt = clock.nanos();
-    NodeConnection made =
-        new NodeConnection(new NodeSocket(node, config, live), live.era(), live.ends());
-    if (atKnownAddress) {
-      made.socket().useKnownAddress();
-    }
+    NodeConnection made = new NodeConnection(socket, live.era(), live.ends());
+
     ConnectLimit.applyTo(made.socket());
     live.add(made);
     boolean ready = false;

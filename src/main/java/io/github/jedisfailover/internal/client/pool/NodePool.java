@@ -452,8 +452,8 @@ public final class NodePool {
         .reduce((one, other) -> one - other < 0 ? one : other);
   }
 
-  void ping(boolean atKnownAddress) {
-    factory.ping(atKnownAddress);
+  void ping(int millis, boolean atKnownAddress) {
+    factory.ping(millis, atKnownAddress);
   }
 
   /** Returns whether a call at this node would connect, instead of using an open connection. */

@@ -160,9 +160,9 @@ public final class NodeProbe implements TimeoutWatch.Timer {
 
   private void ping(int millis, boolean atKnownAddress) {
     evidence.probeBegins();
-    ConnectLimit.set(0, millis);
+
     try {
-      pool.ping(atKnownAddress);
+      pool.ping(millis, atKnownAddress);
       answered();
     } catch (RuntimeException e) {
       if (Dialer.hasCause(e, SocketTimeoutException.class::isInstance)) {

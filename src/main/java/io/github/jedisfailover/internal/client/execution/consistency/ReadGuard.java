@@ -207,7 +207,7 @@ public final class ReadGuard {
         return more;
       }
       if (!master.isSilent()
-          && (clock.nanos() - start < PATIENCE_NANOS || !master.suspect(leftNanos))) {
+          && (!mayProbe || clock.nanos() - start < PATIENCE_NANOS || !master.suspect(leftNanos))) {
         return false; // it may only be busy, or all its connections are
       }
       need = bounds;

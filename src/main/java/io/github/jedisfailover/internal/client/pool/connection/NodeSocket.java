@@ -32,6 +32,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
 
   private final JedisClientConfig config;
   private final LiveConnections live;
+  private boolean probes;
   private boolean atKnownAddress;
   private long stepsEnd;
   private int stepMillis;
@@ -72,9 +73,15 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     return made;
   }
 
-  /** Makes the socket connect to the IP address of the pool's last connection, without a lookup. */
-  public void useKnownAddress() {
-    atKnownAddress = true;
+  /**
+   * Prepares the socket for a probe.
+   *
+   * @param known whether it connects to the IP address of the pool's last connection, without a
+   *     lookup
+   */
+  public void forProbe(boolean known) {
+    probes = true;
+    atKnownAddress = known;
   }
 
   /** See {@link WatchedSocket#limitSteps}. It may be called before the socket exists. */
@@ -168,6 +175,9 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private Socket newSocket(InetSocketAddress node) throws IOException {
     WatchedSocket made = live.newSocket();
     made.limitSteps(stepsEnd, stepMillis);
+    if (probes) {
+      made.useSystemTimeouts();
+    }
     socket = made;
     if (cut || live.isRetired()) {
       Dialer.close(made);

@@ -65,6 +65,14 @@ public final class WatchedSocket extends Socket {
     super.setSoTimeout(millis);
   }
 
+  /**
+   * Leaves the timeouts of connecting and reading to the system. They then measure only the server,
+   * also if this thread gets no processor for a while.
+   */
+  public void useSystemTimeouts() {
+    usesSocketTimeout = true;
+  }
+
   @Override
   public void setSoTimeout(int timeout) throws SocketException {
     millis = timeout;
@@ -150,7 +158,9 @@ public final class WatchedSocket extends Socket {
 
   private void begin(SocketDeadline step, int configured) {
     int timeout =
-        stepMillis > 0 && (configured == 0 || stepMillis < configured) ? stepMillis : configured;
+        step == due && stepMillis > 0 && (configured == 0 || stepMillis < configured)
+            ? stepMillis
+            : configured;
     long limit = stepsEnd;
     if (timeout > 0 || limit != 0) {
       long now = MonotonicClock.SYSTEM.nanos();
@@ -259,8 +269,15 @@ public final class WatchedSocket extends Socket {
       while (true) {
         Runnable action;
         try {
-          return in.read(into, offset, length);
+          int count = in.read(into, offset, length);
+          if (count > 0) {
+            onInput.run();
+          }
+          return count;
         } catch (SocketTimeoutException e) {
+          if (hasInput()) {
+            continue;
+          }
           action = onSilence;
           if (action == null) {
             throw e;
