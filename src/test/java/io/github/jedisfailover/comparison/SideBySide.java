@@ -3,6 +3,7 @@ package io.github.jedisfailover.comparison;
 import com.google.gson.Gson;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -26,11 +27,12 @@ import java.util.function.ToLongFunction;
  *   <li>{@code --seconds N} that a fault lasts, by default 7 more than the client's suffix. The
  *       slow command always takes 10.
  *   <li>{@code --writer other}: the client only reads, what plain Jedis writes
+ *   <li>{@code --chart FILE} for the SVG chart, by default {@code target/outage.svg}
  * </ul>
  */
 public final class SideBySide {
   private static final String CLIENTS =
-      "voter,jedis+sentinels,lettuce+sentinels,redisson+sentinels";
+      "election@3,jedis+sentinels@3,lettuce+sentinels@3,redisson+sentinels@3";
   private static final String ROW =
       "%-5s %-18s %18s %18s %18s %12s %12s %12s %18s %12s %10s %10s%n";
 
@@ -52,7 +54,8 @@ public final class SideBySide {
         "stale reads",
         "backward",
         "failover");
-    for (String fault : option(args, "--fault", "kill,stop,cut").split(",")) {
+    OutageChart chart = new OutageChart();
+    for (String fault : option(args, "--fault", "kill,cut,slow").split(",")) {
       Map<String, List<Figures>> found = new LinkedHashMap<>();
       for (int run = 0; run < runs; run++) {
         for (String client : option(args, "--client", CLIENTS).split(",")) {
@@ -71,6 +74,8 @@ public final class SideBySide {
         }
       }
       found.forEach((client, figures) -> print(fault, client, figures));
+      found.forEach((client, figures) -> chart.add(fault, client, figures));
+      Files.writeString(Path.of(option(args, "--chart", "target/outage.svg")), chart.svg());
     }
   }
 
