@@ -52,19 +52,19 @@
     </menu>
     <menu name="Reference">
       <item name="Configuration" href="configuration.html"/>
-      <item name="Command line" href="command-line.html"/>
-      <item name="Metrics and events" href="metrics.html"/>
-      <item name="Log messages" href="log-messages.html"/>
-      <item name="Retry class of each command" href="retry-classes.html"/>
-      <item name="Failover decisions" href="failover-decisions.html"/>
-      <item name="Differences from Redis Sentinel" href="sentinel-compatibility.html"/>
-      <item name="Supported versions" href="compatibility.html"/>
+      <item name="Command line" href="reference/command-line.html"/>
+      <item name="Metrics and events" href="reference/metrics.html"/>
+      <item name="Log messages" href="reference/log-messages.html"/>
+      <item name="Retry class of each command" href="reference/retry-classes.html"/>
+      <item name="Failover decisions" href="reference/failover-decisions.html"/>
+      <item name="Differences from Redis Sentinel" href="reference/sentinel-compatibility.html"/>
+      <item name="Supported versions" href="reference/compatibility.html"/>
       <item name="Benchmarks" href="benchmarks.html"/>
       <item name="Javadoc" href="apidocs/index.html"/>
     </menu>
     <menu name="Contribute">
-      <item name="Architecture" href="architecture.html"/>
-      <item name="Building and testing" href="building.html"/>
+      <item name="Architecture" href="contributing/architecture.html"/>
+      <item name="Building and testing" href="contributing/building.html"/>
     </menu>
   </body>
 </site>

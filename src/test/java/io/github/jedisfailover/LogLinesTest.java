@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 /** The page lists every line that is logged at INFO and above, and no other. */
 class LogLinesTest {
-  private static final Path PAGE = Path.of("src/site/markdown/log-messages.md");
+  private static final Path PAGE = Path.of("src/site/markdown/reference/log-messages.md");
   private static final Pattern ROW =
       Pattern.compile("\\| (INFO|WARN|ERROR) \\| `([^`]+)` \\| .*\\|");
   private static final Pattern CALL =

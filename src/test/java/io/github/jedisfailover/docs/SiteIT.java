@@ -64,7 +64,7 @@ class SiteIT {
   /** The style sheet shows the drawing in the place of the text. */
   @Test
   void theDiagramIsDrawnWithAllItsWords() throws IOException {
-    String page = Files.readString(Path.of("src/site/markdown/architecture.md"));
+    String page = Files.readString(Path.of("src/site/markdown/contributing/architecture.md"));
     String text = page.substring(page.indexOf("```text") + 7);
     Set<String> drawn = words(Files.readString(SITE.resolve("images/parts.svg")));
     assertThat(drawn).containsAll(words(text.substring(0, text.indexOf("```"))));

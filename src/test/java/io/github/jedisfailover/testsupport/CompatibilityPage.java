@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * unchanged, which the manual omits.
  */
 public final class CompatibilityPage {
-  private static final Path FILE = Path.of("src/site/markdown/sentinel-compatibility.md");
+  private static final Path FILE = Path.of("src/site/markdown/reference/sentinel-compatibility.md");
   private static final Path UNCHANGED = Path.of("src/test/resources/sentinel/unchanged.md");
   private static final Pattern NAME = Pattern.compile("`([^`]+)`");
 

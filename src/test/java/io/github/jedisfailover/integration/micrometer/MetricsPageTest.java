@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 /** One list of meters: code, page, dashboard and alerts name the same. */
 class MetricsPageTest {
-  private static final Path PAGE = Path.of("src/site/markdown/metrics.md");
+  private static final Path PAGE = Path.of("src/site/markdown/reference/metrics.md");
   private static final String HEAD =
       "| Metric | Prometheus names | Type, unit | Tags | Description |";
 
@@ -86,7 +86,7 @@ class MetricsPageTest {
       assertThat(rule.severity()).as(rule.alert()).isIn("critical", "warning");
       assertThat(rule.summary()).as(rule.alert()).contains("{{ $labels.");
       String[] place = rule.runbook().split("#", 2);
-      assertThat(Files.readString(PAGE.resolveSibling(place[0])))
+      assertThat(Files.readString(Path.of("src/site/markdown", place[0])))
           .contains("id=\"" + place[1] + "\"");
     }
   }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The tables of the page about retry classes, and the examples that go with it. */
 final class RepeatsPage {
-  private static final Path PAGE = Path.of("src/site/markdown/retry-classes.md");
+  private static final Path PAGE = Path.of("src/site/markdown/reference/retry-classes.md");
   private static final Path EXAMPLES = Path.of("src/test/resources/routing/side-effects.txt");
 
   /**

@@ -191,6 +191,6 @@ class CommandLineTest {
   }
 
   private static List<String> page() throws IOException {
-    return Files.readAllLines(Path.of("src/site/markdown/command-line.md"));
+    return Files.readAllLines(Path.of("src/site/markdown/reference/command-line.md"));
   }
 }
