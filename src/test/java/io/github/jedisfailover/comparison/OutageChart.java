@@ -54,7 +54,8 @@ final class OutageChart {
     String rect = "<rect x=\"%d\" y=\"%d\" width=\"%d\" height=\"16\" fill=\"%s\"/>%n";
     return text(24, y, name(client), "normal")
         + format(rect, LEFT, y - 13, width, colour)
-        + text(LEFT + width + 6, y, seconds + (figures.replaced() ? "" : ", no failover"), "normal");
+        + text(
+            LEFT + width + 6, y, seconds + (figures.replaced() ? "" : ", no failover"), "normal");
   }
 
   private static String title(Fault fault) {

@@ -8,7 +8,6 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
@@ -32,7 +31,7 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
       "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",
       "org.springframework.boot.autoconfigure.data.redis.RedisAutoConfiguration" // Boot 3
     })
-@ConditionalOnBooleanProperty(name = "jedis-failover.enabled", matchIfMissing = true)
+@ConditionalOnEnabled
 @ConditionalOnClass(value = JedisConnectionFactory.class, name = JedisVersion.MARKER)
 @Conditional(OnFailoverSettings.class)
 public final class JedisFailoverAutoConfiguration {

@@ -6,7 +6,6 @@ import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
@@ -22,7 +21,7 @@ import org.springframework.context.annotation.Conditional;
       "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration",
       "org.springframework.boot.actuate.autoconfigure.metrics.CompositeMeterRegistryAutoConfiguration"
     })
-@ConditionalOnBooleanProperty(name = "jedis-failover.enabled", matchIfMissing = true)
+@ConditionalOnEnabled
 @ConditionalOnClass(value = MeterRegistry.class, name = JedisVersion.MARKER)
 @Conditional(OnFailoverSettings.class)
 @ConditionalOnBean(MeterRegistry.class)

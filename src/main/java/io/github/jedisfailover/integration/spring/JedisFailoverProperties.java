@@ -32,9 +32,6 @@ final class JedisFailoverProperties {
 
   private final SettingValues values = new SettingValues();
 
-  /** What is said here to Spring alone. */
-  record Own(Boolean enabled) {}
-
   /**
    * @throws org.springframework.boot.context.properties.bind.BindException naming the property that
    *     is wrong or unknown
@@ -45,7 +42,16 @@ final class JedisFailoverProperties {
     for (Setting setting : NamedSettings.table()) {
       bind(binder, setting, known).ifBound(value -> values.put(setting.name(), value));
     }
-    binder.bind(PREFIX, Bindable.of(Own.class), known); // last: refuses what nobody asked for
+    Bindable<String> text = Bindable.of(String.class);
+    binder.bind(PropertyNames.property("enabled"), text, known);
+    // In YAML, a section without entries, such as "pool:", is an empty property.
+    NamedSettings.names().stream()
+        .filter(name -> name.contains("."))
+        .map(name -> PropertyNames.property(name.substring(0, name.lastIndexOf('.'))))
+        .distinct()
+        .filter(section -> "".equals(binder.bind(section, text).orElse(null)))
+        .forEach(section -> binder.bind(section, text, known));
+    binder.bind(PREFIX, text, known); // last: refuses what nobody asked for
   }
 
   /**
@@ -74,7 +80,11 @@ final class JedisFailoverProperties {
   private static BindResult<?> bind(Binder binder, Setting setting, BindHandler handler) {
     String property = PropertyNames.property(setting.name());
     try {
-      return binder.bind(property, type(setting, setting.type()), handler);
+      BindResult<?> converted = binder.bind(property, type(setting, setting.type()), handler);
+      // Boot converts an empty text to null, and would then report the property as unknown.
+      return converted.isBound()
+          ? converted
+          : binder.bind(property, type(setting, String.class), handler);
     } catch (BindException e) {
       return binder.bind(property, type(setting, String.class), handler);
     }

@@ -3,7 +3,6 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -13,7 +12,7 @@ import org.springframework.context.annotation.Conditional;
  * than the library needs: Boot's dependency management pins it. Names no class of Jedis.
  */
 @AutoConfiguration
-@ConditionalOnBooleanProperty(name = "jedis-failover.enabled", matchIfMissing = true)
+@ConditionalOnEnabled
 @ConditionalOnMissingClass(JedisVersion.MARKER)
 @Conditional(OnFailoverSettings.class)
 public final class JedisVersionAutoConfiguration {

@@ -11,10 +11,7 @@ import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
 
-/**
- * Empty values are unknown to the binder too. Names the nearest setting that exists, which Boot's
- * own analyzer cannot.
- */
+/** Names the nearest setting that exists, which Boot's own analyzer cannot. */
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class UnknownSettingFailureAnalyzer
     extends AbstractFailureAnalyzer<UnboundConfigurationPropertiesException> {
@@ -34,8 +31,8 @@ final class UnknownSettingFailureAnalyzer
             .map(UnknownSettingFailureAnalyzer::described)
             .collect(Collectors.joining());
     return new FailureAnalysis(
-        "These Jedis Failover properties are unknown or have no value:\n" + described,
-        "Correct the name, set a value, or remove the property.",
+        "These Jedis Failover properties are unknown:\n" + described,
+        "Correct the name or remove the property.",
         unbound);
   }
 
@@ -47,9 +44,6 @@ final class UnknownSettingFailureAnalyzer
             .toList();
     String nearest =
         similar.isEmpty() ? "" : ", did you mean " + String.join(" or ", similar) + "?";
-    if (similar.stream().map(ConfigurationPropertyName::of).anyMatch(name::equals)) {
-      nearest = ", which has no value";
-    }
     String origin = property.getOrigin() == null ? "" : "\n    Origin: " + property.getOrigin();
     return "\n    Property: " + name + nearest + origin;
   }

@@ -7,7 +7,6 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionEvaluationReport;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -19,7 +18,7 @@ import org.springframework.core.env.Environment;
  * JedisFailoverAutoConfiguration}. Boot would otherwise connect its own client to localhost.
  */
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
-@ConditionalOnBooleanProperty(name = "jedis-failover.enabled", matchIfMissing = true)
+@ConditionalOnEnabled
 @ConditionalOnClass(name = JedisVersion.MARKER)
 @ConditionalOnMissingBean(JedisFailoverProperties.class)
 @NullMarked

@@ -55,10 +55,13 @@ class StartFailureTest {
           user=u              | password must be set when user is set; Set jedis-failover.password.
           retry.repeats=never | Property: jedis-failover.retry.repeats
           preset=fast         | Property: jedis-failover.preset; Value: "fast"; Origin:
-          call-timout=2s      | properties are unknown or have no value; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
+          call-timout=2s      | properties are unknown; Property: jedis-failover.call-timout, did you mean jedis-failover.call-timeout?; Origin:
           callTimout=2s       | did you mean jedis-failover.call-timeout?; Origin:
-          downAfter=          | which has no value; set a value
-          down-after=         | Property: jedis-failover.down-after, which has no value; set a value
+          downAfter=          | No failover mode is configured
+          down-after=         | No failover mode is configured
+          enabled=            | No failover mode is configured
+          down-afer=          | did you mean jedis-failover.down-after?
+          pool=8              | properties are unknown; Property: jedis-failover.pool
           down-afer=2s        | did you mean jedis-failover.down-after?; Origin:
           voters=m:1          | Property: jedis-failover.voters, did you mean jedis-failover.monitors?
           down-after=2        | downAfter must be 100 ms..3600000 ms, was 2 ms; Value: "2"
