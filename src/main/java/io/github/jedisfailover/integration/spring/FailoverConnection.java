@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.Resp2Replies;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
@@ -10,6 +11,7 @@ import java.util.Properties;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisServerCommands;
+import org.springframework.data.redis.connection.RedisStreamCommands;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
@@ -68,7 +70,8 @@ final class FailoverConnection extends JedisConnection {
   public @Nullable Object execute(String command, byte[]... args) {
     raw = true;
     try {
-      Object reply = super.execute(command, args); // null in a pipeline or transaction
+      // The reply is null in a pipeline or transaction.
+      Object reply = SpringCalls.marked(() -> super.execute(command, args));
       return Resp2Replies.of(command.getBytes(StandardCharsets.UTF_8), reply);
     } finally {
       raw = false;
@@ -85,6 +88,23 @@ final class FailoverConnection extends JedisConnection {
   public AbstractTransaction getRequiredTransaction() {
     AbstractTransaction transaction = super.getRequiredTransaction();
     return raw ? new RawTransaction(transaction) : transaction;
+  }
+
+  /** Lets a stream listener survive a failover. See {@link SpringCalls}. */
+  @Override
+  public RedisStreamCommands streamCommands() {
+    RedisStreamCommands own = super.streamCommands();
+    return (RedisStreamCommands)
+        Proxy.newProxyInstance(
+            RedisStreamCommands.class.getClassLoader(),
+            new Class<?>[] {RedisStreamCommands.class},
+            (proxy, method, arguments) -> {
+              try {
+                return SpringCalls.marked(() -> method.invoke(own, arguments));
+              } catch (InvocationTargetException e) {
+                throw e.getCause();
+              }
+            });
   }
 
   /** {@code CONFIG GET} is the one command whose raw reply Spring Data reads itself. */

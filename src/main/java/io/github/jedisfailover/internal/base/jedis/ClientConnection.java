@@ -87,8 +87,17 @@ final class ClientConnection extends Connection {
   @Override
   public <T> @Nullable T executeCommand(CommandObject<T> command) {
     return goesToClient(command.getArguments())
-        ? client.executeCommand(command)
+        ? onClient(command)
         : borrowed().executeCommand(command);
+  }
+
+  private <T> @Nullable T onClient(CommandObject<T> command) {
+    ProtocolCommand name = command.getArguments().getCommand();
+    boolean groupRead =
+        name instanceof Command ? name == Command.XREADGROUP : "XREADGROUP".equals(name(name));
+    return groupRead
+        ? SpringCalls.marked(() -> client.executeCommand(command))
+        : client.executeCommand(command);
   }
 
   private boolean goesToClient(CommandArguments command) {
@@ -124,7 +133,7 @@ final class ClientConnection extends Connection {
     }
     CommandArguments command = unsent;
     unsent = null;
-    return client.executeCommand(new CommandObject<>(command, BuilderFactory.RAW_OBJECT));
+    return onClient(new CommandObject<>(command, BuilderFactory.RAW_OBJECT));
   }
 
   @Override

@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
@@ -31,6 +33,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * @param <T> the reply
  */
 final class RepeatedCall<T> {
+  private static final Log log = Log.of(RepeatedCall.class);
+
   private final CallContext context;
   private final ScriptMemory scripts;
   private final SessionState session;
@@ -42,6 +46,7 @@ final class RepeatedCall<T> {
   private long attemptStart;
   private RuntimeException last;
   private boolean maybeApplied;
+  private boolean warned;
   private String obstacle; // null unless the write would not last now
 
   /**
@@ -151,8 +156,7 @@ final class RepeatedCall<T> {
     }
     rounds.failed(lane, failure, why);
     WriteOutcome fate = WriteOutcomeLookup.find(context, write, rounds);
-    boolean repeats = context.retry().repeats().contains(SideEffects.of(command.getArguments()));
-    if (fate == WriteOutcome.UNKNOWN && !repeats) {
+    if (fate == WriteOutcome.UNKNOWN && !mayRunTwice(lane)) {
       throw outcomeUnknown("on " + lane.pool().address());
     }
     maybeApplied |= fate == WriteOutcome.UNKNOWN;
@@ -211,7 +215,7 @@ final class RepeatedCall<T> {
         String lost = "was lost with the connection to " + lane.pool().address();
         throw CursorSteps.lost(command.getArguments(), lost, failure);
       }
-      if (!context.retry().repeats().contains(effect)) {
+      if (!mayRunTwice(lane)) {
         throw outcomeUnknown("on " + lane.pool().address());
       }
     }
@@ -219,6 +223,27 @@ final class RepeatedCall<T> {
       throw givenUp();
     }
     context.watch().metrics().retried(reason, category());
+  }
+
+  /**
+   * Decides whether to retry after an unknown outcome, and warns if the application did not opt in.
+   */
+  private boolean mayRunTwice(Lane lane) {
+    if (context.retry().repeats().contains(SideEffects.of(command.getArguments()))) {
+      return true;
+    }
+    boolean retries =
+        SideEffects.leavesEntriesPending(command.getArguments()) && SpringCalls.isMarked();
+    if (retries && !warned) {
+      warned = true;
+      log.warn(
+          "[{}] retrying XREADGROUP because its reply from {} was lost. Entries may"
+              + " be pending without having reached the consumer. Recover them with"
+              + " XAUTOCLAIM, or with XREADGROUP and the ID 0",
+          context.config().clientName(),
+          lane.pool().address());
+    }
+    return retries;
   }
 
   private String category() {
