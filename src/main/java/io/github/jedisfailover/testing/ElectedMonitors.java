@@ -50,7 +50,14 @@ record ElectedMonitors(KitClient client, Map<String, String> settings, RedisGrou
     return undisputedMaster().equals(Optional.of(master))
         && seen.master().filter(m -> m.address().equals(master.address())).isPresent()
         && seen.nodes().stream().filter(NodeView::fitForReads).count() == group.nodes().size()
-        && group.nodes().stream().allMatch(n -> record(n).filter(this::isComplete).isPresent());
+        && (isSingleServer()
+            || group.nodes().stream()
+                .allMatch(n -> record(n).filter(this::isComplete).isPresent()));
+  }
+
+  /** A single server has no election state. */
+  private boolean isSingleServer() {
+    return group.nodes().size() == 1;
   }
 
   /** With {@code copies}, only a replica that is known to have caught up can be promoted. */
@@ -63,6 +70,9 @@ record ElectedMonitors(KitClient client, Map<String, String> settings, RedisGrou
 
   @Override
   public Optional<RedisNode> undisputedMaster() {
+    if (isSingleServer()) {
+      return Optional.of(group.nodes().get(0));
+    }
     List<Optional<RedisNode>> opinions =
         group.nodes().stream()
             .map(n -> record(n).filter(this::trustsItsMaster).map(r -> group.node(r.master())))

@@ -47,7 +47,8 @@ public final class ReplicatedRedisBuilder {
   /**
    * Sets how the monitors agree on a failover; default {@link ElectionMode#VOTERS}. With {@link
    * ElectionMode#NODES}, each client runs its own monitor, so {@link #monitors} and {@link #quorum}
-   * have no effect. That mode needs at least two replicas.
+   * have no effect. That mode needs at least two replicas, or none for a single server without
+   * failover.
    *
    * @param mode the mode
    * @return this builder
@@ -219,13 +220,13 @@ public final class ReplicatedRedisBuilder {
    *
    * @return the running whole
    * @throws IllegalArgumentException if the quorum is greater than the number of monitors, or
-   *     copies than that of replicas, or if node election has fewer than two replicas
+   *     copies than that of replicas, or if node election has exactly one replica
    * @throws UnsupportedOperationException if {@link #partitions()} are not possible here
    * @throws IllegalStateException if there is no redis-server, or it does not start: says why
    */
   public ReplicatedRedis start() {
     inRange("copies", copies, 0, replicas);
-    if (election == ElectionMode.NODES) {
+    if (election == ElectionMode.NODES && replicas > 0) {
       inRange("replicas with node election", replicas, 2, 20);
     }
     Optional<Partition> partition =

@@ -29,6 +29,7 @@ import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -105,6 +106,13 @@ public final class ClientRuntime implements AutoCloseable {
             : null;
     hub = new TopologyHub(this::changed);
     source = opened(choice);
+    if (source instanceof BuiltInSource ours) {
+      pools.checkMastersWith(ours::admit);
+      settings.checkedBy(changed -> ours.checkNodes(changed.nodes()));
+    }
+    if (source instanceof SingleServerSource) {
+      routes.useSingleServer();
+    }
     observation.calls().explainOutagesWith(() -> Opinions.of(source).outlook().firstObstacle());
     context =
         new CallContext(

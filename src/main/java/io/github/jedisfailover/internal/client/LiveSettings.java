@@ -32,6 +32,7 @@ public final class LiveSettings {
   private final MonotonicClock clock;
   private volatile FailoverConfig config;
   private volatile Consumer<FailoverConfig> applier = changed -> {};
+  private volatile Consumer<FailoverConfig> check = changed -> {};
 
   LiveSettings(FailoverConfig config, EventDispatcher events, MonotonicClock clock) {
     this.config = config;
@@ -44,6 +45,11 @@ public final class LiveSettings {
    */
   void takenBy(Consumer<FailoverConfig> applier) {
     this.applier = applier;
+  }
+
+  /** Sets a check that rejects a change by throwing an exception. */
+  void checkedBy(Consumer<FailoverConfig> check) {
+    this.check = check;
   }
 
   public FailoverConfig config() {
@@ -77,6 +83,7 @@ public final class LiveSettings {
       FailoverConfig after = change.apply(before.toBuilder()).build();
       String oldValue = String.valueOf(value.apply(before));
       String newValue = String.valueOf(value.apply(after));
+      check.accept(after);
       config = after;
       applier.accept(after);
       log.info(

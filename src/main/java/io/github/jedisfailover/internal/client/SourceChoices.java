@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.discovery.embedded.EmbeddedSource;
 import io.github.jedisfailover.internal.discovery.observer.NodeDirectory;
 import io.github.jedisfailover.internal.discovery.observer.ObserverSource;
 import io.github.jedisfailover.internal.discovery.observer.Voters;
+import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.internal.discovery.staticnodes.StaticSource;
 import io.github.jedisfailover.internal.monitor.embedded.MonitorRuntime;
 import io.github.jedisfailover.metrics.FailoverMetrics;
@@ -100,11 +101,15 @@ public final class SourceChoices {
   }
 
   private ClientRuntime.SourceChoice own(MonitorConfig monitor) {
-    return (group, events, figures) ->
-        monitor.election() == ElectionMode.NODES
-            ? new ElectionSource(
-                group, monitor, voters(group, sentinelConfig).login(), events, figures)
-            : monitored(group, monitor, events, figures);
+    return (group, events, figures) -> {
+      if (monitor.election() != ElectionMode.NODES) {
+        return monitored(group, monitor, events, figures);
+      }
+      return group.nodes().size() == 1
+          ? new SingleServerSource(group)
+          : new ElectionSource(
+              group, monitor, voters(group, sentinelConfig).login(), events, figures);
+    };
   }
 
   /** With node election, the Sentinels' credentials are used during a migration. */

@@ -5,6 +5,7 @@ import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
 
 /** The operations that the library's topology sources offer in addition to the public interface. */
 @NullMarked
@@ -57,6 +58,20 @@ public interface BuiltInSource extends TopologySource {
   default RemoteMonitors monitors() {
     return RemoteMonitors.NONE;
   }
+
+  /**
+   * Checks a new connection to the master before its first use, and may send queries on it.
+   *
+   * @throws redis.clients.jedis.exceptions.JedisConnectionException if it must not be used
+   */
+  default void admit(Connection connection) {}
+
+  /**
+   * Validates a change of the seed nodes before it takes effect.
+   *
+   * @throws IllegalArgumentException if this source cannot use them
+   */
+  default void checkNodes(List<NodeAddress> nodes) {}
 
   /** Replaces the seed nodes. Never blocks. A source that queries remote monitors ignores this. */
   default void nodes(List<NodeAddress> nodes) {}

@@ -26,6 +26,8 @@ public record Opinions(
     List<String> dangers,
     boolean electedByNodes) {
 
+  private static final String SINGLE_SERVER = "a single server, without failover";
+
   public Opinions {
     voters = List.copyOf(voters);
     dissents = List.copyOf(dissents);
@@ -47,6 +49,21 @@ public record Opinions(
   public Opinions(
       String by, int quorum, List<Voter> voters, List<Dissent> dissents, Outlook outlook) {
     this(by, quorum, voters, dissents, outlook, List.of());
+  }
+
+  /**
+   * Describes node election with one address.
+   *
+   * @param refusal why the client does not use the server; empty if it does
+   */
+  public static Opinions ofSingleServer(String refusal) {
+    List<String> obstacles = refusal.isEmpty() ? List.of() : List.of(refusal);
+    return new Opinions(SINGLE_SERVER, 0, List.of(), List.of(), new Outlook(obstacles, List.of()));
+  }
+
+  /** Whether the client is configured for one server, so that no replica or monitor is missing. */
+  public boolean isSingleServer() {
+    return SINGLE_SERVER.equals(by);
   }
 
   static Opinions none(String by) {

@@ -44,7 +44,7 @@ record GroupSettings(
 
   /** Checks the relations. */
   GroupSettings checked() {
-    if (watch == Watch.CLIENTS) {
+    if (watch == Watch.CLIENTS && replicas > 0) {
       between("replicas with node election", replicas, 2, MOST_REPLICAS);
     }
     if (watchers > 0 && givenQuorum > watchers) {

@@ -111,8 +111,8 @@ public final class RedisReplicationContainers extends GenericContainer<RedisRepl
   }
 
   /**
-   * Uses node election, which needs at least two replicas. A failover is possible while a client
-   * runs.
+   * Uses node election, which needs at least two replicas, or none for a single server. A failover
+   * is possible while a client runs.
    *
    * @return this group
    */

@@ -73,7 +73,8 @@ class StartFailureTest {
           database=0          | No failover mode is configured; Set exactly one of jedis-failover.election=nodes (node election), jedis-failover.monitors (voting monitors), jedis-failover.sentinels (existing Redis Sentinels) and jedis-failover.static-nodes=true
           """)
   void saysWhatIsWrongAndWhatToDo(String setting, String expected) {
-    assertThat(told("nodes=127.0.0.1:1", setting)).contains(List.of(expected.split("; ")));
+    assertThat(told("nodes=127.0.0.1:1,127.0.0.1:2", setting))
+        .contains(List.of(expected.split("; ")));
   }
 
   @Test

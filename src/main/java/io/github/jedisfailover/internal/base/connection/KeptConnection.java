@@ -20,7 +20,12 @@ public final class KeptConnection {
 
   /** Opens no connection. */
   public KeptConnection(NodeAddress address, JedisClientConfig config) {
-    this.socket = new LinkSocket(address, config);
+    this(new LinkSocket(address, config));
+  }
+
+  /** Opens no connection. */
+  public KeptConnection(LinkSocket socket) {
+    this.socket = socket;
   }
 
   /**

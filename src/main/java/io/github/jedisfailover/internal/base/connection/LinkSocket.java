@@ -26,6 +26,7 @@ public final class LinkSocket {
   private final JedisClientConfig config;
   private final Optional<LinkOutlet> outlet;
   private final Consumer<Connection> greeting;
+  private volatile InetAddress pinned; // null for any address of the host
   private volatile Socket current;
   private volatile boolean dropped;
   private volatile boolean cut;
@@ -47,6 +48,12 @@ public final class LinkSocket {
     this.address = address;
     this.config = config;
     this.outlet = outlet;
+  }
+
+  /** Makes this link connect only to one IP address. TLS still verifies the host name. */
+  public LinkSocket pinnedTo(InetAddress ip) {
+    pinned = ip;
+    return this;
   }
 
   /**
@@ -96,6 +103,9 @@ public final class LinkSocket {
     /** As Jedis, so that clients spread over the monitors behind one name. */
     @Override
     public List<InetAddress> order(List<InetAddress> addresses) {
+      if (pinned != null) {
+        return List.of(pinned);
+      }
       return addresses.size() > 1 && outlet.isEmpty() ? Entropy.shuffled(addresses) : addresses;
     }
 

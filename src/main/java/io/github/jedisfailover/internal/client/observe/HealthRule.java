@@ -107,6 +107,8 @@ final class HealthRule {
     Optional<NodeView> master = seen.topology().master();
     if (seen.closed()) {
       down.add("The client is closed.");
+    } else if (master.isEmpty() && seen.opinions().isSingleServer()) {
+      down.add("The client has no usable server. Calls block until callTimeout and then fail.");
     } else if (master.isEmpty()) {
       down.add(
           "No master of group '"
@@ -152,6 +154,9 @@ final class HealthRule {
   }
 
   private String outlook() {
+    if (seen.opinions().isSingleServer()) {
+      return "No failover is possible, because it is the only address in 'nodes'.";
+    }
     boolean needsVoters = !seen.opinions().electedByNodes();
     if (needsVoters && seen.opinions().voters().isEmpty()) {
       return "No monitor is known that could replace it. Restart the master, or promote"
@@ -175,7 +180,9 @@ final class HealthRule {
       degraded.add(seen.readsMiss());
     }
     List<NodeView> replicas = seen.topology().replicas();
-    if (seen.closed() || replicas.stream().anyMatch(NodeView::fitForReads)) {
+    if (seen.closed()
+        || seen.opinions().isSingleServer()
+        || replicas.stream().anyMatch(NodeView::fitForReads)) {
       return;
     }
     String what = replicas.isEmpty() ? "No replica is known" : "No replica is healthy";

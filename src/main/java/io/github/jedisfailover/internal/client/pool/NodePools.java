@@ -130,6 +130,11 @@ public final class NodePools implements AutoCloseable {
     gate.update(process);
   }
 
+  /** Sets a check of each new connection to a master. Call it before the first snapshot. */
+  public void checkMastersWith(Consumer<Connection> check) {
+    gate.checkWith(check);
+  }
+
   /** Whether nobody connects to the master until there is news of its process. */
   public boolean awaitProcess() {
     return gate.isShut();

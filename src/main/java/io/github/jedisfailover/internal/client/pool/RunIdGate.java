@@ -3,8 +3,10 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.topology.MasterProcess;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
@@ -22,6 +24,13 @@ final class RunIdGate {
   // The first process that this pool is known to have used.
   private final AtomicReference<@Nullable String> first = new AtomicReference<>();
 
+  private volatile Consumer<Connection> check = connection -> {};
+
+  /** Sets the topology source's own check of each new connection. */
+  void checkWith(Consumer<Connection> sourceCheck) {
+    check = sourceCheck;
+  }
+
   /**
    * Returns the gate for the next master's pool, which a late connection to the former master must
    * not shut.
@@ -29,6 +38,7 @@ final class RunIdGate {
   RunIdGate next() {
     RunIdGate next = new RunIdGate();
     next.update(usable);
+    next.checkWith(check);
     return next;
   }
 
@@ -72,6 +82,7 @@ final class RunIdGate {
     if (!isShut(report)) {
       connection.server().askProcessAtOnce(report.judged());
       connect.run();
+      check.accept(connection);
       String runId = report.judged() ? connection.server().process("") : "";
       if (runId.isEmpty() || report.admits(runId)) { // It is empty if INFO is denied.
         noteProcess(runId);

@@ -58,7 +58,7 @@ public final class ElectionSource implements SwitchoverSource {
       throw new IllegalArgumentException(
           "nodes must have at least three addresses when election is nodes, because a failover needs a majority of them, was "
               + group.nodes()
-              + ". Add a replica, or use 'monitors' or 'sentinels'");
+              + ". Add a replica, or use 'monitors' or 'sentinels'. For a server without replicas, list only its address");
     }
     masterName = group.masterName();
     copies = config.copies();

@@ -91,6 +91,9 @@ final class StatusText {
       line.append(" monitors see it up");
     }
     facts.activeElection().ifPresent(any -> line.append(", node election"));
+    if (facts.isSingleServer()) {
+      line.append(", single server without failover");
+    }
     return line.toString();
   }
 

@@ -259,4 +259,12 @@ public record Facts(
         .mapToLong(NodeInfo.Replica::lagSeconds)
         .findFirst();
   }
+
+  /** Whether the only known node is a master, without monitors or node election. */
+  public boolean isSingleServer() {
+    return nodes().size() == 1
+        && masters().size() == 1
+        && monitors().isEmpty()
+        && election().isEmpty();
+  }
 }

@@ -175,7 +175,7 @@ final class TopologyRules {
               Rule.NO_REPLICA,
               List.of(master.get().address()),
               "The master has no replica, so no failover is possible.",
-              "Start a second server with replicaof set to this master."));
+              "Start a second server with replicaof set to this master, and a third one for node election. For a development server, use --ignore no-replica,unmonitored."));
     }
     boolean noCandidate =
         !replicas.isEmpty()

@@ -73,7 +73,7 @@ public final class CallMessages {
     }
     int left = rounds.round().candidates(rounds.intent());
     return ": no node served the read"
-        + Causes.inParentheses(last)
+        + (left == 0 ? outage(context, last) : Causes.inParentheses(last))
         + ". Read policy "
         + context.routes().policy()
         + " allows "

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
+import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySource;
@@ -42,6 +43,9 @@ public final class DurabilityGuard {
       "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is not set."
           + " Set 'copies' on all monitors. Redis Sentinels and 'staticNodes' do not support it";
 
+  private static final String SINGLE_SERVER =
+      "durability 'fenced' and 'replicated' require at least three nodes, but 'nodes' has only one address. List the nodes of a group, or use durability 'async'";
+
   private final TopologySource source;
   private final MasterLease lease;
   private final Supplier<Durability> configured;
@@ -68,7 +72,9 @@ public final class DurabilityGuard {
    * @throws IllegalArgumentException if the topology source can never support it
    */
   public void refuseIfImpossible() {
-    if (configured.get() == Durability.FENCED && lease.leftNanos() == NO_LEASE) {
+    if (configured.get() == Durability.FENCED
+        && lease.leftNanos() == NO_LEASE
+        && !(source instanceof SingleServerSource)) {
       throw new IllegalArgumentException(NOT_FENCED);
     }
   }
@@ -108,6 +114,9 @@ public final class DurabilityGuard {
    * @throws IllegalStateException if the source has no leases, so that a write can never be fenced
    */
   @Nullable String obstacle(CallScope context, Durability durability) {
+    if (source instanceof SingleServerSource) {
+      return SINGLE_SERVER;
+    }
     long left = lease.leftNanos();
     if (left == NO_LEASE && durability == Durability.FENCED) {
       throw new IllegalStateException(NOT_FENCED);
@@ -124,7 +133,7 @@ public final class DurabilityGuard {
 
   /** Whether this {@link #obstacle} remains until the configuration is changed. */
   public static boolean isPermanent(String obstacle) {
-    return NO_COPIES.equals(obstacle);
+    return NO_COPIES.equals(obstacle) || SINGLE_SERVER.equals(obstacle);
   }
 
   private boolean mayDoWithoutLease(CallScope context) {

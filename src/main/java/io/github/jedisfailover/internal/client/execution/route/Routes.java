@@ -17,6 +17,7 @@ import java.util.Map;
 public final class Routes implements RouteSource {
   private final NodePools pools;
   private volatile ReadFrom readFrom;
+  private volatile boolean singleServer;
   private volatile Lanes lanes = new Lanes(TopologySnapshot.UNKNOWN, Map.of());
   private volatile RouteTable<Lane> table = RouteTable.empty();
 
@@ -56,6 +57,16 @@ public final class Routes implements RouteSource {
     }
   }
 
+  /** Lets the master serve the reads of every policy. Call it before the first snapshot. */
+  public void useSingleServer() {
+    singleServer = true;
+  }
+
+  /** Returns the policy by which routes are planned. */
+  ReadFrom planned(ReadFrom policy) {
+    return singleServer ? ReadFrom.MASTER : policy;
+  }
+
   Lanes lanes() {
     return lanes;
   }
@@ -71,7 +82,7 @@ public final class Routes implements RouteSource {
       }
     }
     lanes = new Lanes(snapshot, next);
-    table = RoutePlanner.plan(snapshot, readFrom, node -> next.get(node.address()));
+    table = RoutePlanner.plan(snapshot, planned(readFrom), node -> next.get(node.address()));
   }
 
   /** As {@link #apply}, with another policy. */

@@ -57,7 +57,7 @@ public final class ViewRoutes implements RouteSource {
   private RouteTable<Lane> plan(Routes.Lanes lanes, List<NodeAddress> order) {
     if (order.isEmpty()) {
       return RoutePlanner.plan(
-          lanes.snapshot(), policy, node -> lanes.byNode().get(node.address()));
+          lanes.snapshot(), routes.planned(policy), node -> lanes.byNode().get(node.address()));
     }
     return RoutePlanner.plan(
         lanes.snapshot(),

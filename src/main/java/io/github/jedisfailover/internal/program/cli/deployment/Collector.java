@@ -162,7 +162,7 @@ public final class Collector implements AutoCloseable {
         new Facts(target.group(), identities.nodes(), List.copyOf(monitors.values()))
             .withAliases(identities.aliases())
             .withOpenMonitors(settingsToo ? open(monitors) : List.of());
-    if (survey.isInUse() && survey.hasAnswers()) {
+    if (survey.isInUse() && survey.hasAnswers() && (survey.hasState() || !facts.isSingleServer())) {
       facts =
           facts.withElection(
               survey.facts(facts.nodes().stream().map(NodeFacts::address).toList(), electionTalks));

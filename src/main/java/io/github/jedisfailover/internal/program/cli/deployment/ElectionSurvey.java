@@ -73,12 +73,16 @@ final class ElectionSurvey {
 
   /** Registers remain after a migration to Sentinels or voters, and then mean nothing. */
   boolean isInUse() {
-    boolean written =
-        answers.stream()
-            .flatMap(answer -> answer.report().stream())
-            .anyMatch(report -> report.register().kind() != Register.Kind.BLANK);
+
     return participants().orElse(0) > 0
-        || target.monitors().isEmpty() && !isManaged() && (written || target.declaresElection());
+        || target.monitors().isEmpty() && !isManaged() && (hasState() || target.declaresElection());
+  }
+
+  /** Whether any node holds election state. */
+  boolean hasState() {
+    return answers.stream()
+        .flatMap(answer -> answer.report().stream())
+        .anyMatch(report -> report.register().kind() != Register.Kind.BLANK);
   }
 
   /** Whether missing permissions leave it open if the group uses node election. */

@@ -37,6 +37,12 @@ public final class LeaderSettings {
       throw new ExitException(
           Exit.UNREACHABLE, "No node is reachable: " + facts.nodes().get(0).problem());
     }
+    if (facts.isSingleServer() && target.declaresElection()) {
+      throw new ExitException(
+          Exit.REFUSED,
+          facts.nodes().get(0).address()
+              + " is a single server, so no other node can become the master. If it belongs to a group, list all nodes with --nodes.");
+    }
     ElectionFacts election =
         facts
             .activeElection()

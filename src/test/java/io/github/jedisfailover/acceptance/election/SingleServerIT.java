@@ -1,0 +1,388 @@
+package io.github.jedisfailover.acceptance.election;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.JedisFailoverPool;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.Consistency;
+import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.SharedConnections;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.program.cli.Printed;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
+import java.io.IOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.CommandArguments;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisPubSub;
+import redis.clients.jedis.Protocol.Command;
+
+/** Node election with one address uses that server, unless it belongs to a group. */
+class SingleServerIT {
+  private static final String REFUSED = "cannot be the only address in 'nodes', because ";
+  private static final String STATE =
+      new Register(Register.Kind.READABLE, "", "id", 1, 1, null).text();
+
+  private final RedisServers servers = RedisServers.open();
+  private final RedisNode server = servers.start();
+
+  @AfterEach
+  void close() {
+    servers.close();
+  }
+
+  /** Returns a production configuration. The server does not know the monitor's user. */
+  private static String uri(RedisNode node) {
+    return "redis+failover://"
+        + node.address()
+        + "?election=nodes&masterName=orders&downAfter=5s&unreachableAfter=3s&copies=1&restartGrace=1s&monitorUser=monitor&monitorPassword=secret";
+  }
+
+  private RedisFailoverClient.Builder builder() {
+    return RedisFailoverClient.builder()
+        .uri(uri(server))
+        .startTimeout(Waits.DEFAULT)
+        .callTimeout(Waits.DEFAULT);
+  }
+
+  private RedisFailoverClient.Builder withoutPermissions(String protocol) {
+    server.command("ACL", "SETUSER", "app", "on", ">secret", "~*", "+@all", "-@dangerous");
+    return builder().settings(Map.of("user", "app", "password", "secret", "protocol", protocol));
+  }
+
+  private static void awaitHealth(RedisFailoverClient client, HealthStatus status, String reason) {
+    await()
+        .untilAsserted(
+            () -> {
+              HealthReport health = client.health();
+              assertThat(health.status()).as("%s", health).isEqualTo(status);
+              assertThat(health.reasons().toString())
+                  .contains(reason)
+                  .doesNotContain("monitor", "settle");
+            });
+  }
+
+  private static void assertRefused(RedisFailoverClient.Builder builder, String reason) {
+    assertThatThrownBy(builder::build)
+        .isInstanceOf(MasterUnavailableException.class)
+        .hasMessageContaining(REFUSED + reason);
+  }
+
+  @Test
+  void warnsOnceAndStoresNothing() {
+    Object configuration = server.command("CONFIG", "GET", Register.SETTING);
+    try (LogLines log = LogLines.from(Level.WARN);
+        RedisFailoverClient client = builder().build()) {
+      client.set("key", "value");
+
+      assertThat(client.get("key")).isEqualTo("value");
+      assertThat(client.health().status()).isEqualTo(HealthStatus.UP);
+      assertThat(client.dump()).contains("a single server");
+      assertThat(log.with("")).singleElement().asString().contains("no failover is possible");
+      assertThat(server.command("DBSIZE")).isEqualTo(1L);
+      assertThat(server.command("CONFIG", "GET", Register.SETTING)).isEqualTo(configuration);
+      assertThat(server.info("commandstats").keySet())
+          .noneMatch(name -> name.matches(".*(publish|subscribe|slaveof|rewrite|config.set)"));
+      assertThatThrownBy(client::switchover)
+          .isInstanceOf(SwitchoverFailedException.class)
+          .hasMessageContaining("only address");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"resp2", "resp3"})
+  void needsNoAdministrativePermission(String protocol) {
+    try (RedisFailoverClient client =
+        withoutPermissions(protocol).sharedConnections(SharedConnections.OFF).build()) {
+      assertThat(client.incr("key")).isEqualTo(1);
+      assertThat(client.get("key")).isEqualTo("1");
+      Object connection = client.executeCommand(new CommandArguments(Command.CLIENT).add("ID"));
+      assertThat(client.executeCommand(new CommandArguments(Command.CLIENT).add("ID")))
+          .isEqualTo(connection);
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  void worksWithoutTheConfigCommand() {
+    RedisNode managed = servers.start("--rename-command", "CONFIG", "hidden");
+    try (RedisFailoverClient client = builder().nodes(managed.address()).build()) {
+      assertThat(client.incr("key")).isEqualTo(1);
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"replica", "lowestLatency", "master"})
+  void servesTheReadsOfEveryPolicy(String policy) {
+    server.command("SET", "key", "value");
+    Map<String, String> settings = Map.of("readFrom", policy);
+    try (RedisFailoverClient client = builder().settings(settings).build();
+        JedisFailoverPool pool =
+            JedisFailoverPool.builder().uri(uri(server)).settings(settings).build();
+        Jedis jedis = pool.getResource()) {
+      assertThat(client.get("key")).isEqualTo("value");
+      assertThat(client.scan("0").getResult()).containsExactly("key");
+      assertThat(jedis.get("key")).isEqualTo("value");
+      client.settings().consistency(Consistency.EVENTUAL);
+      assertThat(client.get("key")).isEqualTo("value");
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"FENCED", "REPLICATED"})
+  void durableWritesFailWithTheReason(Durability durability) {
+    try (RedisFailoverClient client = builder().durability(durability).build();
+        JedisFailoverPool pool =
+            JedisFailoverPool.builder().uri(uri(server)).durability(durability).build()) {
+      List<Runnable> writes =
+          List.of(
+              () -> client.incr("key"),
+              () -> {
+                try (var pipeline = client.pipelined()) {
+                  pipeline.incr("key");
+                  pipeline.sync();
+                }
+              },
+              () -> {
+                try (var transaction = client.multi()) {
+                  transaction.incr("key");
+                  transaction.exec();
+                }
+              },
+              () -> {
+                try (Jedis jedis = pool.getResource()) {
+                  jedis.incr("key");
+                }
+              });
+      for (Runnable write : writes) {
+        assertThatThrownBy(write::run)
+            .isInstanceOf(MasterUnavailableException.class)
+            .hasMessageContainingAll("was not sent", "'nodes' has only one address");
+      }
+      assertThat(client.get("key")).isNull();
+    }
+  }
+
+  @Test
+  void theCacheAndSubscriptionsSurviveALateStartAndARestart() throws Exception {
+    server.kill();
+    List<String> messages = new CopyOnWriteArrayList<>();
+    JedisPubSub listener =
+        new JedisPubSub() {
+          @Override
+          public void onMessage(String channel, String message) {
+            messages.add(message);
+          }
+        };
+    try (RedisFailoverClient client =
+        builder().startTimeout(Duration.ZERO).settings(Map.of("cache.enabled", "true")).build()) {
+      Thread subscriber = new Thread(() -> client.subscribe(listener, "news"));
+      subscriber.start();
+      for (String value : List.of("first", "second")) {
+        server.kill();
+        awaitHealth(client, HealthStatus.DOWN, "Connection refused");
+        server.start();
+        awaitHealth(client, HealthStatus.UP, "");
+        client.set("key", value);
+        long hits = client.getCache().getStats().getHitCount();
+        await()
+            .until(
+                () ->
+                    value.equals(client.get("key"))
+                        && client.getCache().getStats().getHitCount() > hits);
+        await().until(() -> client.publish("news", value) == 1 && messages.contains(value));
+      }
+      listener.unsubscribe();
+      subscriber.join(Waits.DEFAULT.toMillis());
+    }
+  }
+
+  @Test
+  void theStartWaitsForTheServerAndAFrozenServerIsDown() throws Exception {
+    server.kill();
+    assertThatThrownBy(builder().startTimeout(Duration.ofMillis(300))::build)
+        .hasMessageContaining("that Redis is running");
+    CompletableFuture<RedisFailoverClient> starting =
+        CompletableFuture.supplyAsync(builder()::build);
+    server.start();
+    try (RedisFailoverClient client = Waits.resultOf(starting)) {
+      server.freeze();
+      awaitHealth(client, HealthStatus.DOWN, "No failover is possible");
+      server.thaw();
+      assertThat(client.incr("key")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void aWrongPasswordStopsTheStart() {
+    assertThatThrownBy(builder().settings(Map.of("user", "app", "password", "wrong"))::build)
+        .hasMessageContaining("WRONGPASS");
+  }
+
+  @Test
+  void refusesTheMembersOfAGroup() {
+    server.command("CONFIG", "SET", Register.SETTING, STATE);
+    assertRefused(builder(), "it holds the election state");
+
+    RedisNode master = servers.start();
+    server.replicaOf(master);
+    await().until(() -> server.isInSyncWith(master.address()));
+    assertRefused(builder(), "it is a replica of " + master.address());
+    assertRefused(withoutPermissions("resp2"), "it is a replica");
+    assertRefused(builder().nodes(master.address()), "it has the replicas [" + server.address());
+  }
+
+  @Test
+  void aBackupIsNoReplica() throws IOException {
+    try (Socket backup = new Socket(server.address().host(), server.port())) {
+      backup.getOutputStream().write("SYNC\r\n".getBytes(StandardCharsets.US_ASCII));
+      await().until(() -> server.info("replication").containsKey("slave0"));
+      try (RedisFailoverClient client = builder().build()) {
+        assertThat(client.incr("key")).isEqualTo(1);
+      }
+    }
+  }
+
+  /** The periodic check keeps its connection to the first server, as behind a load balancer. */
+  @ParameterizedTest
+  @CsvSource({
+    "off,resp2,write",
+    "on,resp3,write",
+    "off,resp3,read",
+    "off,resp2,subscribe",
+    "off,resp2,block"
+  })
+  void checksEveryNewConnection(String shared, String protocol, String call) {
+    RedisNode member = servers.start("--" + Register.SETTING, STATE);
+    AtomicInteger port = new AtomicInteger(server.port());
+    try (RedisFailoverClient client =
+        balanced(port)
+            .settings(
+                Map.of(
+                    "sharedConnections",
+                    shared,
+                    "protocol",
+                    protocol,
+                    "retry.maxAttempts",
+                    "1",
+                    "callTimeout",
+                    "2s"))
+            .build()) {
+      port.set(member.port());
+      assertThatThrownBy(
+              () -> {
+                switch (call) {
+                  case "write" -> client.incr("key");
+                  case "read" -> client.get("key");
+                  case "block" -> client.blpop(1, "key");
+                  default -> client.subscribe(new JedisPubSub() {}, "news");
+                }
+              })
+          .hasMessageContaining(REFUSED + "it holds the election state");
+      assertThat(member.info("commandstats").keySet())
+          .noneMatch(name -> name.matches("cmdstat_(incr|get|blpop|subscribe)"));
+    }
+  }
+
+  private RedisFailoverClient.Builder balanced(AtomicInteger port) {
+    return builder().addressMapper(address -> new HostAndPort(address.getHost(), port.get()));
+  }
+
+  @Test
+  void refusesASecondServerBehindOneAddressUntilTheFirstHasStopped() throws Exception {
+    RedisNode second = servers.start();
+    AtomicInteger port = new AtomicInteger(server.port());
+    try (RedisFailoverClient client = balanced(port).build()) {
+      port.set(second.port());
+      CompletableFuture<Long> write = CompletableFuture.supplyAsync(() -> client.incr("key"));
+      awaitHealth(client, HealthStatus.DOWN, REFUSED + "it leads to several servers");
+      assertThat(write).isNotDone();
+      server.kill();
+      assertThat(Waits.resultOf(write)).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void stopsWhileTheServerHasAReplica() {
+    try (RedisFailoverClient client = builder().build()) {
+      client.incr("key");
+      RedisNode replica = servers.start();
+      replica.replicaOf(server);
+      String reason = REFUSED + "it has the replicas";
+      awaitHealth(client, HealthStatus.DOWN, reason);
+      client.settings().callTimeout(Duration.ofMillis(100));
+      assertThatThrownBy(() -> client.incr("key")).hasMessageContaining(reason);
+      assertThatThrownBy(() -> client.get("key")).hasMessageContaining(reason);
+
+      replica.kill();
+      client.settings().callTimeout(Waits.DEFAULT);
+      assertThat(client.incr("key")).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void nodesCanChangeOnlyToAnotherSingleAddress() {
+    RedisNode other = servers.start();
+    other.command("SET", "key", "other");
+    try (RedisFailoverClient client = builder().build()) {
+      assertThatThrownBy(() -> client.settings().nodes(server.address(), other.address()))
+          .hasMessageContaining("nodes must remain one address");
+      assertThat(client.settings().nodes()).containsExactly(server.address());
+      client.settings().nodes(other.address());
+      await().until(() -> "other".equals(client.get("key")));
+    }
+  }
+
+  @Test
+  void theCommandLineDoesNotExpectALeader() {
+    assertThat(Printed.here("status", "--uri", uri(server)).ends(0).out())
+        .contains("single server without failover");
+    assertThat(Printed.here("doctor", "--sample=0", "--uri", uri(server)).ends(1).out())
+        .contains("no-replica")
+        .doesNotContain("no-leader", "settle", "answer-refused");
+    assertThat(Printed.here("switchover", "--uri", uri(server)).err())
+        .contains("single server")
+        .doesNotContain("settle");
+  }
+
+  @Test
+  void theTestKitStartsAndHealsASingleServer() {
+    try (ReplicatedRedis redis =
+            ReplicatedRedis.builder().election(ElectionMode.NODES).replicas(0).start();
+        RedisFailoverClient client = RedisFailoverClient.builder().uri(redis.uri()).build()) {
+      redis.killMaster();
+      redis.heal();
+      redis.freezeMaster();
+      redis.heal();
+      redis.flushAll();
+      assertThat(client.incr("key")).isEqualTo(1);
+    }
+  }
+}
