@@ -1181,9 +1181,24 @@
       <!-- mvn -q -Pinstall: the library, its sources and javadoc, and both programs, without tests and checks. -->
       <id>install</id>
       <build>
-        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate package org.apache.maven.plugins:maven-install-plugin:install</defaultGoal>
+        <defaultGoal>org.apache.maven.plugins:maven-help-plugin:evaluate package org.apache.maven.plugins:maven-install-plugin:install org.apache.maven.plugins:maven-help-plugin:evaluate@installed</defaultGoal>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-help-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>installed</id>
+                <configuration>
+                  <expression>what.happened</expression>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
       </build>
       <properties>
+        <what.happened>Installed ${project.groupId}:${project.artifactId}:${project.version} in the local Maven repository.${line.separator}</what.happened>
         <maven.test.skip>true</maven.test.skip>
         <javadoc.phase>package</javadoc.phase>
         <spotless.check.skip>true</spotless.check.skip>
