@@ -129,6 +129,14 @@ final class Browser implements AutoCloseable {
     return ((Number) driver.executeScript(script)).longValue();
   }
 
+  /** Gives the first matching element this text, and returns by how many pixels it overflows. */
+  long overflow(String selector, String text) {
+    String script =
+        "const e = document.querySelector(arguments[0]); e.textContent = arguments[1];"
+            + " return e.scrollWidth - e.clientWidth";
+    return ((Number) driver.executeScript(script, selector, text)).longValue();
+  }
+
   private void resize(int width, int height, boolean mobile) {
     driver.executeCdpCommand(
         "Emulation.setDeviceMetricsOverride",

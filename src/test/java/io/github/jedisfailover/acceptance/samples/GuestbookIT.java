@@ -57,6 +57,7 @@ class GuestbookIT {
           page.find("[aria-label='Make master " + old + "']")::isDisplayed);
       page.await("all is well", () -> page.text("#status").equals("UP"));
       page.photograph("after");
+      assertThat(page.overflow("#story .switch time", "+100,000 ms")).isZero();
       aFrozenMasterLooksFrozen(page);
       assertThat(page.text("#all-errors"))
           .as(() -> "errors since the start: " + page.text("#story"))
