@@ -239,11 +239,11 @@ class SettingMessagesTest {
             "monitors=a:1",
             "voterTls.keyStorePassword=secret"),
         row(
-            "voterTls.keyStore pom.xml cannot be loaded. Check the file format (PKCS12 or JKS) and the store password",
+            "voterTls.keyStore pom.xml cannot be loaded. Check the file format (PEM, PKCS12 or JKS) and the store password",
             "monitors=a:1",
             "voterTls.keyStore=pom.xml"),
         row(
-            "trustStore pom.xml cannot be loaded. Check the file format (PKCS12 or JKS) and the store password",
+            "trustStore pom.xml cannot be loaded. Check the file format (PEM, PKCS12 or JKS) and the store password",
             "staticNodes=true",
             "tls=true",
             "trustStore=pom.xml"),

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.sentinel;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.SavedText;
+import io.github.jedisfailover.internal.base.tls.TlsException;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction.Level;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
@@ -13,7 +14,6 @@ import io.github.jedisfailover.internal.program.sentinel.conf.SentinelConf;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import io.github.jedisfailover.internal.program.sentinel.log.SentinelLog;
 import io.github.jedisfailover.internal.program.sentinel.tls.ProcessTls;
-import io.github.jedisfailover.internal.program.sentinel.tls.TlsException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;

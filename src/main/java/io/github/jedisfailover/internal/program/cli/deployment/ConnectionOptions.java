@@ -88,14 +88,21 @@ public final class ConnectionOptions {
       names = "--trust-store",
       paramLabel = "FILE",
       description =
-          "Key store with the trusted certificates. Password: " + TRUST_STORE_PASSWORD + ".")
+          "Trusted certificates (PEM, PKCS12 or JKS). Password: " + TRUST_STORE_PASSWORD + ".")
   Path trustStore;
 
   @Option(
       names = "--key-store",
       paramLabel = "FILE",
-      description = "Key store with the client certificate. Password: " + KEY_STORE_PASSWORD + ".")
+      description =
+          "Client certificate (PEM, PKCS12 or JKS). Password: " + KEY_STORE_PASSWORD + ".")
   Path keyStore;
+
+  @Option(
+      names = "--key-file",
+      paramLabel = "FILE",
+      description = "Private key (PEM), if --key-store has only the certificate.")
+  Path keyFile;
 
   @Option(
       names = "--address-map",

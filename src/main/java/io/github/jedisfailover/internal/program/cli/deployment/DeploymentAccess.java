@@ -69,10 +69,12 @@ public record DeploymentAccess(
   }
 
   /** The monitors' TLS settings and address mapping, without credentials. */
+  @SuppressWarnings("deprecation") // The stores are set as a socket factory.
   JedisClientConfig anonymousMonitorLogin() {
     return DefaultJedisClientConfig.builder()
         .ssl(monitorLogin.isSsl())
-        .sslOptions(monitorLogin.getSslOptions())
+        .sslSocketFactory(monitorLogin.getSslSocketFactory())
+        .sslParameters(monitorLogin.getSslParameters())
         .hostAndPortMapper(monitorLogin.getHostAndPortMapper())
         .build();
   }

@@ -33,6 +33,7 @@ public final class DeploymentReader {
           "trustStore",
           "trustStorePassword",
           "keyStore",
+          "keyFile",
           "keyStorePassword",
           "sentinels",
           "sentinelUser",
@@ -167,6 +168,7 @@ public final class DeploymentReader {
     put("tlsVerify", options.tlsVerify);
     put("trustStore", options.trustStore == null ? null : options.trustStore.toString());
     put("keyStore", options.keyStore == null ? null : options.keyStore.toString());
+    put("keyFile", options.keyFile == null ? null : options.keyFile.toString());
     put("addressMap", options.addressMap);
     put("connectionTimeout", timeout(options.timeout));
     put("socketTimeout", options.timeout);

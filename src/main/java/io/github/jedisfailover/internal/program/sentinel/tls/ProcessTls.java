@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.program.sentinel.tls;
 
 import io.github.jedisfailover.internal.base.connection.TlsSide;
+import io.github.jedisfailover.internal.base.tls.OneKey;
+import io.github.jedisfailover.internal.base.tls.TlsException;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;

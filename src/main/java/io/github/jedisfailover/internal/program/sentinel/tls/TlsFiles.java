@@ -1,7 +1,10 @@
 package io.github.jedisfailover.internal.program.sentinel.tls;
 
 import io.github.jedisfailover.internal.base.runtime.SavedText;
-import java.io.ByteArrayInputStream;
+import io.github.jedisfailover.internal.base.tls.Certificates;
+import io.github.jedisfailover.internal.base.tls.OneKey;
+import io.github.jedisfailover.internal.base.tls.PrivateKeys;
+import io.github.jedisfailover.internal.base.tls.TlsException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -10,24 +13,15 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.security.PublicKey;
-import java.security.Signature;
-import java.security.cert.CertificateException;
-import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import javax.net.ssl.TrustManagerFactory;
 
 /** Keys and certificates from the files that options name. */
 final class TlsFiles {
-  private static final Map<String, String> SIGNATURES =
-      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
-
   /** What {@code openssl rehash} calls certificates: OpenSSL looks at no others. */
   private static final String HASHED = "[0-9a-f]{8}\\.\\d+";
 
@@ -70,7 +64,7 @@ final class TlsFiles {
     }
     try {
       PrivateKey key = PrivateKeys.read(text(keyFile), password);
-      if (!belong(key, chain.get(0).getPublicKey())) {
+      if (!PrivateKeys.belong(key, chain.get(0).getPublicKey())) {
         throw new TlsException("it does not belong to the certificate in " + certificates);
       }
       return new OneKey(key, chain);
@@ -80,47 +74,16 @@ final class TlsFiles {
     }
   }
 
-  private static boolean belong(PrivateKey key, PublicKey certified) {
-    String algorithm = SIGNATURES.get(key.getAlgorithm());
-    if (algorithm == null) {
-      return true; // cannot be tried this way; a handshake will tell
-    }
-    byte[] text = {1, 2, 3};
-    try {
-      Signature signature = Signature.getInstance(algorithm);
-      signature.initSign(key);
-      signature.update(text);
-      byte[] signed = signature.sign();
-      signature.initVerify(certified);
-      signature.update(text);
-      return signature.verify(signed);
-    } catch (GeneralSecurityException e) {
-      return false; // of another kind
-    }
-  }
-
   private List<X509Certificate> certificates(String name) throws TlsException {
     return certificates(name, text(name));
   }
 
   private static List<X509Certificate> certificates(String name, String pem) throws TlsException {
-    List<X509Certificate> found = new ArrayList<>();
     try {
-      CertificateFactory factory = CertificateFactory.getInstance("X.509");
-      for (Pem.Block block : Pem.blocks(pem)) {
-        if (block.label().endsWith("CERTIFICATE")) {
-          found.add(
-              (X509Certificate)
-                  factory.generateCertificate(new ByteArrayInputStream(block.content())));
-        }
-      }
-    } catch (CertificateException | IllegalArgumentException e) {
-      throw new TlsException(name + ": it is damaged: " + e.getMessage(), e);
+      return Certificates.read(pem);
+    } catch (TlsException e) {
+      throw new TlsException(name + ": " + e.getMessage(), e);
     }
-    if (found.isEmpty()) {
-      throw new TlsException(name + ": the file contains no PEM certificate");
-    }
-    return found;
   }
 
   /** Whom these files trust; at least one is given. */
@@ -134,13 +97,8 @@ final class TlsFiles {
       if (certificateDirectory.isPresent()) {
         trusted.addAll(hashed(certificateDirectory.get()));
       }
-      KeyStore store = KeyStore.getInstance("PKCS12");
-      store.load(null, null);
-      for (int i = 0; i < trusted.size(); i++) {
-        store.setCertificateEntry("ca-" + i, trusted.get(i));
-      }
       TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-      factory.init(store);
+      factory.init(Certificates.store(trusted));
       return factory;
     } catch (TlsException e) {
       throw new TlsException(

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The installed {@code openssl}, in one directory. */
-record OpenSsl(Path directory) {
-  static boolean missing() {
+public record OpenSsl(Path directory) {
+  public static boolean missing() {
     try {
       return new ProcessBuilder("openssl", "version").start().waitFor() != 0;
     } catch (IOException e) {
@@ -21,7 +21,7 @@ record OpenSsl(Path directory) {
   }
 
   /** Runs one command, words apart by blanks. */
-  OpenSsl run(String command) {
+  public OpenSsl run(String command) {
     List<String> words = new ArrayList<>(List.of("openssl"));
     words.addAll(List.of(command.split(" ")));
     try {

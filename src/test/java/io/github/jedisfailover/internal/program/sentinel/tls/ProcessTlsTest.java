@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.github.jedisfailover.internal.base.connection.TlsSide;
+import io.github.jedisfailover.internal.base.tls.TlsException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfException;
 import io.github.jedisfailover.internal.program.sentinel.conf.ConfReader;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;

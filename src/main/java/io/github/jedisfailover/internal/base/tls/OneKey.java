@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.sentinel.tls;
+package io.github.jedisfailover.internal.base.tls;
 
 import java.net.Socket;
 import java.security.Principal;
@@ -13,13 +13,13 @@ import javax.net.ssl.X509ExtendedKeyManager;
  * Shows its certificate to whoever asks, as OpenSSL does. The JVM's own key managers keep one back
  * that none of the issuers in the other side's list has signed; that is for the other side to say.
  */
-final class OneKey extends X509ExtendedKeyManager {
+public final class OneKey extends X509ExtendedKeyManager {
   private static final String ALIAS = "key";
 
   private final PrivateKey key;
   private final List<X509Certificate> chain;
 
-  OneKey(PrivateKey key, List<X509Certificate> chain) {
+  public OneKey(PrivateKey key, List<X509Certificate> chain) {
     this.key = key;
     this.chain = List.copyOf(chain);
   }

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.sentinel.tls;
+package io.github.jedisfailover.internal.base.tls;
 
 import java.util.ArrayList;
 import java.util.Base64;
@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 
 /** The blocks of a PEM text; what stands between them is for people. */
 final class Pem {
+  static final String BEGIN = "-----BEGIN ";
+
   private static final Pattern BLOCK =
       Pattern.compile("-----BEGIN ([A-Z0-9 ]+)-----(.*?)-----END \\1-----", Pattern.DOTALL);
   private static final Pattern HEADER = Pattern.compile("(?m)^[A-Za-z-]+:.*$");
@@ -22,6 +24,13 @@ final class Pem {
    * @param content in DER
    */
   record Block(String label, boolean locked, byte[] content) {}
+
+  /** Whether a block begins and does not end, as in a file that is still being written. */
+  static boolean isTruncated(String text) {
+    String rest = BLOCK.matcher(text).replaceAll("");
+    String lastLine = rest.substring(rest.lastIndexOf('\n') + 1);
+    return rest.contains(BEGIN) || (!lastLine.isEmpty() && BEGIN.startsWith(lastLine));
+  }
 
   /**
    * @throws IllegalArgumentException if a block is not in Base64

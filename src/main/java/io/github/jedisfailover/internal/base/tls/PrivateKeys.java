@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.sentinel.tls;
+package io.github.jedisfailover.internal.base.tls;
 
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -6,9 +6,12 @@ import java.security.InvalidKeyException;
 import java.security.KeyFactory;
 import java.security.NoSuchAlgorithmException;
 import java.security.PrivateKey;
+import java.security.PublicKey;
+import java.security.Signature;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import javax.crypto.Cipher;
 import javax.crypto.EncryptedPrivateKeyInfo;
@@ -16,13 +19,36 @@ import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
 /** Private keys in the forms that OpenSSL writes. */
-final class PrivateKeys {
+public final class PrivateKeys {
   private static final List<String> KINDS = List.of("RSA", "EC", "EdDSA", "RSASSA-PSS");
   private static final String ACCEPTED =
       "use a PEM file with PRIVATE KEY, ENCRYPTED PRIVATE KEY, RSA PRIVATE KEY or EC"
           + " PRIVATE KEY";
 
+  private static final Map<String, String> SIGNATURES =
+      Map.of("RSA", "SHA256withRSA", "EC", "SHA256withECDSA", "EdDSA", "EdDSA");
+
   private PrivateKeys() {}
+
+  /** Whether the keys are a pair. */
+  public static boolean belong(PrivateKey key, PublicKey certified) {
+    String algorithm = SIGNATURES.get(key.getAlgorithm());
+    if (algorithm == null) {
+      return true; // cannot be tried this way; a handshake will tell
+    }
+    byte[] text = {1, 2, 3};
+    try {
+      Signature signature = Signature.getInstance(algorithm);
+      signature.initSign(key);
+      signature.update(text);
+      byte[] signed = signature.sign();
+      signature.initVerify(certified);
+      signature.update(text);
+      return signature.verify(signed);
+    } catch (GeneralSecurityException e) {
+      return false; // of another kind
+    }
+  }
 
   /**
    * The first key of a PEM text.
@@ -30,7 +56,7 @@ final class PrivateKeys {
    * @param password for an encrypted key
    * @throws TlsException saying what is wrong with the text, and how it can be converted
    */
-  static PrivateKey read(String text, Optional<String> password) throws TlsException {
+  public static PrivateKey read(String text, Optional<String> password) throws TlsException {
     try {
       for (Pem.Block block : Pem.blocks(text)) {
         if (block.locked()) {

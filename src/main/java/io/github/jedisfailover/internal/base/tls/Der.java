@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.sentinel.tls;
+package io.github.jedisfailover.internal.base.tls;
 
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
