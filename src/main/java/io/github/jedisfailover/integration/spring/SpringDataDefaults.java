@@ -88,7 +88,7 @@ final class SpringDataDefaults {
     }
     config
         .ssl(true)
-        .sslSocketFactory(bundle.createSslContext().getSocketFactory())
+        .sslSocketFactory(SslBundleSockets.of(bundle, details.bundles()))
         .sslParameters(parameters);
   }
 

@@ -6,6 +6,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.ssl.SslBundle;
+import org.springframework.boot.ssl.SslBundles;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -15,13 +16,15 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param database {@code null} if it is unknown
  * @param tls {@code null} if there is no SSL bundle
+ * @param bundles the registry that reports updates of the bundle, if there is one
  */
 @NullMarked
 record SpringDataDetails(
     @Nullable String username,
     @Nullable String password,
     @Nullable Integer database,
-    @Nullable SslBundle tls) {
+    @Nullable SslBundle tls,
+    @Nullable SslBundles bundles) {
   private static final List<String> TYPES =
       List.of(
           "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
@@ -33,18 +36,19 @@ record SpringDataDetails(
         .filter(name -> ClassUtils.isPresent(name, loader))
         .map(name -> beans.getBeanProvider(ClassUtils.resolveClassName(name, loader)))
         .findFirst()
-        .map(bean -> read(bean.getIfAvailable()))
-        .orElseGet(() -> read(null));
+        .map(bean -> read(bean.getIfAvailable(), beans))
+        .orElseGet(() -> read(null, beans));
   }
 
-  private static SpringDataDetails read(@Nullable Object details) {
+  private static SpringDataDetails read(@Nullable Object details, ListableBeanFactory beans) {
     Object standalone = get(details, "getStandalone");
     Object ofNode = get(standalone, "getSslBundle"); // Boot 3 keeps it here.
     return new SpringDataDetails(
         (String) get(details, "getUsername"),
         (String) get(details, "getPassword"),
         (Integer) get(standalone, "getDatabase"),
-        (SslBundle) (ofNode == null ? get(details, "getSslBundle") : ofNode));
+        (SslBundle) (ofNode == null ? get(details, "getSslBundle") : ofNode),
+        beans.getBeanProvider(SslBundles.class).getIfUnique());
   }
 
   /** Calls a getter. Returns {@code null} if the target is {@code null} or has no such method. */

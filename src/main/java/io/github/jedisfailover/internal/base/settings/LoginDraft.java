@@ -77,9 +77,7 @@ final class LoginDraft {
     if (!on) {
       config.sslOptions(null); // to have some means TLS too
     } else if (stores.isSet() || verify != null) {
-      stores.context(); // or a wrong file would be known only when nothing connects
-      SslVerifyMode mode = verify == null ? SslVerifyMode.FULL : verify;
-      config.sslOptions(stores.options().sslVerifyMode(mode).build());
+      stores.applyTo(config, verify == null ? SslVerifyMode.FULL : verify);
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -293,7 +295,10 @@ public final class Collector implements AutoCloseable {
       return talks.ask(monitor, c -> new MonitorQuestions(c, target.group()).ask(monitor));
     } catch (JedisException e) {
       return MonitorFacts.silent(
-          monitor, MonitorQuestions.host(monitor), Connections.reason(e), refuses(e));
+          monitor,
+          MonitorQuestions.host(monitor),
+          reason(monitor, e, target.monitorLogin(), "--sentinel-tls"),
+          refuses(e));
     }
   }
 
@@ -302,8 +307,22 @@ public final class Collector implements AutoCloseable {
       return nodeTalks.askAgainIfDropped(
           node, c -> new NodeQuestions(c, clock).ask(node, settingsToo));
     } catch (JedisException e) {
-      return NodeFacts.silent(node, Connections.reason(e), refuses(e));
+      return NodeFacts.silent(node, reason(node, e, target.nodeLogin(), "--tls"), refuses(e));
     }
+  }
+
+  private static String reason(
+      NodeAddress server, JedisException e, JedisClientConfig login, String tlsOption) {
+    if (refuses(e) || e.getSuppressed().length > 0) { // It replied, or accepted no connection.
+      return Connections.reason(e);
+    }
+    if (TlsProbe.serverLacksTls(server, login)) {
+      return "the port does not use TLS, so omit " + tlsOption;
+    }
+    boolean dropped = !(e.getCause() instanceof SocketTimeoutException);
+    return dropped && TlsProbe.serverRequiresTls(server, login)
+        ? "the port requires TLS, so add " + tlsOption
+        : Connections.reason(e);
   }
 
   /** A reply, if not the one that was wanted. */
