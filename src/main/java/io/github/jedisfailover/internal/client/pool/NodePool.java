@@ -464,6 +464,16 @@ public final class NodePool {
         || pool.getNumIdle() == 0 && !full;
   }
 
+  /** Returns whether the pool has no connection, apart from those that are being opened. */
+  public boolean isEmpty() {
+    return pool.getNumActive() + pool.getNumIdle() + dialler.open() == 0;
+  }
+
+  /** Returns whether calls hold or share open connections, not counting blocked ones. */
+  public boolean isInUse() {
+    return pool.getNumActive() + dialler.open() > held.get() || allShared().findAny().isPresent();
+  }
+
   /** As last seen. */
   public boolean isReachable() {
     return reachable;

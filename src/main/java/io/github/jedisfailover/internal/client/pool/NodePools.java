@@ -23,6 +23,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
@@ -303,6 +304,10 @@ public final class NodePools implements AutoCloseable {
         .sorted(Comparator.comparing(NodePool::role).thenComparing(NodePool::address))
         .map(NodePool::figures)
         .toList();
+  }
+
+  public Optional<NodePool> master() {
+    return current().stream().filter(pool -> pool.role() == NodeRole.MASTER).findAny();
   }
 
   public Multiplexing sharing() {

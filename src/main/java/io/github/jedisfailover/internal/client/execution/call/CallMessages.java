@@ -72,6 +72,9 @@ public final class CallMessages {
       return ": the read timed out. It is not retried on another node because it may still be running";
     }
     int left = rounds.round().candidates(rounds.intent());
+    if (left == 0 && rounds.round().master() == null) {
+      return ": no node is available for the read" + outage(context, last);
+    }
     return ": no node served the read"
         + (left == 0 ? outage(context, last) : Causes.inParentheses(last))
         + ". Read policy "
@@ -79,9 +82,9 @@ public final class CallMessages {
         + " allows "
         + left
         + (left == 1 ? " node" : " nodes")
-        + (rounds.guard() == null
-            ? ""
-            : ". Nodes that are not known to have caught up were skipped");
+        + (rounds.hasSkippedStaleNode()
+            ? ". Nodes that are not known to have caught up were skipped"
+            : "");
   }
 
   private static String withoutMaster(

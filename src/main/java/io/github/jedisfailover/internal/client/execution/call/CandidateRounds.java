@@ -31,6 +31,8 @@ public final class CandidateRounds {
   /** What a call waits for may come without news of the topology. */
   private static final long PROOF_MILLIS = 5;
 
+  private static final long LOGIN_CHECK_NANOS = 100_000_000;
+
   private final CallContext context;
   private final CommandIntent intent;
   private final int turn;
@@ -52,6 +54,7 @@ public final class CandidateRounds {
 
   private boolean toldStale;
   private boolean masterOnly;
+  private int rejectedLogins; // By replicas, in this round.
 
   /**
    * @param turn moves the start among nodes that take turns
@@ -272,6 +275,12 @@ public final class CandidateRounds {
       if (guard != null && FailureClassifier.isRefusedConnection(failure)) {
         guard.masterIsGone(roundNanos, replicas());
       }
+    } else if (!context.routes().policy().allowsMaster()
+        && LoginFailures.isLasting(failure, context.config().clientConfig())) {
+      rejectedLogins++;
+      if (rejectedLogins == replicas() && lastResort() == null) {
+        state.giveUp();
+      }
     }
   }
 
@@ -315,11 +324,18 @@ public final class CandidateRounds {
   private void full(NodePool master, RuntimeException failure) {
     // The probe may take longer than a view's limit.
     if (context.isLimited() || master.probe().responds(Long.MAX_VALUE) && !master.isRetired()) {
-      state.giveUp();
-      refusal = new PoolExhaustedException(what.get() + ": " + failure.getMessage(), failure);
+      // A pool whose first connections are still being opened is not exhausted.
+      if (!master.isEmpty()) {
+        state.giveUp();
+        refusal = new PoolExhaustedException(what.get() + ": " + failure.getMessage(), failure);
+      }
     } else if (!master.isRetired()) {
       context.trouble().accept(master.address());
     }
+  }
+
+  boolean hasSkippedStaleNode() {
+    return toldStale;
   }
 
   boolean isClosedByServers() {
@@ -377,6 +393,7 @@ public final class CandidateRounds {
     roundNanos = context.clock().nanos();
     tried.clear();
     behind.clear();
+    rejectedLogins = 0;
   }
 
   /**
@@ -385,12 +402,17 @@ public final class CandidateRounds {
    * @param mostNanos longest wait, beside the deadline
    */
   void awaitNews(long mostNanos) {
+    String rejection = round.master() == null ? context.watch().rejectedLogin() : "";
+    if (!rejection.isEmpty()) {
+      refuse(rejection, null);
+      return;
+    }
     if (context.failsFast()) {
       state.giveUp();
       return;
     }
     noteTrouble();
-    long left = mostNanos;
+    long left = context.watch().checksLogin() ? Math.min(mostNanos, LOGIN_CHECK_NANOS) : mostNanos;
     if (round.candidates(intent) > 0 || !tried.isEmpty()) {
       left = Math.min(left, Math.max(shortestPause * 1_000_000, state.backoffNanos()));
     }

@@ -39,6 +39,7 @@ public final class CallWatch implements AutoCloseable {
   private final FailedCalls failures;
   private final AtomicBoolean denialLogged = new AtomicBoolean();
   private volatile Supplier<String> failoverObstacle = () -> "";
+  private volatile Supplier<String> loginCheck;
 
   /** What the rest of the client is told, in the threads of the calls: quick, without I/O. */
   public interface Listener {
@@ -87,6 +88,21 @@ public final class CallWatch implements AutoCloseable {
 
   public String failoverObstacle() {
     return failoverObstacle.get();
+  }
+
+  /** Sets the source of {@link #rejectedLogin}, or null once a master has been found. */
+  public void checkLoginWith(Supplier<String> check) {
+    loginCheck = check;
+  }
+
+  public boolean checksLogin() {
+    return loginCheck != null;
+  }
+
+  /** Returns why the nodes reject a client that has started without a master; otherwise empty. */
+  public String rejectedLogin() {
+    Supplier<String> check = loginCheck;
+    return check == null ? "" : check.get();
   }
 
   private void resumed(NodeAddress from, NodeAddress to, long gapNanos) {

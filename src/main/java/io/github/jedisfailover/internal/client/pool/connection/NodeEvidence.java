@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,6 +40,7 @@ public final class NodeEvidence {
   private final AtomicInteger expensiveReads = new AtomicInteger();
   private volatile long unansweredSince;
   private volatile long abandonedAt;
+  private volatile long lackedReplicasAt;
   private volatile LongConsumer onExpected = now -> {};
 
   public NodeEvidence(MonotonicClock clock) {
@@ -49,6 +51,7 @@ public final class NodeEvidence {
     replicaAt = new AtomicLong(never);
     unansweredSince = never;
     abandonedAt = never;
+    lackedReplicasAt = never;
   }
 
   private static long later(long one, long other) {
@@ -159,7 +162,14 @@ public final class NodeEvidence {
   public void sawError(JedisDataException error) {
     if (String.valueOf(error.getMessage()).contains("READONLY ")) {
       sawReplica();
+    } else if (ServerError.of(error) == ServerError.NOREPLICAS) {
+      lackedReplicasAt = clock.nanos();
     }
+  }
+
+  /** Returns whether a call has received {@code NOREPLICAS} this recently. */
+  public boolean lackedReplicasWithin(long nanos) {
+    return clock.nanos() - lackedReplicasAt < nanos;
   }
 
   /** Returns whether the node was seen as a replica, and not as a master since. */
