@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.discovery;
 
+import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySource;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
@@ -52,6 +54,11 @@ public interface BuiltInSource extends TopologySource {
    */
   default String refusal() {
     return "";
+  }
+
+  /** The settings of the monitor that this source runs, if any. */
+  default Optional<MonitorConfig> monitorConfig() {
+    return Optional.empty();
   }
 
   /** The monitors that this source queries instead of running one. */

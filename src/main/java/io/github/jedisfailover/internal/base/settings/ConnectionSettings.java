@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -43,7 +44,11 @@ final class ConnectionSettings {
             .choice("auto", "The protocol that the first responding node negotiates.")
             .choice("resp2", "RESP2, which Spring Data expects.")
             .choice("resp3", "RESP3. Some replies have types that Spring Data does not expect.")
-            .shown(c -> c.clientConfig().getRedisProtocol()),
+            .shown(
+                c ->
+                    Objects.toString(
+                        c.clientConfig().getRedisProtocol(),
+                        JedisFeatures.asksForProtocol(c.clientConfig()) ? "auto" : "RESP2")),
         Setting.of(
                 "connectionTimeout",
                 Duration.class,

@@ -37,7 +37,11 @@ final class PoolSettings {
                 GenericObjectPoolConfig::setMaxWait)
             .about(
                 "How long a call waits for a free connection. The default is until its deadline.")
-            .shown(c -> c.poolConfig().getMaxWaitDuration()),
+            .shown(
+                c ->
+                    c.poolConfig().getMaxWaitDuration().isNegative()
+                        ? "until callTimeout"
+                        : c.poolConfig().getMaxWaitDuration()),
         pool("lifo", Boolean.class, Text::truth, GenericObjectPoolConfig::setLifo)
             .about("Whether the most recently returned connection is borrowed first.", "true"),
         pool("fairness", Boolean.class, Text::truth, GenericObjectPoolConfig::setFairness)

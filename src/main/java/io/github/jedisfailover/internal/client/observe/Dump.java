@@ -1,17 +1,22 @@
 package io.github.jedisfailover.internal.client.observe;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.ListenerConfig;
+import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
+import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -36,6 +41,9 @@ final class Dump {
     dump.line("jedis-failover dump of client '" + health.client() + "' at " + health.at());
     dump.part("Versions", Versions.all());
     dump.part("Settings", NamedSettings.shown(settings));
+    if (parts.source() instanceof BuiltInSource source) {
+      source.monitorConfig().ifPresent(monitor -> dump.part("Monitor settings", settings(monitor)));
+    }
     dump.part("Health: " + health.status(), health.reasons());
     dump.part("Topology, epoch " + health.epoch(), nodes(health, figures));
     dump.part("Pools", figures.pools().stream().map(PoolFigures::toString).toList());
@@ -51,6 +59,40 @@ final class Dump {
     dump.part(
         "Last events, oldest first", events.all().stream().map(e -> e.at() + " " + e).toList());
     return dump.text.toString();
+  }
+
+  private static List<String> settings(MonitorConfig monitor) {
+    List<String> lines = new ArrayList<>();
+    lines.add("election " + monitor.election());
+    lines.add("monitorPassword " + given(monitor.credentials().isPresent()));
+    lines.add("downAfter " + monitor.downAfter());
+    lines.add(
+        "unreachableAfter " + monitor.unreachableAfter().map(Object::toString).orElse("not set"));
+    lines.add("masterRebootDownAfterPeriod " + monitor.masterRebootDownAfterPeriod());
+    lines.add("failoverTimeout " + monitor.failoverTimeout());
+    lines.add("parallelSyncs " + monitor.parallelSyncs());
+    lines.add("copies " + monitor.copies());
+    lines.add("whenUncertain " + monitor.whenUncertain());
+    lines.add("restartGrace " + monitor.restartGrace());
+    lines.add("without " + monitor.without());
+    lines.add("renameCommand " + monitor.renamedCommands().keySet()); // The new names are secrets.
+    if (monitor.election() != ElectionMode.NODES) {
+      ListenerConfig listener = monitor.listener();
+      lines.add("monitors " + monitor.voters());
+      lines.add("listen " + monitor.listen().map(Object::toString).orElse("auto"));
+      lines.add("quorum " + monitor.quorum());
+      lines.add(
+          "stateDirectory " + monitor.stateDirectory().map(Object::toString).orElse("not set"));
+      lines.add("voterTls " + given(monitor.voterTls().isPresent()));
+      lines.add("listener.bind " + listener.bind());
+      lines.add("listener.requirePass " + given(listener.requirePass().isPresent()));
+      lines.add("listener.tls " + given(listener.tls().isPresent()));
+    }
+    return lines;
+  }
+
+  private static String given(boolean set) {
+    return set ? "set" : "not set";
   }
 
   private static String wait(FailoverEvent.WritesResumed end) {
@@ -83,7 +125,9 @@ final class Dump {
 
   private void opinions(Opinions opinions) {
     part(
-        "Master found by " + opinions.by() + "; quorum " + opinions.quorum(),
+        "Master found by "
+            + opinions.by()
+            + (opinions.quorum() == 0 ? "" : "; quorum " + opinions.quorum()),
         opinions.voters().stream()
             .map(v -> "monitor " + v.address() + ": " + v.says() + (v.answers() ? "" : " (down)"))
             .toList());

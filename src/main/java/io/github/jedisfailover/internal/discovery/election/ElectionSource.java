@@ -36,6 +36,7 @@ public final class ElectionSource implements SwitchoverSource {
 
   private final String masterName;
   private final int copies;
+  private final MonitorConfig settings;
   private final FailoverMetrics metrics;
   private final ElectionRuntime runtime;
   private final ElectionLease lease;
@@ -62,6 +63,7 @@ public final class ElectionSource implements SwitchoverSource {
     }
     masterName = group.masterName();
     copies = config.copies();
+    settings = config;
     this.metrics = metrics;
     runtime = new ElectionRuntime(group, config, events, metrics, this::take);
     lease =
@@ -112,6 +114,11 @@ public final class ElectionSource implements SwitchoverSource {
       return new WritePromise(copies, NOT_APPLIED);
     }
     return now.copies() == 0 ? WritePromise.NONE : new WritePromise(now.copies(), "");
+  }
+
+  @Override
+  public Optional<MonitorConfig> monitorConfig() {
+    return Optional.of(settings);
   }
 
   @Override

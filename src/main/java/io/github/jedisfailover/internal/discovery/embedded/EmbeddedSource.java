@@ -92,6 +92,11 @@ public final class EmbeddedSource implements SwitchoverSource {
   }
 
   @Override
+  public Optional<MonitorConfig> monitorConfig() {
+    return Optional.of(settings);
+  }
+
+  @Override
   public MasterLease lease() {
     return lease;
   }
