@@ -123,6 +123,7 @@ class ElectionSetupIT {
       own.putAll(Map.of("monitorUser", "monitor", "monitorPassword", "other"));
 
       assertThatThrownBy(() -> stage.client(app))
+          .hasMessageContaining("'monitorPassword' to a separate user")
           .hasMessageContaining("ACL SETUSER <user> " + ElectionChannels.ACL_RULES);
       for (String missing :
           List.of(

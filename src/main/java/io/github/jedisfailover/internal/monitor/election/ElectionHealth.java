@@ -19,10 +19,15 @@ final class ElectionHealth {
   private static final String UNCHECKED =
       "Node election is resuming, and no leader has checked the replicas yet. Wait for that before you stop a node";
 
+  /** A node that restarts within this time causes no warning. */
+  private static final long LOG_DELAY_MILLIS = 5_000;
+
   private final Context context;
   private final Follower follower;
   private Readiness announced = Readiness.FULL;
   private Status status = Status.STARTING;
+  private long shortSince = Context.NEVER;
+  private boolean shortageLogged;
 
   ElectionHealth(Context context, Follower follower) {
     this.context = context;
@@ -55,6 +60,7 @@ final class ElectionHealth {
     if (!warning.isEmpty() && !readiness.equals(status.readiness())) {
       context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + warning);
     }
+    logShortage(readiness);
     ElectionRecord known = follower.known();
     String term =
         known == null ? "" : " (term " + known.term() + ", nodes " + known.members().all() + ")";
@@ -70,6 +76,29 @@ final class ElectionHealth {
     if (!next.equals(status)) {
       status = next;
       context.actions.add(next);
+    }
+  }
+
+  /** The core logs its own obstacles, but does not know the members of the election. */
+  private void logShortage(Readiness readiness) {
+    String shortage = "";
+    for (String obstacle : readiness.obstacles()) {
+      shortage = obstacle.startsWith(LeaderLinks.NO_SPARE_NODE) ? obstacle : shortage;
+    }
+    if (shortage.isEmpty()) {
+      shortSince = Context.NEVER;
+      if (shortageLogged && readiness.obstacles().isEmpty()) {
+        shortageLogged = false;
+        context.log(
+            CoreAction.Level.NOTICE, context.settings.name() + ": A failover is possible again");
+      }
+    } else if (shortSince == Context.NEVER) {
+      shortSince = context.now;
+    } else if (!shortageLogged && context.now - shortSince >= LOG_DELAY_MILLIS) {
+      shortageLogged = true;
+      context.log(
+          CoreAction.Level.WARNING,
+          context.settings.name() + ": No failover is possible. " + shortage);
     }
   }
 

@@ -238,7 +238,7 @@ final class Leader implements LeaderLinks.Listener {
               ? "this JVM was paused"
               : "too few nodes have stored a change in time");
     } else if (!record.members().hasMajority(links.responsive())) {
-      resign("it no longer reaches a majority of the nodes");
+      resign(links.whyNoMajority());
     } else if (links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager)) {
       resign(OtherManagers.PRESENT);
     }

@@ -43,6 +43,9 @@ final class LeaderLink {
   /** Why the last connection had to leave the node's register alone; otherwise empty. */
   String foreign = "";
 
+  /** Whether the node has closed the last connection. */
+  boolean closedByNode;
+
   /** Whether the last attempt to connect was refused. */
   private boolean refuses;
 
@@ -107,6 +110,7 @@ final class LeaderLink {
     problem = loss.reason();
     foreign = problem.equals(foreign) ? foreign : "";
     refuses = refused;
+    closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
     subscribers = List.of();
     stored = -1;
     written = "";

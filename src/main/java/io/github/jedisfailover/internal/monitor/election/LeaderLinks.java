@@ -28,8 +28,10 @@ final class LeaderLinks implements Seizure.Owner {
   private static final long UNRESPONSIVE_MILLIS = 3_000;
 
   private static final int MAX_OUTSTANDING = 4;
-  private static final String REPAIR =
-      "Start or repair these nodes. If they reject the leader's password, restart the client that leads with the current one";
+
+  /** Begins the remark that the master's failure would leave too few members. */
+  static final String NO_SPARE_NODE =
+      "If the master fails now, it is not replaced, because the other nodes are no majority for node election";
 
   /** Receives what happens to the connections. */
   interface Listener {
@@ -179,6 +181,13 @@ final class LeaderLinks implements Seizure.Owner {
     return joined(link -> link.seizure().channel.waitingMillis() < UNRESPONSIVE_MILLIS);
   }
 
+  /** Explains the loss of the majority. A successor begins by closing the leader's connections. */
+  String whyNoMajority() {
+    return links.values().stream().anyMatch(link -> !link.isJoined() && link.closedByNode)
+        ? "its connections were closed. This is expected if a node stops, or if another client or the command line takes over for a switchover"
+        : "it no longer reaches a majority of the nodes";
+  }
+
   private List<NodeReport> joined(Predicate<LeaderLink> condition) {
     return links.values().stream()
         .filter(link -> carrier(link.address).filter(condition).isPresent())
@@ -232,10 +241,14 @@ final class LeaderLinks implements Seizure.Owner {
     String missing = absent.isEmpty() ? "" : " (" + String.join(", ", absent) + ")";
     if (!record.members().hasMajority(able)) {
       obstacles.add(
-          "If the master fails now, it is not replaced, because the other nodes are no majority for node election%s. %s"
-              .formatted(missing, absent.isEmpty() ? "Run at least three nodes" : REPAIR));
+          NO_SPARE_NODE
+              + missing
+              + ". "
+              + (absent.isEmpty() ? "Run at least three nodes" : AbsenceCause.remedies(absent)));
     } else if (!absent.isEmpty()) {
-      limits.add("Not all nodes take part in node election%s. %s".formatted(missing, REPAIR));
+      limits.add(
+          "Not all nodes take part in node election%s. %s"
+              .formatted(missing, AbsenceCause.remedies(absent)));
     }
     for (LeaderLink link : links.values()) {
       if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {

@@ -43,6 +43,9 @@ public final class Participant {
 
   private static final int ORDER_ATTEMPTS = 5;
 
+  /** How long nodes must be missing before an operator is advised to give them up. */
+  private static final long SHORTAGE_MILLIS = 10_000;
+
   private final Context context;
   private final Follower follower;
   private final ElectionHealth health;
@@ -56,6 +59,7 @@ public final class Participant {
 
   private long standAt = Context.NEVER;
   private long orderAt = Context.NEVER;
+  private long shortSince;
   private int attempts;
   private int orderAttempts;
 
@@ -242,8 +246,10 @@ public final class Participant {
   private void decide(Survey survey) {
     boolean managed = follower.managers.arePresent(context.now);
     Order order = orders.isEmpty() ? null : orders.getFirst().order();
+    shortSince = verdict.kind() == Kind.NO_MAJORITY ? shortSince : context.now;
+    boolean lasting = attempts > 3 && survey.startedAt - shortSince >= SHORTAGE_MILLIS;
     SurveyVerdict next =
-        SurveyVerdict.of(survey, context, founding, order, managed, context.now < standAt);
+        SurveyVerdict.of(survey, context, founding, order, managed, context.now < standAt, lasting);
     verdict = next.kind() == Kind.STAND ? verdict : next;
     if (next.kind() != Kind.REFUSED) {
       follower.admit();

@@ -54,7 +54,7 @@ final class PermissionCheck {
   static String problem(String command, String error) {
     return switch (ServerError.of(error)) {
       case NOPERM ->
-          "denies %s to the monitor's user (%s). Run ACL SETUSER <user> %s on every node, or set 'monitorUser' and 'monitorPassword' to a user that has these permissions"
+          "denies %s to the monitor's user (%s). Set 'monitorUser' and 'monitorPassword' to a separate user, because the application's user should not administer Redis. For that user, run ACL SETUSER <user> %s on every node"
               .formatted(command, error, ElectionChannels.ACL_RULES);
       case NOAUTH, WRONGPASS ->
           "rejects the monitor's credentials (%s). Check 'monitorUser' and 'monitorPassword' or, if they are not set, 'user' and 'password'"

@@ -40,6 +40,7 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
   /**
    * @param managed whether Sentinels or voters are present
    * @param yields whether the participant leaves a vacancy to the others
+   * @param lasting whether nodes have been missing for longer than a pause or a slow start explains
    */
   static SurveyVerdict of(
       Survey survey,
@@ -47,9 +48,10 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       FoundingRule founding,
       @Nullable Order order,
       boolean managed,
-      boolean yields) {
+      boolean yields,
+      boolean lasting) {
     String refusal = refusal(survey, context.seeds());
-    String shortage = shortage(survey, context.nodes.seeds());
+    String shortage = shortage(survey, context.nodes.seeds(), lasting);
     if (!refusal.isEmpty()) {
       return new SurveyVerdict(Kind.REFUSED, refusal, !managed && !shortage.isEmpty());
     } else if (managed || order instanceof Order.Settle) {
@@ -117,7 +119,7 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
   }
 
   /** Why too few nodes can take part in an election; empty if enough can. */
-  private static String shortage(Survey survey, CoreInput.Seeds seeds) {
+  private static String shortage(Survey survey, CoreInput.Seeds seeds, boolean lasting) {
     Registers registers = survey.registers();
     if (registers.proven().isPresent()) {
       return "";
@@ -132,12 +134,20 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       }
     }
     String why =
-        registers.newest().isEmpty() && !survey.reports.isEmpty()
+        registers.newest().isEmpty()
             ? "the first election needs all nodes"
             : "fewer than a majority of the nodes answer and have kept their election state";
+    boolean canSettle =
+        lasting
+            && !registers.own().isEmpty()
+            && missing.stream().map(AbsenceCause::of).noneMatch(AbsenceCause::isAccessProblem);
     return missing.isEmpty()
         ? ""
-        : "No failover is possible, because %s (%s). Start the missing nodes, or %s"
-            .formatted(why, String.join(", ", missing), Readiness.SETTLE);
+        : "No failover is possible, because %s (%s). %s%s"
+            .formatted(
+                survey.reports.isEmpty() ? "this client reaches no node" : why,
+                String.join(", ", missing),
+                AbsenceCause.remedies(missing),
+                canSettle ? ". Only if they will not return, " + Readiness.SETTLE : "");
   }
 }

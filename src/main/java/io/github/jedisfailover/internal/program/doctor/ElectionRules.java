@@ -77,7 +77,9 @@ final class ElectionRules {
         election.missing(),
         Rule.TOO_FEW_REGISTERS,
         "No leader can be elected without these nodes, because fewer than a majority of the members answer and have a valid register. No failover is possible.",
-        "Start or repair these nodes. If they will not return, choose the master with jedis-failover settle.");
+        facts.answering().isEmpty() || facts.nodes().stream().anyMatch(NodeFacts::refuses)
+            ? "Check that these nodes are running and accept this program's credentials."
+            : "Start or repair these nodes. If they will not return, choose the master with jedis-failover settle.");
   }
 
   private Stream<Finding> members() {
@@ -131,11 +133,11 @@ final class ElectionRules {
   }
 
   private Stream<Finding> remarks(String field, List<String> remarks) {
-    List<?> where = election.leader().address().<List<?>>map(List::of).orElse(nodes);
+
     return remarks.stream()
         .map(ReadinessFields::parse)
         .filter(problem -> !MonitorRules.hasTopologyFinding(facts, problem))
-        .map(problem -> MonitorRules.finding(field, problem, where));
+        .map(problem -> MonitorRules.finding(field, problem, nodes));
   }
 
   private Stream<Finding> unseen() {

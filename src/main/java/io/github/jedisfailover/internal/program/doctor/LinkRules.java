@@ -18,12 +18,26 @@ final class LinkRules {
   }
 
   private static Optional<Finding> down(Facts facts, NodeFacts replica) {
-    if (replica.info().linkUp()) {
+    if (replica.info().linkUp() || TopologyRules.isNewGroup(facts)) {
       return Optional.empty();
     }
     boolean syncing = replica.info().syncing().orElse(false);
     if (replica.keptApart(facts)) {
       return Optional.of(apart(replica));
+    }
+    if (awaitsRole(replica)) {
+      // Without a master, the finding no-master gives the remedy once for all nodes.
+      return facts
+          .master()
+          .map(
+              master ->
+                  Finding.at(
+                      Rule.LINK_DOWN,
+                      List.of(replica.address()),
+                      "The node waits for a role (REPLICAOF 127.0.0.1 1) and receives no writes.",
+                      "Start an application that monitors this group, which makes the node a replica of "
+                          + master.address()
+                          + "."));
     }
     String of = replica.info().masterAddress().map(NodeAddress::toString).orElse("?");
     return Optional.of(
@@ -45,6 +59,10 @@ final class LinkRules {
                     + " client-output-buffer-limit replica and repl-timeout."
                 : "Check the replica's log. The usual causes are a wrong masterauth, the"
                     + " network and an incompatible version."));
+  }
+
+  static boolean awaitsRole(NodeFacts node) {
+    return node.info().masterAddress().equals(Optional.of(NodeFacts.NOBODY));
   }
 
   private static Finding apart(NodeFacts replica) {

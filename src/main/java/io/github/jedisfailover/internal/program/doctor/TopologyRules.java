@@ -136,12 +136,14 @@ final class TopologyRules {
               Rule.NO_MASTER,
               facts.nodes().stream().map(NodeFacts::address).toList(),
               "No reachable node is a master. Clients on this host cannot write.",
-              facts.lacksVotes()
-                  ? "Too few monitors can vote for a failover. Start the missing monitors, or"
-                      + " choose the master with jedis-failover settle."
-                  : "If the master is running, fix the network path to it. If a failover is in"
-                      + " progress, wait. Otherwise choose a master with jedis-failover settle, or"
-                      + " with promote if the group has no monitors."));
+              isNewGroup(facts)
+                  ? "All nodes are empty and wait for a role (REPLICAOF 127.0.0.1 1). Run REPLICAOF NO ONE on one of them."
+                  : facts.lacksVotes()
+                      ? "Too few monitors can vote for a failover. Start the missing monitors, or"
+                          + " choose the master with jedis-failover settle."
+                      : "If the master is running, fix the network path to it. If a failover is in"
+                          + " progress, wait. Otherwise choose a master with jedis-failover settle, or"
+                          + " with promote if the group has no monitors."));
     }
     if (masters.size() == 1) {
       return Stream.empty();
@@ -156,6 +158,19 @@ final class TopologyRules {
             "Check again: monitors demote a former master within seconds. If both"
                 + " remain, choose one with jedis-failover settle. Without monitors, run"
                 + " REPLICAOF <host> <port> on the others."));
+  }
+
+  /** Whether all nodes wait for a role, and none has data or a monitor's record of a master. */
+  static boolean isNewGroup(Facts facts) {
+    return facts.named().isEmpty()
+        && facts.election().flatMap(ElectionFacts::stored).isEmpty()
+        && facts.nodes().stream()
+            .allMatch(
+                n ->
+                    n.answered()
+                        && LinkRules.awaitsRole(n)
+                        && !n.info().loading()
+                        && n.info().keys().orElse(1) == 0);
   }
 
   /** One that refuses to answer may be the master. */

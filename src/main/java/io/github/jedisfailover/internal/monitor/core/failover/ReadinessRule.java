@@ -154,7 +154,9 @@ public final class ReadinessRule {
     boolean blocked = g.master().sDown() && !obstacles.isEmpty();
     if (blocked && !blockClients(obstacles)) {
       String problem = "master " + shown(g.master()) + " is down and cannot be replaced";
-      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it, or " + SETTLE);
+      boolean canSettle =
+          g.nodes().stream().anyMatch(n -> n.usable() || n.link.up() && n.hasFreshInfo());
+      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it" + (canSettle ? ", or " + SETTLE : ""));
     }
     return new Readiness(obstacles, limits, besides);
   }
