@@ -34,11 +34,12 @@ groups:
         expr: >-
           max by (client) (jedis_failover_voters_up)
           <= max by (client) (max_over_time(jedis_failover_voters_up[1d])) / 2
+          or max by (client) (jedis_failover_possible) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'Only {{ $value }} monitors of {{ $labels.client }} are reachable. No failover is possible.'
-          runbook: runbook.md#too-few-monitors-are-left
+          summary: 'No failover is possible for {{ $labels.client }}. The health report and jedis-failover status give the reason.'
+          runbook: monitoring.md#failover-status
 
       - alert: RedisNoElectionLeader
         expr: sum by (group) (jedis_failover_election_leader) == 0

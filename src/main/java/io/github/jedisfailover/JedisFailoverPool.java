@@ -209,8 +209,7 @@ public final class JedisFailoverPool extends JedisPool {
   }
 
   /**
-   * How this client is. Quick and without I/O: it tells what is known already, and may be asked as
-   * often as a probe likes. Thread-safe; also once closed.
+   * Reports this client's health, as {@link RedisFailoverClient#health()} does.
    *
    * @return the report
    */

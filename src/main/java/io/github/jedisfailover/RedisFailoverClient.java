@@ -86,8 +86,9 @@ public final class RedisFailoverClient extends RoutedJedis {
   }
 
   /**
-   * How this client is. Quick and without I/O: it tells what is known already, and may be asked as
-   * often as a probe likes. Thread-safe; also once closed.
+   * Reports this client's health. It tests the login and writes at the master about once per second
+   * at most, changes no data, and waits up to 200 ms for the result. It is thread-safe, and also
+   * works once the client is closed.
    *
    * @return the report
    */

@@ -9,6 +9,8 @@ public enum HealthStatus {
    * not answer or gives no vote. Also for the first 0.5 s without a master (3 s at startup).
    */
   DEGRADED,
-  /** There is no master that takes writes; reads of replicas may still be served. */
+  /**
+   * No master accepts this client's connections and writes; reads of replicas may still be served.
+   */
   DOWN
 }

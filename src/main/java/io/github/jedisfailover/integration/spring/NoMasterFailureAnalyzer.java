@@ -10,10 +10,7 @@ final class NoMasterFailureAnalyzer extends AbstractFailureAnalyzer<MasterUnavai
   protected FailureAnalysis analyze(Throwable root, MasterUnavailableException none) {
     return new FailureAnalysis(
         "No Redis master: " + none.getMessage(),
-        "Check that the Redis servers and any monitors or Sentinels are running and reachable, that"
-            + " the credentials are valid, and that jedis-failover.master-name is the same everywhere."
-            + " With jedis-failover.monitors, set jedis-failover.listen if this application should"
-            + " run a monitor. To start without a master, set jedis-failover.start-timeout to 0.",
+        "Correct the cause that the description names. If the application must start while Redis is unavailable, set jedis-failover.start-timeout to 0.",
         none);
   }
 }

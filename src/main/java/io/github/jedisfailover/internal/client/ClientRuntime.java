@@ -84,7 +84,7 @@ public final class ClientRuntime implements AutoCloseable {
     threads = new DaemonThreads(client);
     events = new EventDispatcher(client, listeners);
     settings = new LiveSettings(config, events, clock);
-    observation = new Observation(config, threads, events, clock, port, observer);
+    observation = new Observation(config, connections, threads, events, clock, port, observer);
     FailoverMetrics metrics = observation.metrics();
     following = new CausalReads(clock, settings::config);
     pools =
@@ -213,7 +213,8 @@ public final class ClientRuntime implements AutoCloseable {
     events.start(threads);
     pools.start(threads);
     source.start(hub::offer);
-    new Startup(config, source, hub, threads, clock).await(protocol.spentMillis());
+    new Startup(config, protocol.connections(), source, hub, threads, clock)
+        .await(protocol.spentMillis(), observation.calls());
     if (cache != null) {
       cache.start(config.startTimeout().minusMillis(clock.millis() - began));
     }
@@ -326,6 +327,7 @@ public final class ClientRuntime implements AutoCloseable {
     }
     quietly(source);
     quietly(probes);
+    quietly(observation::stopChecks);
     quietly(pools);
     provider.closeLoans();
     quietly(events);

@@ -2,24 +2,27 @@ package io.github.jedisfailover.internal.client;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
-import io.github.jedisfailover.internal.discovery.startup.DatabaseCheck;
 import io.github.jedisfailover.internal.discovery.startup.StartupChecks;
 import io.github.jedisfailover.internal.discovery.startup.StartupDiagnosis;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import java.time.Duration;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.Connection;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Waits until a new client has a usable master, or throws an exception that names the cause. */
@@ -31,8 +34,10 @@ final class Startup {
   private static final long USUAL_MILLIS = 500;
 
   private static final long POLL_MILLIS = 100;
+  private static final int LOGIN_MILLIS = 1_000;
 
   private final FailoverConfig config;
+  private final JedisClientConfig connections;
   private final TopologySource source;
   private final TopologyHub hub;
   private final DaemonThreads threads;
@@ -40,11 +45,13 @@ final class Startup {
 
   Startup(
       FailoverConfig config,
+      JedisClientConfig connections,
       TopologySource source,
       TopologyHub hub,
       DaemonThreads threads,
       MonotonicClock clock) {
     this.config = config;
+    this.connections = connections;
     this.source = source;
     this.hub = hub;
     this.threads = threads;
@@ -56,23 +63,59 @@ final class Startup {
    *
    * @param spentMillis how much of {@code startTimeout} has been used already
    */
-  void await(long spentMillis) {
-    if (config.startTimeout().isZero()) {
-      return;
+  void await(long spentMillis, CallWatch calls) {
+    boolean fixedPassword = LoginFailures.hasFixedPassword(connections);
+    if (!config.startTimeout().isZero()) {
+      NodeAddress master = master(config.startTimeout().toMillis() - spentMillis);
+      if (fixedPassword || connections.getDatabase() != 0) {
+        logIn(master);
+      }
+    } else if (fixedPassword) {
+      StartupChecks servers = checks();
+      calls.checkLoginWith(() -> servers.diagnosis().rejectedLogin());
+      threads.startSoon("startup", () -> checkUntilMasterIsKnown(servers, calls));
     }
-    NodeAddress master = master(config.startTimeout().toMillis() - spentMillis);
-    Optional<JedisException> failure =
-        DatabaseCheck.failure(master, config).filter(LoginFailures::isUnknownDatabase);
-    if (failure.isPresent()) {
-      throw failed(
-          LoginFailures.explain(failure.get(), master, config.clientConfig()), failure.get());
+  }
+
+  /** The connections that have found the master select no database, and may have another user. */
+  private void logIn(NodeAddress master) {
+    try (BriefTalks talks =
+        new BriefTalks(
+            DefaultJedisClientConfig.builder()
+                .from(connections)
+                .timeoutMillis(LOGIN_MILLIS)
+                .build())) {
+      talks.ask(master, Connection::isConnected);
+    } catch (JedisException e) {
+      if (LoginFailures.isLasting(e, connections)) {
+        throw failed(LoginFailures.explain(e, master, connections), e);
+      }
     }
+  }
+
+  /** With a wrong password, the source finds no master that could reject the calls. */
+  private void checkUntilMasterIsKnown(StartupChecks servers, CallWatch calls) {
+    try (servers) {
+      boolean running = DaemonThreads.pause(POLL_MILLIS);
+      if (running && hub.current().master().isEmpty()) {
+        threads.soon(() -> servers.start(threads));
+      }
+      while (running && hub.current().master().isEmpty()) {
+        running = DaemonThreads.pause(POLL_MILLIS);
+      }
+    } finally {
+      calls.checkLoginWith(null);
+    }
+  }
+
+  private StartupChecks checks() {
+    return new StartupChecks(config, source, LoginFailures::isLastingAtStartup);
   }
 
   private NodeAddress master(long limitMillis) {
     long start = clock.millis();
     boolean diagnosing = false;
-    try (StartupChecks servers = new StartupChecks(config, source, LoginFailures::isLasting)) {
+    try (StartupChecks servers = checks()) {
       TopologySnapshot now = hub.current();
       while (now.master().isEmpty()) {
         long spent = clock.millis() - start;
@@ -83,7 +126,9 @@ final class Startup {
         }
         if (spent >= limitMillis || diagnosis.isPermanent()) {
           throw failed(
-              diagnosis.message(config.startTimeout().toMillis()) + obstacles(), diagnosis.cause());
+              diagnosis.message(config.startTimeout().toMillis())
+                  + (diagnosis.hasUsableNode() ? obstacles() : ""),
+              diagnosis.cause());
         }
         if (!diagnosing && spent >= Math.min(USUAL_MILLIS, limitMillis / 2)) {
           diagnosing = true;

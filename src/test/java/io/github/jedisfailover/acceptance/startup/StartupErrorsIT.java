@@ -1,6 +1,7 @@
 package io.github.jedisfailover.acceptance.startup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
@@ -13,6 +14,7 @@ import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
@@ -30,6 +32,7 @@ import io.github.jedisfailover.topology.TopologyView;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -224,6 +227,13 @@ class StartupErrorsIT {
 
       assertThat(startFailure(builder(Mode.OWN_MONITOR, node)))
           .contains(node + ": the port requires TLS, but this client does not use it");
+      assertThat(
+              startFailure(
+                  builder()
+                      .nodes(node, encrypted.start().address(), encrypted.start().address())
+                      .election(ElectionMode.NODES)))
+          .contains("the port requires TLS");
+      assertThat(log.with("settle")).isEmpty();
     }
   }
 
@@ -385,6 +395,70 @@ class StartupErrorsIT {
                       .containsPattern("SET failed after \\d+ ms .* and was not applied: ")
                       .contains(node.address() + " is unavailable (Connection refused). ")
                       .containsIgnoringCase("no replica"));
+    }
+  }
+
+  @Test
+  void anInvalidConnectionNameStopsTheStart() {
+    assertThatThrownBy(
+            () ->
+                builder(Mode.STATIC_NODES, servers.start().address())
+                    .clientConfig(
+                        DefaultJedisClientConfig.builder().clientName("order service").build())
+                    .build()
+                    .close())
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContainingAll("connection name", "without spaces", "'order service'");
+  }
+
+  @Test
+  void nodeElectionWithoutAnyServerBlamesNeitherLagNorTheElection() {
+    RedisFailoverClient.Builder builder =
+        builder().nodes(freeAddress(), freeAddress(), freeAddress()).election(ElectionMode.NODES);
+    assertThat(startFailure(builder.startTimeout(SHORT)))
+        .contains("Connection refused")
+        .doesNotContain("settle", "election");
+    try (RedisFailoverClient redis =
+        builder.startTimeout(Duration.ZERO).callTimeout(Duration.ofMillis(200)).build()) {
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> redis.get("k"))
+                      .hasMessageContainingAll("no node is available", "Connection refused")
+                      .hasMessageNotContaining("caught up"));
+      assertThat(redis.health().reasons()).noneMatch(r -> r.contains("monitors"));
+    }
+    assertThat(log.with("settle")).isEmpty();
+  }
+
+  @Test
+  void aPoolThatIsStillConnectingIsNotExhausted() {
+    CompletableFuture<Void> connecting = new CompletableFuture<>();
+    CompletableFuture<Void> proceed = new CompletableFuture<>();
+    try (RedisFailoverClient redis =
+        builder(Mode.STATIC_NODES, servers.start().address())
+            .settings(Map.of("pool.maxTotal", "1", "sharedConnections", "off"))
+            .addressMapper(
+                address -> {
+                  if ("slow-caller".equals(Thread.currentThread().getName())) {
+                    connecting.complete(null);
+                    proceed.join();
+                  }
+                  return address;
+                })
+            .build()) {
+      CompletableFuture<String> first =
+          CompletableFuture.supplyAsync(
+              () -> redis.set("k", "v"), call -> new Thread(call, "slow-caller").start());
+      try {
+        await().until(connecting::isDone);
+        assertThatThrownBy(() -> redis.within(Duration.ofMillis(200)).set("k", "w"))
+            .isInstanceOf(MasterUnavailableException.class)
+            .hasMessageNotContaining("0 in use");
+      } finally {
+        proceed.complete(null);
+      }
+      assertThat(first).succeedsWithin(Waits.DEFAULT);
     }
   }
 

@@ -122,7 +122,8 @@ class StartFailureTest {
       String nodes = "nodes=127.0.0.1:" + closed.getLocalPort();
       assertThat(told(nodes, "static-nodes=true", "start-timeout=100ms"))
           .startsWith("No Redis master: ")
-          .contains("'mymaster'", "within 100 ms", "jedis-failover.start-timeout");
+          .contains("'mymaster'", "within 100 ms", "jedis-failover.start-timeout")
+          .doesNotContain("Sentinels", "listen");
     }
   }
 

@@ -161,6 +161,11 @@ public enum FailoverMeter implements MeterDefinition {
       "voters",
       "Monitors that responded when last contacted. NaN if there are no monitors",
       FailoverMeter::votersUp),
+  POSSIBLE(
+      "jedis.failover.possible",
+      Kind.GAUGE,
+      "",
+      "1 if a failed master would be replaced now, else 0. NaN without automatic failover"),
   DISAGREEMENTS(
       "jedis.failover.disagreements",
       "",

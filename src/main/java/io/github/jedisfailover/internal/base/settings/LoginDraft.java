@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultRedisCredentials;
+import redis.clients.jedis.DefaultRedisCredentialsProvider;
 import redis.clients.jedis.HostAndPortMapper;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisCredentials;
@@ -36,7 +37,15 @@ final class LoginDraft {
     if (mapper != null) {
       config.hostAndPortMapper(mapper);
     }
-    return config.build();
+    JedisClientConfig built = config.build();
+    String name = built.getClientName();
+    if (name != null && name.chars().anyMatch(c -> c <= ' ' || c > '~')) {
+      throw new IllegalArgumentException(
+          "The connection name (clientName in JedisClientConfig, or spring.data.redis.client-name) must be printable ASCII characters without spaces, was '"
+              + name
+              + "'");
+    }
+    return built;
   }
 
   /** On top of what the application configured for the Sentinels. */
@@ -64,7 +73,10 @@ final class LoginDraft {
     if (password != null) {
       String who = user == null ? given.getUser() : user;
       RedisCredentials credentials = new DefaultRedisCredentials(who, password);
-      config.user(who).password(password).credentialsProvider(() -> credentials);
+      config
+          .user(who)
+          .password(password)
+          .credentialsProvider(new DefaultRedisCredentialsProvider(credentials));
     }
   }
 

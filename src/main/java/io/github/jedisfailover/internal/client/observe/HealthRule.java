@@ -4,6 +4,7 @@ import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.health.NodeHealth;
 import io.github.jedisfailover.health.VoterHealth;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -38,7 +39,8 @@ final class HealthRule {
    * @param answersCalls whether calls reach the master although the monitor does not
    * @param inGrace whether an unavailable master may well be healthy: just after startup, a
    *     reconnect or a pause of this JVM. The log waits equally long
-   * @param masterTrouble why the master is unavailable, to follow its address; empty if unknown
+   * @param masterTrouble why the master is unavailable, to follow its address, or why none is
+   *     known; empty if unknown
    * @param readsMiss what reads may miss, empty if nothing
    * @param outvoted how long {@link #isOutvoted} was so at each look
    */
@@ -75,14 +77,31 @@ final class HealthRule {
         .toList();
   }
 
-  static HealthReport judge(Seen seen) {
-    return new HealthRule(seen).report();
+  static HealthReport judge(Seen seen, MasterCheck.Result checked) {
+    return new HealthRule(seen).report(checked);
   }
 
-  private HealthReport report() {
+  /** Returns 1 if a failed master would be replaced, 0 if not, and NaN without monitors. */
+  static double failoverPossible(TopologySnapshot topology, Opinions opinions) {
+    if (!opinions.electedByNodes() && opinions.voters().isEmpty()) {
+      return Double.NaN;
+    }
+    boolean quorum = opinions.electedByNodes() || voting(opinions) >= needed(opinions);
+    return quorum && hasReachableReplica(topology) && opinions.outlook().obstacles().isEmpty()
+        ? 1
+        : 0;
+  }
+
+  private static boolean hasReachableReplica(TopologySnapshot topology) {
+    return topology.replicas().stream().anyMatch(NodeView::reachable);
+  }
+
+  private HealthReport report(MasterCheck.Result checked) {
     judgeMaster();
+    seen.topology().master().ifPresent(master -> judgeAccess(master.address(), checked));
     judgeWhomItFollows();
-    judgeReplicas();
+    judgeReplicas(checked);
+    judgeSynchronization(checked.replication());
     judgeVoters();
     judgeOutlook();
     List<String> reasons = new ArrayList<>(down);
@@ -107,14 +126,17 @@ final class HealthRule {
     Optional<NodeView> master = seen.topology().master();
     if (seen.closed()) {
       down.add("The client is closed.");
+    } else if (master.isEmpty() && !seen.masterTrouble().isEmpty()) {
+      down.add("Calls fail, because " + seen.masterTrouble() + ".");
     } else if (master.isEmpty() && seen.opinions().isSingleServer()) {
       down.add("The client has no usable server. Calls block until callTimeout and then fail.");
     } else if (master.isEmpty()) {
       down.add(
           "No master of group '"
               + seen.masterName()
-              + "' is known. Writes block until callTimeout and then fail. Check that the"
-              + " monitors are running and that a reachable node reports role:master in"
+              + "' is known. Writes block until callTimeout and then fail. Check that"
+              + (seen.opinions().voters().isEmpty() ? "" : " the monitors are running and that")
+              + " a reachable node reports role:master in"
               + " INFO replication.");
     } else if (!master.get().reachable()) {
       String node = "Master " + master.get().address() + " ";
@@ -129,6 +151,52 @@ final class HealthRule {
       } else {
         down.add(node + trouble + ". Writes block until a master is available. " + outlook());
       }
+    }
+  }
+
+  private void judgeAccess(NodeAddress master, MasterCheck.Result checked) {
+    if (!checked.connected()) {
+      down.add("This client cannot use the master, because " + checked.rejection() + ".");
+    } else if (!checked.rejection().isEmpty()) {
+      degraded.add(
+          "Open connections to the master work, but no new one can be opened, because "
+              + checked.rejection()
+              + ".");
+    }
+    if (checked.lacksReplicas()) {
+      down.add(
+          "Master "
+              + master
+              + " rejects every write (NOREPLICAS), because fewer replicas are in sync than min-replicas-to-write requires. Start the replicas, or wait until they have synchronized.");
+    }
+  }
+
+  /** After a failover, a replica serves reads before it replicates from the new master. */
+  private void judgeSynchronization(NodeInfo master) {
+    List<NodeView> replicas = seen.topology().replicas();
+    if (seen.closed() || replicas.stream().noneMatch(NodeView::fitForReads)) {
+      return;
+    }
+    List<String> pending =
+        replicas.stream()
+            .filter(r -> r.reachable() && !r.fitForReads())
+            .map(r -> r.address() + " " + stateOf(r))
+            .toList();
+    if (pending.isEmpty()) {
+      pending =
+          master.replicas().stream()
+              .filter(r -> !"online".equals(r.state()))
+              .map(r -> r.address() + " is in a full resynchronization")
+              .toList();
+    }
+    if (pending.isEmpty() && master.master() && master.number("connected_slaves").orElse(1) == 0) {
+      pending = List.of("none is connected to the master");
+    }
+    if (!pending.isEmpty()) {
+      degraded.add(
+          "Not all replicas are in sync ("
+              + String.join("; ", pending)
+              + "). Wait before you stop another node. If this persists, check the replicas' logs.");
     }
   }
 
@@ -162,9 +230,12 @@ final class HealthRule {
       return "No monitor is known that could replace it. Restart the master, or promote"
           + " a replica manually.";
     }
-    if (needsVoters && voting() < needed()) {
-      return "Too few monitors can vote for a failover. Start the missing monitors, or"
-          + " choose the master with jedis-failover settle.";
+    if (needsVoters && voting(seen.opinions()) < needed(seen.opinions())) {
+      boolean canSettle =
+          hasReachableReplica(seen.topology())
+              && seen.opinions().voters().stream().anyMatch(Opinions.Voter::answers);
+      return "Too few monitors can vote for a failover. Start the missing monitors"
+          + (canSettle ? ", or choose the master with jedis-failover settle." : ".");
     }
     return hasObstacles()
         ? "The monitors start a failover after downAfter, unless a problem below" + " prevents it."
@@ -175,8 +246,9 @@ final class HealthRule {
     return !seen.opinions().outlook().obstacles().isEmpty();
   }
 
-  private void judgeReplicas() {
-    if (!seen.closed() && !seen.readsMiss().isEmpty()) {
+  private void judgeReplicas(MasterCheck.Result checked) {
+    // A rejected login makes the master look unresponsive, and the replicas may reject it too.
+    if (!seen.closed() && checked.connected() && !seen.readsMiss().isEmpty()) {
       degraded.add(seen.readsMiss());
     }
     List<NodeView> replicas = seen.topology().replicas();
@@ -216,11 +288,13 @@ final class HealthRule {
     if (voters.isEmpty()) {
       return;
     }
+    long voting = voting(seen.opinions());
+    long needed = needed(seen.opinions());
     String count =
-        voting() + " of " + voters.size() + " monitors can vote, and a failover needs " + needed();
-    if (voting() < needed()) {
+        voting + " of " + voters.size() + " monitors can vote, and a failover needs " + needed;
+    if (voting < needed) {
       degraded.add(count + ". No failover is possible.");
-    } else if (voting() == needed() && voting() < voters.size() && !hasObstacles()) {
+    } else if (voting == needed && voting < voters.size() && !hasObstacles()) {
       degraded.add(count + ". The quorum is at risk if another monitor fails.");
     }
   }
@@ -238,14 +312,13 @@ final class HealthRule {
     }
   }
 
-  private long voting() {
-    return seen.opinions().voters().stream().filter(v -> v.answers() && v.votes()).count();
+  private static long voting(Opinions opinions) {
+    return opinions.voters().stream().filter(v -> v.answers() && v.votes()).count();
   }
 
   /** The quorum finds the master down, a majority elects who replaces it. */
-  private long needed() {
-    int voters = seen.opinions().voters().size();
-    return Math.max(seen.opinions().quorum(), voters / 2 + 1);
+  private static long needed(Opinions opinions) {
+    return Math.max(opinions.quorum(), opinions.voters().size() / 2 + 1);
   }
 
   private NodeHealth node(NodeView node) {

@@ -3,11 +3,13 @@ package io.github.jedisfailover.internal.client.observe;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.health.HealthReport;
+import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.CallbackGuard;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.CallObserver;
@@ -18,6 +20,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.Optional;
+import redis.clients.jedis.JedisClientConfig;
 
 /**
  * All that is told of one client. It exists before the parts that it looks at: they report here.
@@ -34,6 +37,8 @@ public final class Observation implements AutoCloseable {
   private final CallWatch calls;
   private final EventMemory memory = new EventMemory();
   private final TopologyLog narrator;
+  private final MasterCheck check;
+  private final MasterChecks checks;
   private volatile long lostAt; // written under the hub's lock
   private volatile long graceEndMillis = Long.MIN_VALUE; // likewise
   private volatile Parts parts;
@@ -45,6 +50,7 @@ public final class Observation implements AutoCloseable {
    */
   public Observation(
       FailoverConfig config,
+      JedisClientConfig connections,
       DaemonThreads threads,
       EventDispatcher events,
       MonotonicClock clock,
@@ -55,6 +61,8 @@ public final class Observation implements AutoCloseable {
     this.clock = clock;
     this.figures = new LiveFigures(config, clock);
     this.narrator = new TopologyLog(client, threads, clock, this::troubleOf);
+    this.check = new MasterCheck(connections);
+    this.checks = new MasterChecks(check, threads, clock);
     CallbackGuard guard = new CallbackGuard(client);
     this.metrics = new GuardedMetrics(port, guard).ofClient(figures);
     events.addTap(this::heard);
@@ -161,10 +169,14 @@ public final class Observation implements AutoCloseable {
   public void of(Parts made) {
     parts = made;
     figures.of(made);
+    metrics.gauge(
+        FailoverMeter.POSSIBLE,
+        () -> HealthRule.failoverPossible(figures.topology(), Opinions.of(made.source())));
   }
 
   public HealthReport health() {
     Parts now = parts;
+    MasterCheck.Result checked = checkMaster(now);
     TopologySnapshot topology = figures.topology();
     Opinions opinions = Opinions.of(now.source());
     return HealthRule.judge(
@@ -179,9 +191,25 @@ public final class Observation implements AutoCloseable {
             now.pools().describeShared(),
             answersCalls(),
             clock.millis() < graceEndMillis,
-            topology.master().map(m -> troubleOf(m.address())).orElse(""),
+            topology.master().map(m -> troubleOf(m.address())).orElseGet(calls::rejectedLogin),
             calls.reads().shortfall(),
-            outvotedFor(HealthRule.isOutvoted(topology, opinions))));
+            outvotedFor(HealthRule.isOutvoted(topology, opinions))),
+        checked);
+  }
+
+  private MasterCheck.Result checkMaster(Parts now) {
+    TopologySnapshot topology = figures.topology();
+    Optional<NodePool> master = now.pools().master();
+    return master
+        .filter(pool -> reached(topology).isPresent() || answersCalls())
+        .map(pool -> checks.result(pool, topology.version()))
+        .filter(result -> master.equals(now.pools().master()))
+        .orElse(MasterCheck.Result.UNKNOWN);
+  }
+
+  /** Aborts a running check of the master, so that its thread can end. */
+  public void stopChecks() {
+    check.close();
   }
 
   private Duration outvotedFor(boolean outvoted) {

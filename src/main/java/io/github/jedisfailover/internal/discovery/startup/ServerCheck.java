@@ -71,6 +71,22 @@ final class ServerCheck implements AutoCloseable {
     return check(monitor, connection -> monitor(monitor, connection, masterName, masterProblem));
   }
 
+  /** Adds the failure to a monitor's diagnosis if its master has rejected a fixed password. */
+  ServerDiagnosis withRejectedLogin(ServerDiagnosis monitor) {
+    JedisDataException error = new JedisDataException(ServerError.WRONGPASS.name());
+    return monitor.state() == State.MASTER
+            && monitor.text().contains(ServerError.WRONGPASS.name())
+            && permanent.test(error)
+        ? new ServerDiagnosis(
+            monitor.server(),
+            State.MASTER,
+            monitor.text(),
+            "Check the user and password",
+            error,
+            Set.of())
+        : monitor;
+  }
+
   private ServerDiagnosis check(NodeAddress server, Function<Connection, ServerDiagnosis> query) {
     try {
       return connections.ask(server, query);

@@ -66,7 +66,9 @@ public final class StartupChecks implements AutoCloseable {
   /** Starts the checks, which run until this object is closed. */
   public void start(DaemonThreads threads) {
     Function<NodeAddress, ServerDiagnosis> ofMonitor =
-        monitor -> monitorCheck.monitor(monitor, config.masterName(), masterProblem);
+        monitor ->
+            nodeCheck.withRejectedLogin(
+                monitorCheck.monitor(monitor, config.masterName(), masterProblem));
     for (NodeAddress node : config.nodes()) {
       threads.start("check-" + node, () -> watch(node, nodeCheck, nodeCheck::node, nodes));
     }

@@ -34,7 +34,34 @@ public final class StartupDiagnosis {
 
   /** Whether the start cannot succeed with the present settings. */
   public boolean isPermanent() {
-    return areNodesUnusable() || areMonitorsUnusable() || isMasterNameWrong();
+    return areNodesUnusable()
+        || areMonitorsUnusable()
+        || isMasterNameWrong()
+        || rejectedMasters().findAny().isPresent();
+  }
+
+  /** The monitors that report a master which rejects the client's fixed password. */
+  private Stream<ServerDiagnosis> rejectedMasters() {
+    return monitors.stream().filter(m -> m.state() == State.MASTER && m.failure() != null);
+  }
+
+  /** Whether a node has accepted the client's connection. */
+  public boolean hasUsableNode() {
+    return count(nodes, State.MASTER) + count(nodes, State.OTHER) > 0;
+  }
+
+  /** The cause and the next step if the reachable nodes reject the client; otherwise empty. */
+  public String rejectedLogin() {
+    return Stream.concat(
+            nodes.stream()
+                .filter(n -> n.state() == State.REJECTED && !hasUsableNode())
+                .map(
+                    n ->
+                        "the login failed on %s (%s). %s"
+                            .formatted(n.server(), n.text(), n.advice())),
+            rejectedMasters().map(m -> "%s %s. %s".formatted(m.server(), m.text(), m.advice())))
+        .findFirst()
+        .orElse("");
   }
 
   /** A client that gets the topology from monitors does not depend on its list of nodes. */
@@ -94,6 +121,9 @@ public final class StartupDiagnosis {
     }
     if (isMasterNameWrong()) {
       return "the " + remote.noun() + "s watch these nodes under another master name";
+    }
+    if (rejectedMasters().findAny().isPresent()) {
+      return "the master rejects the client's login";
     }
     boolean named = monitors.isEmpty() || count(monitors, State.MASTER) > 0;
     String what = named ? "no master found" : "no " + remote.noun() + " reported a master";

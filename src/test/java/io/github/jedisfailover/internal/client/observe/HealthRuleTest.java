@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.Opinions.Outlook;
 import io.github.jedisfailover.metrics.PoolFigures;
@@ -18,6 +19,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class HealthRuleTest {
   private static final NodeAddress A = new NodeAddress("a", 1);
@@ -52,7 +55,8 @@ class HealthRuleTest {
             false,
             "",
             readsMiss,
-            Duration.ZERO));
+            Duration.ZERO),
+        MasterCheck.Result.UNKNOWN);
   }
 
   private static HealthReport judge(Opinions opinions, Duration outvoted) {
@@ -72,7 +76,8 @@ class HealthRuleTest {
             false,
             "",
             "",
-            outvoted));
+            outvoted),
+        MasterCheck.Result.UNKNOWN);
   }
 
   @Test
@@ -94,7 +99,8 @@ class HealthRuleTest {
                 true,
                 "is being checked",
                 "",
-                Duration.ZERO));
+                Duration.ZERO),
+            MasterCheck.Result.UNKNOWN);
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(report.reasons())
         .singleElement()
@@ -271,5 +277,49 @@ class HealthRuleTest {
         .first()
         .asString()
         .contains("unless a problem below prevents it");
+  }
+
+  @Test
+  void aReplicaThatHasNotSynchronizedIsDegradedBesideAHealthyOne() {
+    NodeView syncing = new NodeView(new NodeAddress("c", 3), NodeRole.REPLICA, true, false, true);
+    assertThat(judge(NOBODY, false, MASTER, REPLICA, syncing).reasons())
+        .singleElement()
+        .asString()
+        .contains("c:3 is in a full resynchronization");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"connected_slaves:0", "slave0:ip=b,port=2,state=wait_bgsave"})
+  void aReplicaThatServesReadsButIsNotLinkedIsDegraded(String field) {
+    TopologySnapshot snapshot =
+        new TopologySnapshot(new TopologySnapshot.Version(7, 1), List.of(MASTER, REPLICA));
+    HealthReport report =
+        HealthRule.judge(
+            new HealthRule.Seen(
+                "c",
+                "m",
+                Instant.EPOCH,
+                false,
+                snapshot,
+                NOBODY,
+                List.of(),
+                Map.of(),
+                false,
+                false,
+                "",
+                "",
+                Duration.ZERO),
+            new MasterCheck.Result("", true, false, NodeInfo.parse("role:master\n" + field)));
+    assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
+  }
+
+  @Test
+  void settleNeedsAMonitorAndAReplica() {
+    assertThat(judge(voters(2, true, false, false), false, LOST_MASTER, REPLICA).reasons().get(0))
+        .contains("settle");
+    assertThat(judge(voters(2, true, false, false), false, LOST_MASTER).reasons().get(0))
+        .doesNotContain("settle");
+    assertThat(judge(voters(2, false, false, false), false, LOST_MASTER, REPLICA).reasons().get(0))
+        .doesNotContain("settle");
   }
 }

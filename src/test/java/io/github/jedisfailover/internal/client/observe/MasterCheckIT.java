@@ -1,0 +1,137 @@
+package io.github.jedisfailover.internal.client.observe;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.Jedis;
+
+/** Health follows the master's rejections, in both directions, without application calls. */
+class MasterCheckIT {
+  private static void awaitHealth(RedisFailoverClient client, HealthStatus status, String reason) {
+    await()
+        .until(
+            client::health, h -> h.status() == status && h.reasons().toString().contains(reason));
+  }
+
+  private static RedisFailoverClient asApp(RedisGroup group, String rules) {
+    group
+        .nodes()
+        .forEach(node -> node.command("ACL", ("SETUSER app on >secret " + rules).split(" ")));
+    return RedisFailoverClient.builder()
+        .nodes(group.addresses())
+        .election(ElectionMode.NODES)
+        .startTimeout(Waits.DEFAULT)
+        .settings(
+            Map.of(
+                "user",
+                "app",
+                "password",
+                "secret",
+                "monitorUser",
+                "default",
+                "monitorPassword",
+                "any"))
+        .build();
+  }
+
+  @Test
+  void aChangedPasswordIsDegradedUntilTheOpenConnectionsAreClosed() {
+    try (ElectionStage stage = new ElectionStage(2);
+        RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
+      RedisNode master = stage.group().master();
+      client.set("k", "v");
+      master.command("ACL", "SETUSER", "app", "resetpass", ">other");
+      awaitHealth(client, HealthStatus.DEGRADED, "WRONGPASS");
+      assertThat(client.set("k", "w")).isEqualTo("OK");
+
+      master.command("CLIENT", "KILL", "USER", "app");
+      awaitHealth(client, HealthStatus.DOWN, "WRONGPASS");
+
+      master.command("ACL", "SETUSER", "app", ">secret");
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  void tooFewReplicasAreDownAndTheCheckChangesNoData() {
+    try (ElectionStage stage = new ElectionStage(2);
+        RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
+      RedisNode master = stage.group().master();
+      master.command("CONFIG", "SET", "min-replicas-to-write", "3");
+      awaitHealth(client, HealthStatus.DOWN, "NOREPLICAS");
+      master.command("CONFIG", "SET", "min-replicas-to-write", "1");
+      awaitHealth(client, HealthStatus.UP, "");
+      assertThat(master.calls("setrange")).isPositive();
+      assertThat(master.command("DBSIZE")).isEqualTo(0L);
+      assertThat(master.info("persistence")).containsEntry("rdb_changes_since_last_save", "0");
+    }
+  }
+
+  @Test
+  void aUserWithAKeyPrefixSeesTooFewReplicasToo() {
+    try (ElectionStage stage = new ElectionStage(2);
+        RedisFailoverClient client = asApp(stage.group(), "~app:* +@all")) {
+      RedisNode master = stage.group().master();
+      master.command("CONFIG", "SET", "min-replicas-to-write", "3");
+      await()
+          .untilAsserted(
+              () -> {
+                assertThatThrownBy(() -> client.within(Duration.ofMillis(100)).set("app:k", "v"))
+                    .hasMessageContaining("NOREPLICAS");
+                assertThat(client.health().status()).isEqualTo(HealthStatus.DOWN);
+              });
+      master.command("CONFIG", "SET", "min-replicas-to-write", "1");
+      awaitHealth(client, HealthStatus.UP, "");
+
+      stage.group().replicas().forEach(RedisNode::kill);
+      awaitHealth(client, HealthStatus.DOWN, "NOREPLICAS");
+    }
+  }
+
+  @Test
+  void aRejectedHandshakeIsDown(@TempDir Path directory) {
+    assumeTrue(TlsAccess.missing().isEmpty(), "needs a server with TLS");
+    TlsAccess tls = TlsAccess.create(directory, "ip:127.0.0.1");
+    try (ElectionStage stage = new ElectionStage(tls, servers -> servers.group(2));
+        Jedis admin =
+            new Jedis(RedisServers.LOOPBACK, stage.group().master().port(), tls.client().build())) {
+      RedisFailoverClient client = stage.client(Map.of("downAfter", "60s"));
+      stage.awaitHealthy(client);
+      admin.configSet("tls-auth-clients", "yes");
+      awaitHealth(client, HealthStatus.DOWN, "TLS");
+      admin.configSet("tls-auth-clients", "no");
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  @Tag("alone") // It asserts elapsed time.
+  void aFrozenMasterDoesNotBlockHealth() {
+    try (ElectionStage stage = new ElectionStage(2);
+        RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
+      stage.group().master().freeze();
+      long start = System.nanoTime();
+      for (int i = 0; i < 20; i++) {
+        client.health();
+      }
+      assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofMillis(1_500));
+    }
+  }
+}
