@@ -3,6 +3,7 @@ package io.github.jedisfailover.acceptance.election;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.JedisFailoverPool;
@@ -21,10 +22,13 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +37,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -236,6 +241,36 @@ class SingleServerIT {
       server.freeze();
       awaitHealth(client, HealthStatus.DOWN, "No failover is possible");
       server.thaw();
+      assertThat(client.incr("key")).isEqualTo(1);
+    }
+  }
+
+  @Test
+  void worksWithTls(@TempDir Path directory) {
+    String missing = TlsAccess.missing();
+    assumeTrue(missing.isEmpty(), missing);
+    TlsAccess tls = TlsAccess.create(directory, "dns:localhost,ip:127.0.0.1");
+    try (RedisServers secure = RedisServers.open(tls);
+        RedisFailoverClient client =
+            builder()
+                .nodes(new NodeAddress("localhost", secure.start().port()))
+                .clientConfig(tls.client().build())
+                .build()) {
+      assertThat(client.incr("key")).isEqualTo(1);
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  void aNewConnectionCanKillASlowScript() throws IOException {
+    server.command("CONFIG", "SET", "lua-time-limit", "10");
+    try (RedisFailoverClient client = builder().settings(Map.of("protocol", "resp2")).build();
+        Socket other = new Socket(server.address().host(), server.port())) {
+      other
+          .getOutputStream()
+          .write("EVAL 'while true do end' 0\r\n".getBytes(StandardCharsets.US_ASCII));
+      awaitHealth(client, HealthStatus.DOWN, "BUSY");
+      assertThat(client.scriptKill("key")).isEqualTo("OK");
       assertThat(client.incr("key")).isEqualTo(1);
     }
   }

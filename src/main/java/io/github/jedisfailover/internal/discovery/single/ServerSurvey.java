@@ -142,8 +142,10 @@ final class ServerSurvey {
     contacts.remove(contact);
   }
 
+  /** An older connection lacks the run ID if the user was granted {@code INFO} only later. */
   private boolean hasSeveralRunIds() {
-    return contacts.stream().map(c -> c.last.runId()).distinct().count() > 1;
+    return contacts.stream().map(c -> c.last.runId()).filter(id -> !id.isEmpty()).distinct().count()
+        > 1;
   }
 
   private String objection() {
