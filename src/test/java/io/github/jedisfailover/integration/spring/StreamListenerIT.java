@@ -89,6 +89,17 @@ class StreamListenerIT {
   }
 
   @Test
+  void closingTheClientAnnouncesNoRetry() {
+    try (LogLines log = LogLines.from(Level.WARN)) {
+      Subscription subscription = container.receive(CONSUMER, NEW, this::receive);
+      awaitBlocked(1);
+      client.close();
+      await().until(() -> !subscription.isActive());
+      assertThat(log.with("retrying XREADGROUP")).isEmpty();
+    }
+  }
+
+  @Test
   void aNoackListenerIsToldOfThePossibleLoss() {
     Subscription subscription = container.receiveAutoAck(CONSUMER, NEW, this::receive);
     breakTheBlockedCall();

@@ -234,7 +234,7 @@ final class RepeatedCall<T> {
     }
     boolean retries =
         SideEffects.leavesEntriesPending(command.getArguments()) && SpringCalls.isMarked();
-    if (retries && !warned) {
+    if (retries && !warned && !context.closed().getAsBoolean()) {
       warned = true;
       log.warn(
           "[{}] retrying XREADGROUP because its reply from {} was lost. Entries may"
