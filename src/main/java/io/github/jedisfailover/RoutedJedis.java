@@ -43,6 +43,15 @@ abstract class RoutedJedis extends CommonJedis {
   }
 
   /**
+   * Returns the database that this client's commands use.
+   *
+   * @return the configured database number
+   */
+  public int database() {
+    return runtime.clientConfig().getDatabase();
+  }
+
+  /**
    * A pipeline that is sent at its {@code sync()}, or earlier once it holds {@value
    * FailoverPipeline#DEFAULT_MAX_BUFFERED} commands.
    *

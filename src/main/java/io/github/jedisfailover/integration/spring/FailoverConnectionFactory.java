@@ -21,13 +21,13 @@ import redis.clients.jedis.UnifiedJedis;
 /**
  * Spring Data's factory over a client that survives failovers. Its connections are that client:
  * pipelines, transactions and subscriptions have its semantics. The auto-configuration makes one;
- * make another over a view of the client for what needs another read policy:
+ * make another over a view of the client for what needs another policy:
  *
  * <pre>{@code
  * @Bean(defaultCandidate = false) // templates and caches keep the other one
  * @SpringSessionRedisConnectionFactory
  * RedisConnectionFactory sessions(RedisFailoverClient client) {
- *   return new FailoverConnectionFactory(client.reading(ReadFrom.MASTER));
+ *   return new FailoverConnectionFactory(client.reading(ReadFrom.MASTER).durable());
  * }
  * }</pre>
  *
@@ -97,6 +97,33 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
   @Override
   public int getPort() {
     return master().map(NodeAddress::port).orElseGet(super::getPort);
+  }
+
+  /**
+   * Returns the client's database. Spring Session subscribes to the keyspace events of this
+   * database.
+   */
+  @Override
+  public int getDatabase() {
+    if (client instanceof RedisFailoverClient own) {
+      return own.database();
+    }
+    return client instanceof FailoverView view ? view.database() : super.getDatabase();
+  }
+
+  /** Returns a factory that reads from the master, or this one if its client has no views. */
+  RedisConnectionFactory forSessions() {
+    FailoverConnectionFactory sessions;
+    if (client instanceof RedisFailoverClient own) {
+      sessions = new FailoverConnectionFactory(own.reading(ReadFrom.MASTER));
+    } else if (client instanceof FailoverView view) {
+      sessions = new FailoverConnectionFactory(view.reading(ReadFrom.MASTER));
+    } else {
+      return this;
+    }
+    sessions.afterPropertiesSet();
+    sessions.start();
+    return sessions;
   }
 
   private Optional<NodeAddress> master() {
