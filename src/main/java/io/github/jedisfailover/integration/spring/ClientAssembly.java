@@ -2,9 +2,12 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.Collectors;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.JedisClientConfig;
 
 /** One client out of defaults, settings and what the application adds. */
 final class ClientAssembly {
@@ -25,11 +28,13 @@ final class ClientAssembly {
   };
 
   private final SpringDataDefaults defaults;
+  private final JedisFailoverProperties properties;
   private final SettingValues values;
 
-  ClientAssembly(SpringDataDefaults defaults, SettingValues values) {
+  ClientAssembly(SpringDataDefaults defaults, JedisFailoverProperties properties) {
     this.defaults = defaults;
-    this.values = values;
+    this.properties = properties;
+    this.values = properties.values();
   }
 
   /**
@@ -42,7 +47,11 @@ final class ClientAssembly {
       JedisFailoverConnectionDetails details, List<JedisFailoverBuilderCustomizer> customizers) {
     try {
       RedisFailover.Builder builder = RedisFailover.builder();
-      builder.clientConfig(defaults.connections(details == null)).poolConfig(defaults.pool());
+      JedisClientConfig connections = defaults.connections(details == null);
+      builder.clientConfig(connections).poolConfig(defaults.pool());
+      if (properties.hasAdoptedSentinels()) {
+        builder.sentinelClientConfig(tlsOf(connections));
+      }
       if (details != null) {
         take(details);
         details.addressMapper().ifPresent(builder::addressMapper);
@@ -51,8 +60,21 @@ final class ClientAssembly {
       customizers.forEach(c -> c.customize(builder));
       return builder.build();
     } catch (IllegalArgumentException e) {
-      throw new WrongSettingException(e);
+      throw new WrongSettingException(e, properties.ignored());
+    } catch (MasterUnavailableException e) {
+      throw properties.ignored().isEmpty()
+          ? e
+          : new MasterUnavailableException(e.getMessage() + properties.ignored(), e);
     }
+  }
+
+  /** Boot's TLS properties apply to its Sentinels too. */
+  private static JedisClientConfig tlsOf(JedisClientConfig nodes) {
+    return DefaultJedisClientConfig.builder()
+        .ssl(nodes.isSsl())
+        .sslSocketFactory(nodes.getSslSocketFactory())
+        .sslParameters(nodes.getSslParameters())
+        .build();
   }
 
   private void take(JedisFailoverConnectionDetails details) {

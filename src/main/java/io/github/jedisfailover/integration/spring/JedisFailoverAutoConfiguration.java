@@ -25,6 +25,9 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
  * jedis-failover.nodes}, {@code .sentinels} or {@code .uri} is set, or a bean of type {@link
  * JedisFailoverConnectionDetails} is there. Templates, repositories, sessions and caches are Boot's
  * own. Backs off where the application has beans of these types.
+ *
+ * <p>With {@code jedis-failover.enabled=true} and none of these, the client adopts {@code
+ * spring.data.redis.sentinel.*}.
  */
 @AutoConfiguration(
     beforeName = {
@@ -45,7 +48,12 @@ public final class JedisFailoverAutoConfiguration {
   JedisFailoverProperties jedisFailoverProperties(
       Environment environment, ListableBeanFactory beans) {
     LettuceSettings.warnOfThoseIn(environment);
-    return JedisFailoverProperties.of(environment, OwnBeans.hasConnectionDetails(beans));
+    boolean hasDetails = OwnBeans.hasConnectionDetails(beans);
+    JedisFailoverProperties properties = JedisFailoverProperties.of(environment, hasDetails);
+    if (!hasDetails) {
+      properties.consider(new BootSentinels(environment));
+    }
+    return properties;
   }
 
   /** Closed after everything that uses it: after the web server and the connection factory. */
@@ -60,7 +68,7 @@ public final class JedisFailoverAutoConfiguration {
       ObjectProvider<JedisFailoverBuilderCustomizer> customizers) {
     SpringDataDefaults defaults =
         new SpringDataDefaults(Binder.get(environment), SpringDataDetails.in(beans));
-    return new ClientAssembly(defaults, properties.values())
+    return new ClientAssembly(defaults, properties)
         .start(details.getIfAvailable(), customizers.orderedStream().toList());
   }
 

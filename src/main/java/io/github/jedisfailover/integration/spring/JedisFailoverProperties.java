@@ -31,6 +31,8 @@ final class JedisFailoverProperties {
   private static final Logger log = LoggerFactory.getLogger(JedisFailoverProperties.class);
 
   private final SettingValues values = new SettingValues();
+  private boolean adopted;
+  private String ignored = "";
 
   /**
    * @throws org.springframework.boot.context.properties.bind.BindException naming the property that
@@ -123,6 +125,28 @@ final class JedisFailoverProperties {
     return GivenProperty.in(environment).stream()
         .filter(given -> given.name().equals(COMMAND_LINE_URI))
         .anyMatch(given -> uri.equals(given.source().getProperty(COMMAND_LINE_URI)));
+  }
+
+  /** Adopts Boot's Sentinels if the application asks for that, or else notes what is ignored. */
+  void consider(BootSentinels boot) {
+    adopted = boot.areRequested() && !hasAddresses();
+    if (adopted) {
+      boot.adoptInto(values);
+    } else {
+      ignored = boot.ignoredBeside(values);
+    }
+    if (!ignored.isEmpty()) {
+      log.warn("{}", ignored.strip().replace('\n', ' '));
+    }
+  }
+
+  boolean hasAdoptedSentinels() {
+    return adopted;
+  }
+
+  /** Returns the lines about Boot's ignored properties that a startup error ends with. */
+  String ignored() {
+    return ignored;
   }
 
   boolean hasAddresses() {

@@ -5,6 +5,7 @@ import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -21,6 +22,27 @@ final class OnFailoverSettings extends AnyNestedCondition {
 
   @Conditional(OnAddresses.class)
   static final class ByProperty {}
+
+  /** The application's own client or connection details may lead to other servers. */
+  @Conditional(OnBootSentinels.class)
+  @ConditionalOnMissingBean(
+      type = {
+        "io.github.jedisfailover.RedisFailover",
+        "io.github.jedisfailover.RedisFailoverClient",
+        SpringDataDetails.BOOT_4,
+        SpringDataDetails.BOOT_3
+      })
+  static final class ByAdoption {}
+
+  static final class OnBootSentinels extends SpringBootCondition {
+    @Override
+    public ConditionOutcome getMatchOutcome(
+        ConditionContext context, AnnotatedTypeMetadata metadata) {
+      return new ConditionOutcome(
+          new BootSentinels(context.getEnvironment()).areRequested(),
+          "jedis-failover.enabled=true with spring.data.redis.sentinel.nodes");
+    }
+  }
 
   @ConditionalOnBean(JedisFailoverConnectionDetails.class)
   static final class ByBean {}

@@ -25,10 +25,11 @@ record SpringDataDetails(
     @Nullable Integer database,
     @Nullable SslBundle tls,
     @Nullable SslBundles bundles) {
-  private static final List<String> TYPES =
-      List.of(
-          "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails",
-          "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails");
+  static final String BOOT_4 =
+      "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails";
+  static final String BOOT_3 =
+      "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails";
+  private static final List<String> TYPES = List.of(BOOT_4, BOOT_3);
 
   static SpringDataDetails in(ListableBeanFactory beans) {
     ClassLoader loader = SpringDataDetails.class.getClassLoader();

@@ -36,10 +36,13 @@ final class UnusedSettingsAutoConfiguration {
     MarkedProperties.refuseIn(environment);
     List<String> names = GivenProperty.in(environment).stream().map(GivenProperty::name).toList();
     List<String> excluded = ConditionEvaluationReport.get(beans).getExclusions();
-    if (names.isEmpty() || excluded.contains(JedisFailoverAutoConfiguration.class.getName())) {
+    if (excluded.contains(JedisFailoverAutoConfiguration.class.getName())) {
       return;
     }
-    if (OwnBeans.hasClient(beans) || OwnBeans.hasConnectionDetails(beans)) {
+    BootSentinels boot = new BootSentinels(environment);
+    if (names.isEmpty()) {
+      boot.suggestAdoption();
+    } else if (OwnBeans.hasClient(beans) || OwnBeans.hasConnectionDetails(beans)) {
       // The application may read variables of its own. Unknown properties are still rejected.
       new JedisFailoverProperties(Binder.get(environment)).values();
     } else if (!JedisFailoverProperties.of(environment).hasAddresses()) {
@@ -48,7 +51,8 @@ final class UnusedSettingsAutoConfiguration {
               "No Redis address is configured, although these properties are set: "
                   + String.join(", ", names)
                   + ". Set jedis-failover.nodes, jedis-failover.sentinels or jedis-failover.uri, or"
-                  + " set jedis-failover.enabled to false."));
+                  + " set jedis-failover.enabled to false."),
+          boot.ignoredBeside(new SettingValues()));
     }
   }
 }

@@ -5,6 +5,10 @@ final class WrongSettingException extends IllegalArgumentException {
   private static final long serialVersionUID = 1L;
 
   WrongSettingException(IllegalArgumentException refused) {
-    super(refused.getMessage(), refused);
+    this(refused, "");
+  }
+
+  WrongSettingException(IllegalArgumentException refused, String note) {
+    super(refused.getMessage() + note, refused);
   }
 }
