@@ -1,6 +1,6 @@
 # The five lines of Jedis Failover. With node election, no Sentinel or other process is needed.
 jedis-failover:
-  nodes: ${REDIS_NODES:127.0.0.1:6379,127.0.0.1:6380,127.0.0.1:6381}
+  nodes: ${REDIS_NODES:localhost:6379}  # One server for development, and at least three for failover.
   election: nodes
   unreachable-after: 3s                 # Replaces a lost host quickly. A longer partition can lose writes.
   read-from: replica-preferred
