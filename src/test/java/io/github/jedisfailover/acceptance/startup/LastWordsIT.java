@@ -10,6 +10,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.HandFedSource;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -67,11 +68,24 @@ class LastWordsIT {
                 .hasRootCauseInstanceOf(JedisAccessControlException.class));
   }
 
+  @Test
+  void aWrongOrNeedlessPasswordStopsTheStartAlthoughTheMasterIsKnown() {
+    assertThatThrownBy(builder(password("wrong")).source(HandFedSource.of(node))::build)
+        .isInstanceOf(MasterUnavailableException.class)
+        .hasMessageContaining("WRONGPASS");
+    node.command("CONFIG", "SET", "requirepass", "");
+    DefaultJedisClientConfig.Builder needless = password("needless");
+    JedisFeatures.withoutHandshake(needless);
+    assertThatThrownBy(builder(needless).source(HandFedSource.of(node))::build)
+        .hasMessageContaining("without any password configured");
+  }
+
   /** Its monitors have another user, or other applications tell it of the master. */
   @Test
   void itIsNamedWithTheFirstCallIfTheMasterIsKnown() {
     HandFedSource source = HandFedSource.of(node);
-    try (RedisFailoverClient redis = builder(password("wrong")).source(source).build()) {
+    try (RedisFailoverClient redis =
+        builder(password("wrong")).source(source).startTimeout(Duration.ZERO).build()) {
       assertTimeoutPreemptively(
           Waits.DEFAULT,
           () ->
@@ -89,6 +103,7 @@ class LastWordsIT {
         JedisFailoverPool.builder()
             .nodes(node.address())
             .clientConfig(password("wrong").build())
+            .startTimeout(Duration.ZERO)
             .callTimeout(LONG)
             .source(HandFedSource.of(node))
             .build()) {
