@@ -453,6 +453,8 @@
                   <directory>${project.build.directory}/site</directory>
                   <includes>
                     <include>*.html</include>
+                    <include>reference/*.html</include>
+                    <include>contributing/*.html</include>
                   </includes>
                 </fileset>
               </filesets>

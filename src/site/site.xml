@@ -24,42 +24,44 @@
     </links>
     <menu name="Start">
       <item name="Overview" href="index.html"/>
-      <item name="Installation" href="installation.html"/>
-      <item name="Quick start" href="getting-started.html"/>
-      <item name="Concepts and glossary" href="concepts.html"/>
-      <item name="Guarantees and limitations" href="guarantees.html"/>
-      <item name="Client types and migration" href="migration.html"/>
+      <item name="Getting started" href="getting-started.html"/>
+      <item name="Concepts and guarantees" href="guarantees.html"/>
+      <item name="Spring Boot" href="spring-boot.html"/>
+      <item name="Migration" href="migration.html"/>
     </menu>
     <menu name="Use">
-      <item name="Spring Boot" href="spring-boot.html"/>
-      <item name="Retries and exceptions" href="retries.html"/>
-      <item name="Read routing and consistency" href="reading.html"/>
+      <item name="Calls, retries and pools" href="calls.html"/>
+      <item name="Reads and caching" href="reading.html"/>
       <item name="Durable writes" href="durability.html"/>
-      <item name="Pipelines, transactions, Pub/Sub" href="commands.html"/>
-      <item name="Client-side caching" href="caching.html"/>
-      <item name="Pooling and multiplexing" href="pools.html"/>
       <item name="Testing" href="testing.html"/>
     </menu>
     <menu name="Operate">
-      <item name="Deployment" href="deployment.html"/>
-      <item name="Node election" href="node-election.html"/>
-      <item name="Kubernetes" href="kubernetes.html"/>
+      <item name="Production" href="production.html"/>
       <item name="Security" href="security.html"/>
       <item name="Monitoring" href="monitoring.html"/>
-      <item name="Maintenance" href="maintenance.html"/>
-      <item name="Failure scenarios" href="failure-modes.html"/>
+      <item name="Operations" href="operations.html"/>
       <item name="Troubleshooting" href="runbook.html"/>
     </menu>
-    <menu name="Reference">
+    <menu name="Other modes">
+      <item name="Sentinels and static nodes" href="sentinels.html"/>
+      <item name="Voters and the standalone monitor" href="voters.html"/>
+    </menu>
+    <menu name="Look up">
       <item name="Configuration" href="configuration.html"/>
+      <item name="Benchmarks" href="benchmarks.html"/>
+    </menu>
+    <menu name="Reference">
+      <item name="Supported versions" href="reference/compatibility.html"/>
       <item name="Command line" href="reference/command-line.html"/>
-      <item name="Metrics and events" href="reference/metrics.html"/>
+      <item name="Metrics and events reference" href="reference/metrics.html"/>
       <item name="Log messages" href="reference/log-messages.html"/>
       <item name="Retry class of each command" href="reference/retry-classes.html"/>
+      <item name="Client details" href="reference/client-details.html"/>
+      <item name="Rare limits" href="reference/limits.html"/>
       <item name="Failover decisions" href="reference/failover-decisions.html"/>
       <item name="Differences from Redis Sentinel" href="reference/sentinel-compatibility.html"/>
-      <item name="Supported versions" href="reference/compatibility.html"/>
-      <item name="Benchmarks" href="benchmarks.html"/>
+      <item name="Voters on Kubernetes" href="reference/voters-on-kubernetes.html"/>
+      <item name="Upgrading from early releases" href="reference/upgrading.html"/>
       <item name="Javadoc" href="apidocs/index.html"/>
     </menu>
     <menu name="Contribute">

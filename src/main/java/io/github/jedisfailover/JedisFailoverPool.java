@@ -31,8 +31,10 @@ import redis.clients.jedis.JedisPoolConfig;
  * JedisSentinelPool}:
  *
  * <pre>{@code
- * Set<String> nodes = Set.of("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379");
- * JedisPool pool = new JedisFailoverPool("orders", nodes, monitor);
+ * JedisPool pool = JedisFailoverPool.builder()
+ *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379")
+ *     .election(ElectionMode.NODES)
+ *     .build();
  * try (Jedis jedis = pool.getResource()) {
  *   jedis.set("order:1", "paid");
  * }

@@ -19,16 +19,11 @@ import redis.clients.jedis.UnifiedJedis;
  * <pre>{@code
  * try (RedisFailoverClient redis = RedisFailoverClient.builder()
  *     .nodes("10.0.0.1:6379", "10.0.0.2:6379", "10.0.0.3:6379") // any may be the master
- *     .masterName("orders")
- *     .readFrom(ReadFrom.REPLICA_PREFERRED)
- *     .callTimeout(Duration.ofSeconds(5))
- *     .monitor(MonitorConfig.builder()
- *         .voters("10.0.1.1:26379", "10.0.1.2:26379", "10.0.1.3:26379")
- *         .listen("10.0.1.1:26379") // this JVM's own vote; leave out to observe only
- *         .build())
+ *     .election(ElectionMode.NODES)
+ *     .unreachableAfter(Duration.ofSeconds(3))
  *     .build()) {
  *   redis.set("order:1", "paid");          // the master
- *   String state = redis.get("order:1");   // a replica: may lag behind
+ *   String state = redis.get("order:1");   // a replica that has this write, or the master
  * }
  * }</pre>
  *

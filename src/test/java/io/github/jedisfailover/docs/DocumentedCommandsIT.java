@@ -3,6 +3,7 @@ package io.github.jedisfailover.docs;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisServers;
@@ -38,12 +39,14 @@ class DocumentedCommandsIT {
           "GIT_CONFIG_COUNT", "1", "GIT_CONFIG_KEY_0", "safe.directory", "GIT_CONFIG_VALUE_0", "*");
 
   private static ReplicatedRedis redis;
+  private static ReplicatedRedis elected;
   private static RedisServers servers;
   private static RedisGroup alone;
 
   @BeforeAll
   static void start() {
     redis = ReplicatedRedis.start();
+    elected = ReplicatedRedis.builder().election(ElectionMode.NODES).start();
     servers = RedisServers.open(Access.password(SECRET));
     alone = servers.group(2);
   }
@@ -52,6 +55,9 @@ class DocumentedCommandsIT {
   static void stop() {
     if (servers != null) {
       servers.close();
+    }
+    if (elected != null) {
+      elected.close();
     }
     if (redis != null) {
       redis.close();
@@ -75,6 +81,9 @@ class DocumentedCommandsIT {
       places.put("/run/secrets/redis", file("password", SECRET).toString());
       places.put("/etc/sentinel.conf", file("sentinel.conf", sentinelConf()).toString());
       environment.put("JEDIS_FAILOVER_PASSWORD", SECRET);
+    } else if (command.text().contains("--nodes") && !command.text().contains("unmonitored")) {
+      elected.awaitAllWell();
+      places.putAll(DocumentedCommand.places(elected.group(), List.of()));
     } else {
       places.putAll(DocumentedCommand.places(redis.group(), redis.monitorAddresses()));
     }

@@ -32,14 +32,17 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ExamplesIT {
   private static final List<Path> FIRST_PAGES =
       Stream.of(
-              "README.md", "src/site/markdown/getting-started.md", "src/site/markdown/migration.md")
+              "README.md",
+              "src/site/markdown/getting-started.md",
+              "src/site/markdown/migration.md",
+              "src/site/markdown/voters.md")
           .map(Path::of)
           .toList();
 
   /** What looks for a master by itself: a voter of this JVM, node election, or Sentinels. */
   private static final Pattern STARTS =
       Pattern.compile(
-          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|election: nodes");
+          "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|election[:(]");
 
   private static final Pattern VARIABLE = Pattern.compile("(?m)^\\w+ (\\w+) = ");
   private static final Pattern WROTE = Pattern.compile("wrote (\\d+) ");
@@ -82,7 +85,19 @@ class ExamplesIT {
     programs.forEach(TinyProgram::kill);
   }
 
-  static List<Block> examples() {
+  static Stream<Block> groups() {
+    return examples().stream().filter(b -> !hasOneServer(b));
+  }
+
+  static Stream<Block> singleServers() {
+    return examples().stream().filter(ExamplesIT::hasOneServer);
+  }
+
+  private static boolean hasOneServer(Block block) {
+    return block.text().contains("localhost") && !block.text().contains("localhost:6380");
+  }
+
+  private static List<Block> examples() {
     return PageCommands.blocks().stream()
         .filter(b -> FIRST_PAGES.contains(b.page()) && b.name().matches("java|yaml"))
         .filter(b -> STARTS.matcher(b.text()).find())
@@ -90,11 +105,19 @@ class ExamplesIT {
   }
 
   @ParameterizedTest(name = "{0}")
-  @MethodSource("examples")
+  @MethodSource("singleServers")
+  void writesToOneServer(Block block) throws Exception {
+    directory = files.scratch("example-" + example++);
+    serversOfThePage(1);
+    application(block, mainClass(block), APPLICATION.get(0)).awaitPrinted(WROTE.pattern());
+  }
+
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("groups")
   void survivesTheDeathOfItsMaster(Block block) throws Exception {
     directory = files.scratch("example-" + example++);
     boolean oneMachine = block.text().contains("localhost");
-    TinyProgram master = oneMachine ? serversOfThePage() : servers(block.text());
+    TinyProgram master = oneMachine ? serversOfThePage(3) : servers(block.text());
     List<TinyHost> hosts =
         block.text().contains("10.0.1.") ? APPLICATION : List.of(APPLICATION.get(0));
     String main = mainClass(block);
@@ -103,7 +126,7 @@ class ExamplesIT {
       applications.add(application(block, main, host));
     }
     boolean seesNoVoters = block.text().matches("(?s).*(JedisSentinelPool|election: nodes).*");
-    int voters = seesNoVoters ? 0 : oneMachine ? 1 : 3;
+    int voters = seesNoVoters ? 0 : 3;
     applications.forEach(a -> a.awaitPrinted("by " + voters + " voters"));
 
     master.kill();
@@ -130,8 +153,8 @@ class ExamplesIT {
   }
 
   /** By the commands that the page has for it; the first one is the master. */
-  private TinyProgram serversOfThePage() throws IOException {
-    for (DocumentedCommand command : DocumentedCommand.of(ExamplesIT.class)) {
+  private TinyProgram serversOfThePage(int count) throws IOException {
+    for (DocumentedCommand command : DocumentedCommand.of(ExamplesIT.class).subList(0, count)) {
       TinyProgram server = run(APPLICATION.get(0), "server" + programs.size(), command.text());
       server.awaitPrinted(command.prints().pattern());
     }

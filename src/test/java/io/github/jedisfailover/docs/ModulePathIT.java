@@ -74,7 +74,7 @@ class ModulePathIT {
    */
   @Test
   void theAnnotationOfTheTestKitFindsJUnitOnTheClassPath() throws Exception {
-    Block block = example("@WithReplicatedRedis\n");
+    Block block = example("@WithReplicatedRedis(");
     assertThat(PageJava.compile(List.of(block), directory).errors()).isEmpty();
     String junit =
         join(classPath().filter(p -> p.toString().matches(".*(junit|opentest4j).*\\.jar")));

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -32,6 +31,7 @@ record PageJava(Path classes, Map<Block, String> errors) {
   private static final Pattern WHOLE =
       Pattern.compile("(?m)^(?:public |final |abstract )*(?:class|interface|record|enum) (\\w+)");
   private static final Pattern MEMBERS = Pattern.compile("^(?:@|static |private |public )");
+  private static final Pattern OWN_IMPORTS = Pattern.compile("\\A(?:import .*\n)+");
   private static final String SNIPPET = "Snippet";
 
   /** On one line, so that the compiler's line is the page's. */
@@ -55,7 +55,6 @@ record PageJava(Path classes, Map<Block, String> errors) {
               "org.springframework.boot.testcontainers.service.connection.*",
               "org.springframework.context.annotation.*",
               "org.springframework.data.redis.connection.RedisConnectionFactory",
-              "org.springframework.session.data.redis.config.annotation.*",
               "org.springframework.test.context.*",
               "redis.clients.jedis.*",
               "redis.clients.jedis.csc.CacheConfig",
@@ -65,11 +64,6 @@ record PageJava(Path classes, Map<Block, String> errors) {
           .stream()
           .map(name -> "import " + name + "; ")
           .collect(Collectors.joining());
-
-  /** What a reader has and this build has not. */
-  private static final String ABSENT =
-      "package org.springframework.session.data.redis.config.annotation;"
-          + " public @interface SpringSessionRedisConnectionFactory {}";
 
   /**
    * Compiles all of them at once.
@@ -105,9 +99,7 @@ record PageJava(Path classes, Map<Block, String> errors) {
 
   private static Map<Block, String> compile(Map<Path, Block> sources, Path classes)
       throws IOException {
-    List<Path> all = new ArrayList<>(sources.keySet());
-    Path absent = classes.resolve("SpringSessionRedisConnectionFactory.java");
-    all.add(Files.writeString(absent, ABSENT));
+
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     DiagnosticCollector<JavaFileObject> said = new DiagnosticCollector<>();
     String classPath = System.getProperty("java.class.path") + File.pathSeparator + classes;
@@ -115,7 +107,8 @@ record PageJava(Path classes, Map<Block, String> errors) {
     try (StandardJavaFileManager files =
         compiler.getStandardFileManager(said, Locale.ROOT, StandardCharsets.UTF_8)) {
       compiler
-          .getTask(null, files, said, options, null, files.getJavaFileObjectsFromPaths(all))
+          .getTask(
+              null, files, said, options, null, files.getJavaFileObjectsFromPaths(sources.keySet()))
           .call();
     }
     Map<Block, String> errors = new LinkedHashMap<>();
@@ -151,7 +144,10 @@ record PageJava(Path classes, Map<Block, String> errors) {
     if (WHOLE.matcher(text).find()) {
       return begin + (text.startsWith("import ") ? "" : IMPORTS) + "\n" + text;
     }
-    begin += IMPORTS + "class " + SNIPPET + " extends " + Given.class.getName() + " { ";
+    Matcher own = OWN_IMPORTS.matcher(text);
+    begin += own.find() ? own.group() : IMPORTS;
+    text = own.replaceFirst("");
+    begin += "class " + SNIPPET + " extends " + Given.class.getName() + " { ";
     if (MEMBERS.matcher(text).find()) {
       return begin + "\n" + text + "\n}\n";
     }

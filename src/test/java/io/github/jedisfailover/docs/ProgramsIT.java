@@ -40,7 +40,7 @@ class ProgramsIT {
   }
 
   static List<Block> tests() {
-    return with("@WithReplicatedRedis\n");
+    return with("@WithReplicatedRedis(");
   }
 
   @ParameterizedTest(name = "{0}")

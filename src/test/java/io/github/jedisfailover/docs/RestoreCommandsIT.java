@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
@@ -18,8 +19,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The recipe for a backup, line by line as the page has it. */
 class RestoreCommandsIT {
@@ -34,14 +36,15 @@ class RestoreCommandsIT {
     servers.close();
   }
 
-  @Test
-  void theBackupWinsAndWhatWasNewerCanBeGivenBack() throws Exception {
+  @ParameterizedTest
+  @EnumSource(ElectionMode.class)
+  void theBackupWinsAndWhatWasNewerCanBeGivenBack(ElectionMode mode) throws Exception {
     String version = System.getProperty("build.version", "");
     assumeFalse(version.isEmpty(), "started outside of Maven: nothing tells the jars' version");
     SearchPath.assumeInstalled("redis-server");
     SearchPath.assumeInstalled("redis-cli");
     Process restored = null;
-    try (ReplicatedRedis redis = ReplicatedRedis.start()) {
+    try (ReplicatedRedis redis = ReplicatedRedis.builder().election(mode).start()) {
       RedisNode master = redis.master();
       Map<String, String> places = places(redis, version);
       master.command("SET", "price", "10");
@@ -83,6 +86,9 @@ class RestoreCommandsIT {
     places.put("settle 10.0.0.1:6390", "settle 127.0.0.1:" + beside + " --save-to " + files);
     places.put("--port 6390", "--port " + beside);
     places.put("-p 6390", "-p " + beside);
+    if (!redis.monitors().isEmpty()) {
+      places.put("--nodes 10.0.0.1:6379", "--sentinels 10.0.1.1:26379");
+    }
     places.putAll(DocumentedCommand.places(redis.group(), redis.monitorAddresses()));
     places.put("10.0.0.1", "127.0.0.1");
     places.put("<host> -p <port>", "127.0.0.1 -p " + port);

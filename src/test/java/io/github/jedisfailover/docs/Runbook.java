@@ -1,8 +1,5 @@
 package io.github.jedisfailover.docs;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The page for the person on call: under each heading commands, each with what it prints. */
 final class Runbook {
   private static final Path PAGE = Path.of("src/site/markdown/runbook.md");
+  private static final Path WITH_VOTERS = Path.of("src/test/resources/docs/runbook-with-voters.md");
   private static final Pattern SHOWN =
       Pattern.compile("```\\n([^\\n]+)\\n```\\s+```text\\n(.*?)```", Pattern.DOTALL);
 
@@ -27,9 +26,13 @@ final class Runbook {
       return SHOWN.matcher(text).results().map(m -> new Shown(m.group(1), m.group(2))).toList();
     }
 
+    boolean usesVoters() {
+      return text.contains("--sentinels");
+    }
+
     @Override
     public String toString() {
-      return title;
+      return usesVoters() ? title + ", with voters" : title;
     }
   }
 
@@ -46,21 +49,17 @@ final class Runbook {
   private Runbook() {}
 
   static List<Night> nights() {
+    return Stream.of(PAGE, WITH_VOTERS).flatMap(page -> nights(page).stream()).toList();
+  }
+
+  private static List<Night> nights(Path page) {
     List<Night> nights = new ArrayList<>();
-    String[] parts = text().split("(?m)^## ");
+    String[] parts = PageCommands.read(page).split("(?m)^## ");
     for (String part : Arrays.copyOfRange(parts, 1, parts.length)) {
       int end = part.indexOf('\n');
       nights.add(new Night(part.substring(0, end), part.substring(end)));
     }
     return nights;
-  }
-
-  static String text() {
-    try {
-      return Files.readString(PAGE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

@@ -6,12 +6,14 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
+import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -21,6 +23,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -56,7 +59,9 @@ class RunbookIT {
   private final Map<String, String> places = new LinkedHashMap<>();
   private RedisServers servers;
   private RedisGroup group;
+  private boolean usesVoters;
   private LocalMonitors monitors;
+  private RedisFailoverClient leader;
 
   @AfterEach
   void close() throws Exception {
@@ -72,6 +77,7 @@ class RunbookIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("nights")
   void theCommandsPrintWhatThePageShows(Runbook.Night night) throws Exception {
+    usesVoters = night.usesVoters();
     Check check = bring(night);
     assertThat(night.shown()).isNotEmpty();
     for (Runbook.Shown shown : night.shown()) {
@@ -132,6 +138,10 @@ class RunbookIT {
         start();
         RedisNode old = freeze();
         group.awaitMasterOtherThan(old);
+        if (!usesVoters) {
+          await().until(() -> Stage.knows(leader.topology(), group.nodes().get(1)));
+          leader.close(); // It would demote the second master before the command sees it.
+        }
         old.thaw();
       }
       case "The master serves the reads" -> {
@@ -151,8 +161,31 @@ class RunbookIT {
     return Printed.here(ENVIRONMENT, line.split(" "));
   }
 
-  /** Three nodes and three monitors, each at a loopback address of its own as if it were a host. */
   private void start() {
+    if (usesVoters) {
+      startVoters();
+    } else {
+      startLeader();
+    }
+  }
+
+  private void startLeader() {
+    startNodes();
+    places.putAll(DocumentedCommand.places(group, List.of()));
+    leader = opened(client().build());
+    Readiness.await(group, leader);
+  }
+
+  private RedisFailoverClient.Builder client() {
+    RedisFailoverClient.Builder builder =
+        RedisFailoverClient.builder().nodes(group.addresses()).startTimeout(Waits.DEFAULT);
+    return usesVoters
+        ? builder.monitor(monitors.observer())
+        : builder.election(ElectionMode.NODES).downAfter(Duration.ofSeconds(3));
+  }
+
+  /** Three nodes and three monitors, each at a loopback address of its own as if it were a host. */
+  private void startVoters() {
     RedisNode master = startNodes();
     monitors =
         opened(LocalMonitors.builder(servers).addresses(hosts(11).toList()).start())
@@ -164,14 +197,8 @@ class RunbookIT {
 
   /** A client has led node election, and has exited. */
   private void elect() {
-    startNodes();
-    places.putAll(DocumentedCommand.places(group, List.of()));
-    RedisFailoverClient.builder()
-        .nodes(group.addresses())
-        .election(ElectionMode.NODES)
-        .startTimeout(Waits.DEFAULT)
-        .build()
-        .close();
+    startLeader();
+    leader.close();
   }
 
   private RedisNode startNodes() {
@@ -208,22 +235,21 @@ class RunbookIT {
     await("the monitors know")
         .until(
             () ->
-                monitors.voters().stream()
-                    .allMatch(
-                        v -> v.ask("MASTER", LocalMonitors.NAME).toString().contains("obstacles")));
+                !usesVoters
+                    ? leader.health().reasons().toString().contains("replica-priority")
+                    : monitors.voters().stream()
+                        .allMatch(
+                            v ->
+                                v.ask("MASTER", LocalMonitors.NAME)
+                                    .toString()
+                                    .contains("obstacles")));
     group.master().kill();
   }
 
   private void fillThePool(Runbook.Night night) {
     start();
     RedisFailoverClient client =
-        opened(
-            RedisFailoverClient.builder()
-                .masterName(LocalMonitors.NAME)
-                .nodes(group.addresses())
-                .monitor(monitors.observer())
-                .settings(Map.of("pool.maxTotal", 1, "pool.maxWait", "100ms"))
-                .build());
+        opened(client().settings(Map.of("pool.maxTotal", 1, "pool.maxWait", "100ms")).build());
     Thread consumer = new Thread(() -> client.blpop(0, "queue"), "consumer");
     consumer.setUncaughtExceptionHandler((thread, closed) -> {}); // at the end of the test
     consumer.start();

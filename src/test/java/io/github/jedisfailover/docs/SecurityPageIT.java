@@ -16,6 +16,7 @@ import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,27 +34,31 @@ class SecurityPageIT {
   private RedisGroup group;
   private LocalMonitors monitors;
 
-  private static List<String> users() {
-    return PageCommands.blocks().stream()
-        .filter(b -> b.page().endsWith("security.md") && b.name().equals("redis"))
-        .flatMap(b -> b.text().lines())
-        .toList();
+  /** Returns the name and rules from a page's command or ACL file. */
+  private static String rules(String page, String keyword, String user) {
+    return PageCommands.read(Path.of("src/site/markdown", page))
+        .lines()
+        .filter(line -> line.startsWith(keyword + " " + user + " on "))
+        .findFirst()
+        .orElseThrow()
+        .substring(keyword.length() + 1);
   }
 
-  private void startNodes() {
+  private void startNodes(String monitor) {
     assumeFalse(servers.binary().version().toString().startsWith("6."), "the lines need Redis 7");
     group = servers.group(2);
-    List<String> users = users();
-    assertThat(users).hasSize(4);
+    List<String> users =
+        List.of(
+            monitor,
+            rules("security.md", "ACL SETUSER", "app"),
+            rules("security.md", "user", "operator"));
     for (String user : users) {
-      group
-          .nodes()
-          .forEach(node -> node.command("ACL", user.substring("ACL ".length()).split(" ")));
+      group.nodes().forEach(node -> node.command("ACL", ("SETUSER " + user).split(" ")));
     }
   }
 
   private void startVoters() {
-    startNodes();
+    startNodes(rules("voters.md", "ACL SETUSER", "monitor"));
     ListenerConfig port = ListenerConfig.builder().requirePass(PORT_PASSWORD).build();
     monitors =
         LocalMonitors.builder(servers)
@@ -82,14 +87,14 @@ class SecurityPageIT {
 
   @Test
   void theUsersWorkWithNodeElection() {
-    assertThat(users())
-        .contains(
-            "ACL SETUSER elected-monitor on >elected-monitor-secret " + ElectionChannels.ACL_RULES);
-    startNodes();
+    String rules = rules("security.md", "user", "monitor");
+    assertThat(rules)
+        .isEqualTo("monitor on >monitor-secret resetchannels " + ElectionChannels.ACL_RULES);
+    startNodes(rules);
     MonitorConfig monitor =
         MonitorConfig.builder()
             .election(ElectionMode.NODES)
-            .credentials("elected-monitor", "elected-monitor-secret")
+            .credentials("monitor", "monitor-secret")
             .copies(1)
             .downAfter(Duration.ofSeconds(5))
             .build();

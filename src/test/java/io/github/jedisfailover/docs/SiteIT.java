@@ -19,17 +19,23 @@ import org.junit.jupiter.api.Test;
 /** The pages that the build has made of {@code src/site}. */
 class SiteIT {
   private static final Path SITE = Path.of("target/site");
+  private static final Path SOURCES = Path.of("src/site/markdown");
+
+  /** The start page, and the pages that only forward the links of released alerts. */
+  private static final Set<String> UNLISTED =
+      Set.of("index.html", "faq.html", "failure-modes.html");
+
   private static final Pattern LINK = Pattern.compile("(?:href|src)=\"([^\"]*)\"");
   private static final Pattern ANCHOR = Pattern.compile("(?:id|name)=\"([^\"]*)\"");
 
   @Test
   void eachPageIsMadeAndInTheMenu() throws IOException {
     String index = Files.readString(SITE.resolve("index.html"));
-    try (Stream<Path> sources = Files.list(Path.of("src/site/markdown"))) {
+    try (Stream<Path> sources = Files.walk(SOURCES).filter(Files::isRegularFile)) {
       for (Path source : (Iterable<Path>) sources::iterator) {
-        String page = source.getFileName().toString().replaceAll("\\.md$", ".html");
+        String page = SOURCES.relativize(source).toString().replaceAll("\\.md$", ".html");
         assertThat(SITE.resolve(page)).exists();
-        if (!page.equals("index.html")) {
+        if (!UNLISTED.contains(page)) {
           assertThat(index).as("the menu").contains("href=\"" + page + "\"");
         }
       }
@@ -69,7 +75,8 @@ class SiteIT {
     Set<String> drawn = words(Files.readString(SITE.resolve("images/parts.svg")));
     assertThat(drawn).containsAll(words(text.substring(0, text.indexOf("```"))));
     assertThat(Files.readString(SITE.resolve("css/site.css"))).contains("images/parts.svg");
-    assertThat(Files.readString(SITE.resolve("architecture.html"))).contains("id=\"Packages\"");
+    assertThat(Files.readString(SITE.resolve("contributing/architecture.html")))
+        .contains("id=\"Packages\"");
   }
 
   private static Set<String> words(String text) {
@@ -78,8 +85,12 @@ class SiteIT {
   }
 
   private static List<Path> pages() throws IOException {
-    try (Stream<Path> files = Files.list(SITE)) {
-      return files.filter(f -> f.toString().endsWith(".html")).toList();
+    try (Stream<Path> files = Files.walk(SITE)) {
+      return files
+          .filter(
+              f -> !f.startsWith(SITE.resolve("apidocs")) && !f.startsWith(SITE.resolve("jacoco")))
+          .filter(f -> f.toString().endsWith(".html"))
+          .toList();
     }
   }
 

@@ -19,9 +19,10 @@ class SiteOnPhoneIT {
     assumeTrue(Browser.missing().isEmpty(), Browser.missing());
     Map<Path, Long> sideways = new TreeMap<>();
     try (Browser phone = Browser.open(profile);
-        Stream<Path> files = Files.list(Path.of("target/site"))) {
+        Stream<Path> files = Files.walk(Path.of("target/site"))) {
       files
           .filter(f -> f.toString().endsWith(".html"))
+          .filter(f -> !f.startsWith("target/site/apidocs") && !f.startsWith("target/site/jacoco"))
           .forEach(f -> sideways.put(f.getFileName(), phone.sideways(f.toUri().toString())));
     }
     assertThat(sideways).hasSizeGreaterThan(20).allSatisfy((page, by) -> assertThat(by).isZero());

@@ -20,7 +20,7 @@ class FailureTableTest {
   private final List<String> lines;
 
   FailureTableTest() throws IOException {
-    lines = Files.readAllLines(Path.of("src/site/markdown/retries.md"));
+    lines = Files.readAllLines(Path.of("src/site/markdown/reference/client-details.md"));
   }
 
   private List<String> row(String first) {

@@ -170,7 +170,7 @@ class SharedCommandsIT {
 
   @Test
   void thePageHasTheTable() throws IOException {
-    assertThat(Files.readString(Path.of("src/site/markdown/pools.md")))
+    assertThat(Files.readString(Path.of("src/site/markdown/reference/client-details.md")))
         .contains(
             "| " + String.join(" ", Trait.MULTIPLEXED.names()) + " |",
             "| " + String.join(" ", Trait.MULTIPLEXED_WITHOUT_COUNT.names()) + " |");

@@ -14,13 +14,22 @@ import org.junit.jupiter.api.Test;
 
 /** Pages and anchors that the product's messages name exist in the manual. */
 class PrintedLinksTest {
-  private static final Pattern LINK = Pattern.compile("([a-z-]+\\.md)(?:#([a-z-]+))?\\b");
+  private static final Pattern LINK = Pattern.compile("([a-z/-]+\\.md)(?:#([a-z-]+))?\\b");
   private static final Pattern STRING = Pattern.compile("\"(?:[^\"\\\\\\n]|\\\\.)*+\"");
 
   @Test
   void eachLeadsToAPageAndAnAnchor() throws IOException {
+    assertLinksWork(strings());
+  }
+
+  @Test
+  void thoseOfReleasedMessagesAndAlertsStillWork() throws IOException {
+    assertLinksWork(Files.readAllLines(Path.of("src/test/resources/docs/released-links.txt")));
+  }
+
+  private static void assertLinksWork(List<String> texts) {
     List<MatchResult> links = new ArrayList<>();
-    for (String text : strings()) {
+    for (String text : texts) {
       LINK.matcher(text).results().forEach(links::add);
     }
     assertThat(links).isNotEmpty();

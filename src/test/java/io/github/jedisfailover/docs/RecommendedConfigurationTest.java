@@ -1,0 +1,42 @@
+package io.github.jedisfailover.docs;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The manual recommends the configuration with which the samples are tested. */
+class RecommendedConfigurationTest {
+  @ParameterizedTest
+  @CsvSource({
+    "production.md, appendonly, production/redis.conf",
+    "production.md, appendonly, compose/redis/redis.conf",
+    "production.md, appendonly, kubernetes/redis/redis.conf",
+    "production.md, jedis-failover:, spring-boot/src/main/resources/application.yml",
+    "production.md, jedis-failover:, compose/app/application.yml",
+    "production.md, jedis-failover:, kubernetes/app/application.yml",
+    "security.md, user default, production/users.acl",
+    "security.md, aclfile, production/redis.conf",
+    "security.md, jedis-failover:, spring-boot/src/main/resources/application-production.yml"
+  })
+  void theSampleHasEveryLineOfTheBlock(String page, String start, String sample) {
+    String block =
+        PageCommands.blocks().stream()
+            .filter(b -> b.page().endsWith(page) && b.text().startsWith(start))
+            .findFirst()
+            .orElseThrow()
+            .text();
+    assertThat(settings(PageCommands.read(Path.of("samples", sample))))
+        .containsAll(settings(block));
+  }
+
+  /** Omits comments and the addresses, which differ between environments. */
+  private static List<String> settings(String text) {
+    return text.lines()
+        .map(line -> line.replaceFirst("#.*", "").strip())
+        .filter(line -> !line.isEmpty() && !line.startsWith("nodes:"))
+        .toList();
+  }
+}
