@@ -64,17 +64,19 @@ public final class SampleBuild {
     delete(repository);
     overlay(Path.of(System.getProperty("build.repository")), repository);
     install(repository);
-    List<String> command =
-        new ArrayList<>(
-            List.of(
-                Path.of(System.getProperty("build.maven.home"), "bin", "mvn").toString(),
-                "-B",
-                "-q",
-                "-f",
-                sample.resolve("pom.xml").toString(),
-                "-Dmaven.repo.local=" + repository,
-                "-Djedis-failover.version=" + VERSION,
-                "package"));
+    maven(
+        "-f",
+        sample.resolve("pom.xml").toString(),
+        "-Dmaven.repo.local=" + repository,
+        "-Djedis-failover.version=" + VERSION,
+        "package");
+  }
+
+  /** Runs Maven with the settings of this build. */
+  static void maven(String... arguments) throws IOException, InterruptedException {
+    String maven = Path.of(System.getProperty("build.maven.home"), "bin", "mvn").toString();
+    List<String> command = new ArrayList<>(List.of(maven, "-B", "-q"));
+    command.addAll(List.of(arguments));
     if (System.getProperty("build.offline").equals("offline=true")) {
       command.add("-o");
     }

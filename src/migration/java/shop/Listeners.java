@@ -1,0 +1,56 @@
+package shop;
+
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.stream.Consumer;
+import org.springframework.data.redis.connection.stream.ReadOffset;
+import org.springframework.data.redis.connection.stream.StreamOffset;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.listener.ChannelTopic;
+import org.springframework.data.redis.listener.RedisMessageListenerContainer;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.session.events.SessionDeletedEvent;
+
+/**
+ * Records messages, stream entries and session events. The containers have their default options.
+ */
+@Configuration(proxyBeanMethods = false)
+class Listeners {
+  final List<String> received = new CopyOnWriteArrayList<>();
+
+  @Bean
+  RedisMessageListenerContainer messages(RedisConnectionFactory factory) {
+    RedisMessageListenerContainer container = new RedisMessageListenerContainer();
+    container.setConnectionFactory(factory);
+    container.addMessageListener(
+        (message, pattern) -> received.add("message " + message), new ChannelTopic("news"));
+    return container;
+  }
+
+  /** Each instance has its own consumer group, so that each must receive every entry. */
+  @Bean(initMethod = "start")
+  StreamMessageListenerContainer<?, ?> entries(
+      RedisConnectionFactory factory, StringRedisTemplate redis) {
+    String group = UUID.randomUUID().toString();
+    redis.opsForStream().createGroup("jobs", group);
+    var container = StreamMessageListenerContainer.create(factory);
+    container.receive(
+        Consumer.from(group, "one"),
+        StreamOffset.create("jobs", ReadOffset.lastConsumed()),
+        entry -> {
+          redis.opsForStream().acknowledge(group, entry);
+          received.add("entry " + entry.getValue().get("text"));
+        });
+    return container;
+  }
+
+  @EventListener
+  void deleted(SessionDeletedEvent event) {
+    received.add("deleted " + event.getSessionId());
+  }
+}
