@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.register.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;

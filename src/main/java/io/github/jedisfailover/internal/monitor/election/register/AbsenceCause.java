@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
 import java.util.Arrays;
 import java.util.Collection;
@@ -8,7 +8,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** Why a node takes no part in node election, and the remedy for that cause. */
 @NullMarked
-enum AbsenceCause {
+public enum AbsenceCause {
   CREDENTIALS(
       "Correct the monitor's user and password. If they have changed, restart the client that leads with the current ones",
       "WRONGPASS",
@@ -38,14 +38,14 @@ enum AbsenceCause {
   }
 
   /** Classifies the text of a failure. Only advice depends on the result. */
-  static AbsenceCause of(String failure) {
+  public static AbsenceCause of(String failure) {
     return Arrays.stream(values())
         .filter(cause -> cause.signs.matcher(failure).find())
         .findFirst()
         .orElseThrow();
   }
 
-  static String remedies(Collection<String> failures) {
+  public static String remedies(Collection<String> failures) {
     return failures.stream()
         .map(failure -> of(failure).remedy)
         .distinct()
@@ -53,7 +53,7 @@ enum AbsenceCause {
   }
 
   /** Whether the node runs, and a corrected setting would bring it back. */
-  boolean isAccessProblem() {
+  public boolean isAccessProblem() {
     return this == CREDENTIALS || this == PERMISSIONS || this == TLS;
   }
 }
