@@ -20,7 +20,7 @@
   <body>
     <!-- On a phone the menu stands below the page. -->
     <links>
-      <item name="Menu" href="#leftColumn"/>
+      <item name="Menu" href="index.html#leftColumn"/>
     </links>
     <menu name="Start">
       <item name="Overview" href="index.html"/>
