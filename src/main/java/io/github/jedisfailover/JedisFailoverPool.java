@@ -221,8 +221,8 @@ public final class JedisFailoverPool extends JedisPool {
 
   /**
    * All that is needed to report a defect, as text of at most about 100 kB: versions, settings,
-   * health, topology, pools, voters, parked calls, the last failures and events. No user, password,
-   * key or value. Quick and without I/O; thread-safe.
+   * health, topology, pools, voters, parked calls, the last failures and events. It contains no
+   * password, key or value. It checks the master as {@link #health()} does, and is thread-safe.
    *
    * @return the text, with line feeds
    */

@@ -2,11 +2,12 @@ package io.github.jedisfailover.health;
 
 /** How a client is, the worst last. */
 public enum HealthStatus {
-  /** There is a master, a replica that could take its place, and voters enough to decide on it. */
+  /** The master is available and could be replaced, or the single configured server responds. */
   UP,
   /**
-   * Calls are served, but the next fault may not be survived: no fit replica, or a voter that does
-   * not answer or gives no vote. Also for the first 0.5 s without a master (3 s at startup).
+   * The next failure may cause an outage, for example because a replica is down, no failover is
+   * possible, or the master rejects new connections. Also for the first 0.5 s without a master (3 s
+   * at startup).
    */
   DEGRADED,
   /**

@@ -9,9 +9,9 @@ import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 
 /**
- * What the client knows of its nodes and voters. It asks no server and never waits, so it may be
- * part of a readiness group. {@code DEGRADED} means that calls are served but that the next fault
- * may not be survived. Thread-safe.
+ * Reports the client's health, which takes up to 200 ms. Keep it out of liveness and readiness
+ * groups. {@code DEGRADED} means that calls are served but that the next fault may not be survived.
+ * Thread-safe.
  */
 public final class JedisFailoverHealthIndicator extends AbstractHealthIndicator {
   /** Calls are served, but the next fault may not be survived. */
