@@ -69,15 +69,14 @@ class ElectionMessagesIT {
     RedisFailoverClient one = stage.client();
     RedisFailoverClient two = stage.client();
     stage.awaitHealthy(one, two);
+    // The first closed connection then ends the term, before the leader can learn of the next one.
+    stage.group().replicas().get(0).kill();
+    await().until(() -> one.health().reasons().toString().contains("Connection refused"));
 
     (ElectionStage.leads(one) ? two : one).switchover();
 
-    await()
-        .untilAsserted(
-            () ->
-                assertThat(log.with("no longer leads"))
-                    .anyMatch(
-                        line -> line.contains("another client") || line.contains("later term")));
+    await().until(() -> !log.with("no longer leads").isEmpty());
+    assertThat(log.with("no longer leads")).noneMatch(line -> line.contains("majority"));
   }
 
   @Test
