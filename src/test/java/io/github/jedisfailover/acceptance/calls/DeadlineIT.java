@@ -44,6 +44,7 @@ class DeadlineIT {
       for (int i = 0; i < commands; i++) {
         pipeline.append("log", value);
       }
+      stage.warmUpTrusted(redis, 1);
       stage.master.freeze();
 
       Future<Throwable> call = stage.callers.submit(() -> catchThrowable(pipeline::sync));

@@ -8,9 +8,15 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.SessionToken;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,6 +84,22 @@ class DemotedMasterIT {
       await().until(() -> read.isDone() || stage.source.hints.size() > 2);
       stage.source.say(stage.one);
       assertThat(read.get()).isEqualTo("full");
+    }
+  }
+
+  @Test
+  void anEndpointThatMovesToTheNewMasterIsFollowed() throws Exception {
+    AtomicReference<RedisNode> target = new AtomicReference<>(stage.master);
+    try (TcpServer proxy = new TcpServer(client -> stage.relay(client, target.get()))) {
+      stage.source.say(List.of(NodeView.master(proxy.address())));
+      try (RedisFailoverClient redis = stage.client()) {
+        FaultStage.warmUp(redis, 2);
+        demote();
+        target.set(stage.one);
+
+        assertThat(stage.callers.submit(() -> redis.getDel("cart")).get(30, TimeUnit.SECONDS))
+            .isEqualTo("full");
+      }
     }
   }
 

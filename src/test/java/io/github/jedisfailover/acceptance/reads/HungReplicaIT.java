@@ -48,6 +48,23 @@ class HungReplicaIT {
   }
 
   @Test
+  void aShortRunOfAnExpensiveCommandLeavesAReplicaThatHangsUnderTraffic() throws Exception {
+    stage.source.say(stage.master, stage.one);
+    try (RedisFailoverClient redis = client(Map.of())) {
+      await()
+          .until(
+              () -> {
+                long start = System.nanoTime();
+                redis.uncached().sinter("a", "b");
+                return System.nanoTime() - start < 50_000_000;
+              });
+      stage.one.command("CLIENT", "PAUSE", "60000");
+
+      readEverywhere(() -> redis.uncached().sinter("c", "d").isEmpty());
+    }
+  }
+
+  @Test
   void aReadWaitsIfEveryPermittedNodeHangs() throws Exception {
     try (RedisFailoverClient redis =
         client(Map.of("readFrom", "replica", "retry.maxAttempts", 1))) {

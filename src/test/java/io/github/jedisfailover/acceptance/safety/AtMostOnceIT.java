@@ -166,6 +166,7 @@ class AtMostOnceIT {
     try (RedisFailoverClient own = stage.client();
         RedisFailover failover =
             RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
+      FaultStage.warmUp(own, 1); // A new connection would detect the demotion.
       AbstractPipeline pipeline = (genuine ? failover.redisClient() : own).pipelined();
       stage.one.promote();
       stage.master.replicaOf(stage.one);
@@ -257,6 +258,7 @@ class AtMostOnceIT {
   void aTransactionOfScriptsAtADemotedMasterIsRetriedUnlessItPublishes(boolean publishes)
       throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
+      FaultStage.warmUp(redis, 1); // A new connection would detect the demotion.
       stage.one.promote();
       stage.master.replicaOf(stage.one);
       await().until(() -> stage.master.isInSyncWith(stage.one.address()));

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.cache;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
@@ -8,7 +9,6 @@ import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.NodePool;
-import io.github.jedisfailover.internal.client.pool.socket.Backoff;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.io.IOException;

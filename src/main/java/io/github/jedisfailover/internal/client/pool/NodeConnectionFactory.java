@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
@@ -129,7 +130,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       }
       Progress.parse(made.server().knownReplication().text())
           .ifPresent(said -> reported(said, askedAt));
-      made.socket().limitSteps(0, 0);
+      made.socket().becomeReady();
       made.openedAt(clock.nanos());
       made.witnessedBy(witness);
       meter.created(begin);

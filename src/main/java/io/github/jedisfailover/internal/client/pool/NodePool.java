@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.lag.Progress;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.HelloRole;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
@@ -37,6 +38,9 @@ public final class NodePool {
   /** The evictor's thread is shared by the whole JVM: closing never waits for it for long. */
   private static final Duration EVICTOR_PATIENCE = Duration.ofMillis(100);
 
+  /** Limits how long a retired pool stays open for a large write whose replies keep arriving. */
+  private static final long LONGEST_DRAIN_NANOS = 10_000_000_000L;
+
   private final NodeAddress address;
   private final NodeRole role;
   private final long generation;
@@ -58,6 +62,7 @@ public final class NodePool {
   private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
   private final AtomicInteger held = new AtomicInteger();
   private volatile long cutAt;
+  private volatile long graceNanos;
   private volatile boolean reachable = true;
 
   /**
@@ -212,6 +217,8 @@ public final class NodePool {
     } finally {
       lent.socket().limitSteps(0, 0);
       if (!master) {
+        distrustConnectionsAsOldAs(lent);
+        lent.setBroken(); // The name or the proxy may lead to the master by now.
         lent.close();
       }
     }
@@ -439,6 +446,7 @@ public final class NodePool {
   /** Lends nothing from here on; does no I/O. {@link #close} follows soon, on another thread. */
   void retire(long cutAtNanos) {
     cutAt = cutAtNanos;
+    graceNanos = cutAtNanos - clock.nanos();
     live.retire();
     loans.dissolve();
     allShared().forEach(SharedConnection::seal);
@@ -481,7 +489,12 @@ public final class NodePool {
 
   /** Whether nobody waits for an answer any more, or has waited for long enough. */
   boolean mayBeCut(long nowNanos) {
-    return nowNanos - cutAt >= 0
+    boolean progresses =
+        graceNanos > 0
+            && nowNanos - cutAt < LONGEST_DRAIN_NANOS
+            && nowNanos - evidence().heardAt() < graceNanos
+            && live.writingSince().isPresent();
+    return nowNanos - cutAt >= 0 && !progresses
         || pool.getNumActive() + dialler.open() == 0
             && shared.isClosed()
             && sharedByDurable.isClosed();

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
@@ -13,6 +14,7 @@ import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.NullMarked;
@@ -34,7 +36,7 @@ public final class NodeProbe implements TimeoutWatch.Timer {
    * The delay for a while after the node has answered a probe. If many clients reconnected at each
    * short stall, their TLS handshakes would cause the next one.
    */
-  private static final int CALM_DELAY_MILLIS = 100;
+  private static final int CALM_DELAY_MILLIS = 80;
 
   private static final long CALM_NANOS = 5_000_000_000L;
 
@@ -49,6 +51,10 @@ public final class NodeProbe implements TimeoutWatch.Timer {
   /** Limits how often a healthy node has to accept a connection. */
   private static final long INTERVAL_NANOS = 100_000_000;
 
+  private static final long DOWN_NANOS = 1_000_000_000;
+
+  private static final Log log = Log.of(NodeProbe.class);
+
   private final NodePool pool;
   private final LiveConnections live;
   private final NodeEvidence evidence;
@@ -56,7 +62,9 @@ public final class NodeProbe implements TimeoutWatch.Timer {
   private final MonotonicClock clock;
   private final AtomicLong expectedAt = new AtomicLong(); // 0 while no read waits.
   private final AtomicReference<@Nullable CountDownLatch> running = new AtomicReference<>();
+  private final AtomicBoolean connecting = new AtomicBoolean();
   private volatile long dueAt;
+  private volatile long failingSince; // 0 unless the first probe has ended and others follow.
 
   /**
    * Whether a caller needs the result. Until then only a hang counts, because reads have a better
@@ -111,6 +119,27 @@ public final class NodeProbe implements TimeoutWatch.Timer {
       requested = true;
       start();
     }
+    awaitResult(waitNanos);
+    return !evidence.isUnresponsive();
+  }
+
+  /** Waits for a running probe, unless the node has sent something recently. */
+  public void awaitResultIfSilent(long waitNanos) {
+    if (clock.nanos() - evidence.heardAt() > DELAY_MILLIS * 1_000_000L) {
+      awaitResult(waitNanos);
+    }
+  }
+
+  /** Returns whether the node has been unresponsive for longer than a short stall takes. */
+  public boolean isDown() {
+    long since = failingSince;
+    return since != 0
+        && clock.nanos() - since > DOWN_NANOS
+        && evidence.isUnresponsive()
+        && !evidence.isBusy();
+  }
+
+  private void awaitResult(long waitNanos) {
     CountDownLatch result = running.get();
     try {
       if (result != null) {
@@ -119,7 +148,28 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
-    return !evidence.isUnresponsive();
+  }
+
+  /**
+   * Opens a pooled connection if the node responds, for calls whose deadline is shorter than a
+   * handshake.
+   */
+  public void connectInBackground() {
+    if (connecting.compareAndSet(false, true)
+        && !watch.tryStart("connect-" + pool.address(), this::connect)) {
+      connecting.set(false);
+    }
+  }
+
+  private void connect() {
+    try {
+      pool.ping(RECOVERY_TIMEOUT_MILLIS, false); // A hung node must not occupy a place in the pool.
+      pool.addIdle();
+    } catch (Exception e) {
+      log.debug("cannot open a connection to {}", pool, e);
+    } finally {
+      connecting.set(false);
+    }
   }
 
   private int timeoutMillis() {
@@ -139,6 +189,7 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     try {
       // Open connections do not depend on DNS, so the first probe must not either.
       ping(timeoutMillis(), !pool.needsNewConnection());
+      failingSince = clock.nanos() | 1;
       while (evidence.isUnresponsive() && !pool.isRetired()) {
         result.countDown();
         requested = true;
@@ -154,6 +205,7 @@ public final class NodeProbe implements TimeoutWatch.Timer {
 
   private void end(CountDownLatch result) {
     requested = false;
+    failingSince = 0;
     running.set(null);
     result.countDown();
   }

@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.client.pool;
 
+import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.SharedNodeSocket;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
-import io.github.jedisfailover.internal.client.pool.socket.Backoff;
 import io.github.jedisfailover.topology.NodeRole;
 import java.io.IOException;
 import java.util.Optional;

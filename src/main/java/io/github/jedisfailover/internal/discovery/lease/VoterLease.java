@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.lease;
 
+import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
@@ -36,9 +37,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   /** The time of the last use is updated at most this often, because many calls check the lease. */
   private static final long USE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  private static final long FIRST_RETRY_MILLIS = 25;
-  private static final int MAX_DOUBLINGS = 10;
-  private static final long MAX_RETRY_MILLIS = 1_000;
+  private static final Backoff RETRY = new Backoff(25_000_000, 1_000_000_000);
   private static final int POLLS_PER_DOWN_AFTER = 4;
 
   private final List<LeaseVoter> voters;
@@ -248,7 +247,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
    */
   private static long pauseMillis(long downAfterMillis, int misses) {
     long period = downAfterMillis / POLLS_PER_DOWN_AFTER;
-    long retry = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(misses, MAX_DOUBLINGS));
+    long retry = RETRY.doubled(misses) / 1_000_000;
     return misses == 0 ? period : period == 0 ? retry : Math.min(period, retry);
   }
 

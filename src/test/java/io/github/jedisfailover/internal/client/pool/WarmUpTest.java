@@ -15,6 +15,11 @@ import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
@@ -36,10 +41,21 @@ class WarmUpTest {
   private static final Duration CALL = Waits.NEVER_EXPIRES;
 
   private final DaemonThreads threads = new DaemonThreads("warm-up-test");
-  private final TcpServer one = new TcpServer(client -> {});
-  private final TcpServer two = new TcpServer(client -> {});
+  private final TcpServer one = new TcpServer(WarmUpTest::answerPings);
+  private final TcpServer two = new TcpServer(WarmUpTest::answerPings);
   private NodePools pools;
   private long sequence;
+
+  /** A pool validates a connection that was idle for a while. */
+  private static void answerPings(Socket client) throws IOException {
+    BufferedReader in =
+        new BufferedReader(new InputStreamReader(client.getInputStream(), StandardCharsets.UTF_8));
+    for (String line = in.readLine(); line != null; line = in.readLine()) {
+      if (line.equals("PING")) {
+        client.getOutputStream().write("+PONG\r\n".getBytes(StandardCharsets.UTF_8));
+      }
+    }
+  }
 
   @AfterEach
   void stop() {

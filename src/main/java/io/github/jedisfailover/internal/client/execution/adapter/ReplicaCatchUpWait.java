@@ -7,8 +7,8 @@ import io.github.jedisfailover.internal.client.execution.consistency.MasterSilen
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Position;
 import io.github.jedisfailover.internal.client.lag.Progress;
-import io.github.jedisfailover.internal.client.pool.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.topology.NodeRole;

@@ -52,6 +52,7 @@ final class BatchAttempt {
       try {
         connection.beginBatch(commands.size(), rounds.intent() == CommandIntent.ANY_NODE);
         if (write != null) {
+          write.requireSendable();
           attempt.durable = write.begin(lane.pool(), connection);
         }
         ScriptMemory.Speller speller = scripts.speller(connection);

@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.routing.ReadHistory;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -122,11 +123,15 @@ public final class BatchExecutor {
         }
       }
     }
-    ReadGuard.Call proof = guard == null ? null : guard.call(reads, cost, start);
+    ReadHistory history = context.watch().reads().history();
+    CommandArguments first =
+        cost == ReadCost.QUICK ? null : commands.get(0).command().getArguments();
+    ReadCost expected = history.costOf(first, commands.size(), cost);
+    ReadGuard.Call proof = guard == null ? null : guard.call(reads, cost.and(expected), start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     if (wanted == CommandIntent.ANY_NODE) {
-      rounds.ofRead(cost);
+      rounds.ofRead(expected);
     }
     if (guarded && commands.stream().anyMatch(QueuedCommand::reads)) {
       rounds.ofMasterReads(session != null);
@@ -135,6 +140,7 @@ public final class BatchExecutor {
       BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
       prepare.accept(call);
       run(call, commands);
+      history.ran(first, commands.size(), cost, call.lastAttemptNanos());
     } finally {
       if (session != null && wanted == CommandIntent.MASTER_ONLY) {
         session.wrote();

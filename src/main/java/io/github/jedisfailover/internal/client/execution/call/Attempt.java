@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.consistency.WaitDecision;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.failure.CallDeadlineException;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
@@ -11,7 +12,7 @@ import io.github.jedisfailover.internal.client.execution.failure.TooStaleExcepti
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
-import io.github.jedisfailover.internal.client.pool.ConnectLimit;
+import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -60,12 +61,19 @@ public final class Attempt {
       connection.limit(Deadline.replyMillis(config, false, context.clock().nanos() - start));
     }
     if (patience == 0 || !ReplicaPatience.limitsReply(cost)) {
-      return answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
+      boolean expensive =
+          cost == ReadCost.EXPENSIVE || cost == ReadCost.VARIABLE && mayOccupy(lane, command);
+      return answer(lane, connection, command, expensive, null, null);
     }
     connection.limit(patience);
     T reply = answer(lane, connection, command, false, null, null);
     lane.pool().evidence().measured(context.clock().nanos() - start);
     return reply;
+  }
+
+  /** At the master, an expensive command explains a silence also if its last run was short. */
+  private static boolean mayOccupy(Lane lane, CommandObject<?> read) {
+    return !lane.isReplica() && ReadCost.of(read.getArguments()) == ReadCost.EXPENSIVE;
   }
 
   /** One that is to wait at the server waits for other things than the master. */
@@ -90,7 +98,9 @@ public final class Attempt {
       limit(lane, connection, rounds);
     }
     try {
-      return answer(lane, connection, command, rounds.isExpensiveRead(), rounds.guard(), write);
+      boolean expensive =
+          rounds.isExpensiveRead() || rounds.hasReadLimits() && mayOccupy(lane, command);
+      return answer(lane, connection, command, expensive, rounds.guard(), write);
     } catch (JedisConnectionException e) {
       throw rounds.explained(e);
     }
@@ -136,6 +146,9 @@ public final class Attempt {
           && !worth.getAsBoolean()) {
         throw new TooStaleException(lane.pool().address());
       }
+      if (rounds.remaining().toMillis() <= 1 && FailureClassifier.isTimeout(e)) {
+        lane.pool().probe().connectInBackground();
+      }
       throw rounds.explained(e);
     } catch (Error e) {
       lane.released();
@@ -173,7 +186,11 @@ public final class Attempt {
       T reply;
       if (guard != null) {
         guard.probe(lane, connection);
-        reply = guard.run(lane, new PooledExchange<>(connection, command));
+        PooledExchange<T> exchange = new PooledExchange<>(connection, command);
+        reply =
+            expensive
+                ? lane.pool().evidence().whileBusy(() -> guard.run(lane, exchange))
+                : guard.run(lane, exchange);
       } else if (expensive && Cursors.index(command.getArguments()) == 0) {
         reply = lane.pool().evidence().whileBusy(() -> connection.executeCommand(command));
       } else if (write != null) {

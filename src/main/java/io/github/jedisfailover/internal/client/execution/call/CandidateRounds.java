@@ -115,7 +115,7 @@ public final class CandidateRounds {
 
   /** Returns how long a replica gets to connect and to answer a check; 0 for the usual timeouts. */
   int replicaMillis(Lane lane) {
-    return read != null && hasChoice ? read.patienceMillis(lane) : 0;
+    return read != null && hasChoice ? read.patienceMillis(lane, round.candidates(intent)) : 0;
   }
 
   /** Works like {@link #replicaMillis} for the read's own reply. */
@@ -128,7 +128,7 @@ public final class CandidateRounds {
   }
 
   boolean isExpensiveRead() {
-    return read != null && read.cost() == ReadCost.EXPENSIVE;
+    return read != null && read.mayBeLong();
   }
 
   /** Returns whether the next attempt must not use a shared connection. */
@@ -136,6 +136,7 @@ public final class CandidateRounds {
     return guard != null && guard.needsProbe(lane)
         || needsPing(lane)
         || needsRoleCheck(lane)
+        || isExpensiveRead()
         || read != null && read.hasLostConnection();
   }
 
@@ -187,7 +188,7 @@ public final class CandidateRounds {
       if (lane.isReplica() ? masterOnly : spared) {
         continue;
       }
-      if (context.failsFast() && !lane.isReplica() && !lane.pool().isReachable()) {
+      if (failsFastAt(lane)) {
         continue;
       }
       if (tried.contains(lane)) {
@@ -215,10 +216,16 @@ public final class CandidateRounds {
     return last;
   }
 
+  private boolean failsFastAt(Lane lane) {
+    NodePool pool = lane.pool();
+    return context.failsFast()
+        && (!lane.isReplica() && !pool.isReachable() || pool.probe().isDown());
+  }
+
   private Lane lastResort() {
     Lane master = round.master();
     boolean needed = guard != null && guard.fallsBackToMaster() && master != null;
-    return needed && !tried.contains(master) ? master : null;
+    return needed && !tried.contains(master) && !failsFastAt(master) ? master : null;
   }
 
   /** Its reply came too late to be fresh: not again in this round, but no failed attempt. */
@@ -267,7 +274,8 @@ public final class CandidateRounds {
   /** Not again in this round, after a failure that is no attempt of a call. */
   void leave(Lane lane, RuntimeException failure, NodeFault why) {
     tried.add(lane);
-    if ((lane.isReplica() || guard != null && why.hints) && FailureClassifier.isTimeout(failure)) {
+    if ((lane.isReplica() || guard != null && why.hints) && FailureClassifier.isTimeout(failure)
+        || context.failsFast() && why.hints) {
       lane.pool().probe().responds(0);
     }
     if (!lane.isReplica()) {

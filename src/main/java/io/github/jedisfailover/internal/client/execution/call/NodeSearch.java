@@ -6,7 +6,7 @@ import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.failure.NotConnectedException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
-import io.github.jedisfailover.internal.client.pool.ConnectLimit;
+import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.time.Duration;

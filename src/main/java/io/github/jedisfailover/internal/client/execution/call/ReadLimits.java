@@ -37,16 +37,20 @@ final class ReadLimits {
     this.cost = cost;
   }
 
-  ReadCost cost() {
-    return cost;
+  /** Returns whether the read is expected to be slow, or has been slow at one node. */
+  boolean mayBeLong() {
+    return cost == ReadCost.EXPENSIVE || abandoned;
   }
 
   /**
    * Returns how long the replica gets to connect and to answer a check; 0 for the usual timeouts.
    */
-  int patienceMillis(Lane lane) {
-    return ReplicaPatience.millis(
-        context, lane, abandoned ? ReadCost.QUICK : cost, Collections.frequency(missed, lane));
+  int patienceMillis(Lane lane, int candidates) {
+    // If every other node has missed its limit too, they are more likely busy than hung.
+    int doublings =
+        Collections.frequency(missed, lane)
+            + (!missed.isEmpty() && missed.size() >= candidates - 1 ? 2 : 0);
+    return ReplicaPatience.millis(context, lane, abandoned ? ReadCost.QUICK : cost, doublings);
   }
 
   /**

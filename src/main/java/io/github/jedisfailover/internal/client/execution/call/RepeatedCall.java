@@ -113,6 +113,7 @@ final class RepeatedCall<T> {
           rounds.deadline().extend(context.clock().nanos() - attemptStart);
         }
         rounds.succeeded(lane);
+        noteDuration();
         return reply;
       } catch (TooStaleException e) {
         last = e;
@@ -128,6 +129,9 @@ final class RepeatedCall<T> {
   }
 
   private T attempt(Lane lane) {
+    if (context.failsFast() && blocked.isEmpty()) {
+      lane.pool().evidence().expectReply(attemptStart);
+    }
     SharedAttempt<T> shared =
         rounds.needsOwnConnection(lane)
             ? null
@@ -220,6 +224,9 @@ final class RepeatedCall<T> {
       }
     }
     if (!rounds.failed(lane, failure, why)) {
+      if (rounds.mayStillRun()) {
+        noteDuration();
+      }
       throw givenUp();
     }
     context.watch().metrics().retried(reason, category());
@@ -244,6 +251,16 @@ final class RepeatedCall<T> {
           lane.pool().address());
     }
     return retries;
+  }
+
+  private void noteDuration() {
+    if (rounds.hasReadLimits()) {
+      context
+          .watch()
+          .reads()
+          .history()
+          .ran(command.getArguments(), context.clock().nanos() - attemptStart);
+    }
   }
 
   private String category() {

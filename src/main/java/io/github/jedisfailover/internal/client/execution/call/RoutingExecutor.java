@@ -167,7 +167,7 @@ public final class RoutingExecutor implements CommandExecutor {
     RouteTable<Lane> table = context.routes().table();
     int turn = intent == CommandIntent.ANY_NODE && table.takesTurns() ? turns.getAndIncrement() : 0;
     Lane lane = impatient ? null : table.candidate(intent, turn, 0);
-    ReadCost cost = intent == CommandIntent.ANY_NODE ? ReadCost.of(command.getArguments()) : null;
+    ReadCost cost = intent == CommandIntent.ANY_NODE ? costOf(command) : null;
     if (lane == null
         || needsPing(lane, cost, start)
         || needsRoleCheck(command, intent)
@@ -201,7 +201,7 @@ public final class RoutingExecutor implements CommandExecutor {
     long since = lane == null ? 0 : guard.since(command.getArguments());
     boolean any = lane != null && guard.needsNoProof(lane, since);
     Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
-    ReadCost cost = ReadCost.of(command.getArguments());
+    ReadCost cost = costOf(command);
     if (!any && proof == null || needsPing(lane, cost, start) || !lane.admits()) {
       return guarded(command, turn, table, start, trace).run();
     }
@@ -218,6 +218,10 @@ public final class RoutingExecutor implements CommandExecutor {
       call.failedAt(lane, e);
       return call.run();
     }
+  }
+
+  private ReadCost costOf(CommandObject<?> read) {
+    return context.watch().reads().history().costOf(read.getArguments());
   }
 
   private static boolean needsPing(Lane lane, ReadCost cost, long now) {
@@ -250,9 +254,18 @@ public final class RoutingExecutor implements CommandExecutor {
             : 0;
     SharedAttempt<T> shared =
         SharedAttempt.of(context, session, lane, command, intent, start, null);
-    return shared == null
-        ? Attempt.first(context, lane, command, start, cost, patience, proof)
-        : shared.waitingFor(patience).run(proof);
+    T reply =
+        shared == null
+            ? Attempt.first(context, lane, command, start, cost, patience, proof)
+            : shared.waitingFor(patience).run(proof);
+    if (cost != null && cost != ReadCost.QUICK) {
+      context
+          .watch()
+          .reads()
+          .history()
+          .ran(command.getArguments(), context.clock().nanos() - start);
+    }
+    return reply;
   }
 
   private <T> RepeatedCall<T> guarded(
@@ -280,7 +293,7 @@ public final class RoutingExecutor implements CommandExecutor {
             read,
             () -> CommandNames.name(command.getArguments()));
     if (intent == CommandIntent.ANY_NODE) {
-      rounds.ofRead(ReadCost.of(command.getArguments()));
+      rounds.ofRead(costOf(command));
     } else if (needsRoleCheck(command, intent)) {
       rounds.ofMasterReads(session != null);
     }

@@ -58,6 +58,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final SharedCall call;
 
   private int replicaMillis;
+  private boolean durable;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
   private SharedAttempt(
@@ -141,6 +142,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
 
+    attempt.durable = write != null;
     if (waitsForReplicas) {
       attempt.replicated = write;
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
@@ -308,7 +310,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (call.wasInterrupted()) {
       return interrupted();
     }
-    if (replicated != null) {
+    if (durable) {
       return new NotMultiplexedException();
     }
     // A read has given up on an unresponsive server.

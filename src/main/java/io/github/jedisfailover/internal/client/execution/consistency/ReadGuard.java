@@ -240,6 +240,9 @@ public final class ReadGuard {
      */
     public boolean isWorthWaiting(Lane lane) {
       lane.pool().evidence().expectReply(clock.nanos());
+      if (mayProbe) {
+        lane.pool().probe().awaitResultIfSilent(PATIENCE_NANOS);
+      }
       return !master.isSilent();
     }
 

@@ -85,6 +85,7 @@ public final class DurableWrite implements WriteCheck {
    * @throws WaitReplyLostException if the master replied to the command but not to {@code WAIT}
    */
   public <T> T run(NodePool node, NodeConnection connection, CommandObject<T> command) {
+    requireSendable();
     DurableExchange exchange = begin(node, connection);
     T reply;
     try {
@@ -111,6 +112,19 @@ public final class DurableWrite implements WriteCheck {
       throw confirmed(e);
     }
     return confirmed(reply);
+  }
+
+  /**
+   * Repeats the checks that preceded the wait for a connection.
+   *
+   * @throws LeaseFailedException if the write must not be sent now
+   */
+  public void requireSendable() {
+    String obstacle =
+        deadline.hasPassed() ? "the deadline passed before the write could be sent" : obstacle();
+    if (obstacle != null) {
+      throw new LeaseFailedException(Reason.LATE, obstacle, null);
+    }
   }
 
   private <T> T confirmed(T reply) {

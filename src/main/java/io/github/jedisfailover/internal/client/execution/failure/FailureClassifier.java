@@ -169,6 +169,10 @@ public final class FailureClassifier {
         && lease.reason() == LeaseFailedException.Reason.EXHAUSTED) {
       return NodeFault.FULL;
     }
+    if (failure instanceof LeaseFailedException lease
+        && lease.reason() == LeaseFailedException.Reason.LATE) {
+      return NodeFault.OWN;
+    }
     if (failure instanceof JedisDataException) {
       if (NO_TIME.contains(ServerError.of(failure))) {
         return NodeFault.SLOW;

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.stats;
 
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.routing.ReadHistory;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
@@ -13,6 +14,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ReadCounts {
+  private final ReadHistory history = new ReadHistory();
   private final FailoverMetrics metrics;
   private final LongAdder all = new LongAdder();
   private volatile BooleanSupplier masterIsSilent = () -> false;
@@ -68,5 +70,9 @@ public final class ReadCounts {
             unproven.sum(),
             100.0 * unproven.sum() / Math.max(1, reads),
             withoutReplica.sum());
+  }
+
+  public ReadHistory history() {
+    return history;
   }
 }

@@ -10,6 +10,8 @@ public final class LeaseFailedException extends JedisConnectionException {
   public enum Reason {
     /** The pool was retired: a newer table has the answer. */
     RETIRED,
+    /** The connection came after the deadline of a durable write, or after its lease had ended. */
+    LATE,
     /** All connections are in use and none came back in time. */
     EXHAUSTED,
     /** Connecting, TLS, authentication or the protocol handshake failed. */

@@ -63,8 +63,8 @@ public final class LiveConnections {
     doubts.incrementAndGet();
   }
 
-  WatchedSocket newSocket() {
-    return new WatchedSocket(timeouts, evidence::heard);
+  WatchedSocket newSocket(Runnable onInput) {
+    return new WatchedSocket(timeouts, onInput);
   }
 
   public NodeEvidence evidence() {

@@ -37,6 +37,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private long stepsEnd;
   private int stepMillis;
   private volatile boolean used;
+  private volatile boolean ready;
   private volatile boolean cut;
   private volatile WatchedSocket socket;
   private volatile Socket outer; // with TLS, if there is any
@@ -91,6 +92,21 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     WatchedSocket made = socket;
     if (made != null) {
       made.limitSteps(endNanos, eachMillis);
+    }
+  }
+
+  /** Ends the handshake and its limits. */
+  public void becomeReady() {
+    limitSteps(0, 0);
+    ready = !probes;
+  }
+
+  /**
+   * A proxy in front of a hung node still completes TLS handshakes, so their input proves nothing.
+   */
+  private void received() {
+    if (ready || !TlsLayer.isAskedFor(config)) {
+      live.evidence().heard();
     }
   }
 
@@ -173,7 +189,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   }
 
   private Socket newSocket(InetSocketAddress node) throws IOException {
-    WatchedSocket made = live.newSocket();
+    WatchedSocket made = live.newSocket(this::received);
     made.limitSteps(stepsEnd, stepMillis);
     if (probes) {
       made.useSystemTimeouts();

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.socket;
 
+import io.github.jedisfailover.internal.base.runtime.Backoff;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.io.IOException;

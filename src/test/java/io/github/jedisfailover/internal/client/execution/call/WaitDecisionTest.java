@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.client.execution.consistency.WaitDecision;
 import java.util.Iterator;
 import java.util.List;
 import org.junit.jupiter.api.Test;

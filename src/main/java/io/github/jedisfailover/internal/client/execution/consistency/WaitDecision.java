@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.execution.call;
+package io.github.jedisfailover.internal.client.execution.consistency;
 
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
@@ -9,11 +9,11 @@ import org.jspecify.annotations.NullMarked;
  * exhausted pool. Not thread-safe.
  */
 @NullMarked
-final class WaitDecision implements BooleanSupplier {
+public final class WaitDecision implements BooleanSupplier {
   private final BooleanSupplier isWorthWaiting;
   private boolean waits = true;
 
-  WaitDecision(BooleanSupplier isWorthWaiting) {
+  public WaitDecision(BooleanSupplier isWorthWaiting) {
     this.isWorthWaiting = isWorthWaiting;
   }
 

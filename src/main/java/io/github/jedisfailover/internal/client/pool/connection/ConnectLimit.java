@@ -1,6 +1,5 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.connection;
 
-import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -38,7 +37,7 @@ public final class ConnectLimit {
     return end == 0 ? otherwise : end;
   }
 
-  static void applyTo(NodeSocket socket) {
+  public static void applyTo(NodeSocket socket) {
     long[] limit = LIMIT.get();
     socket.limitSteps(limit[END], (int) limit[STEP]);
   }
