@@ -66,10 +66,11 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
     if (!isRunning()) {
       throw new IllegalStateException("The connection factory is not running. Call start() first");
     }
+    UnifiedJedis used = FailFastScope.apply(client);
     JedisConnection connection =
         TAKES_CLIENT
-            ? new FailoverConnection(client)
-            : new JedisConnection(new JedisOverClient(client));
+            ? new FailoverConnection(used)
+            : new JedisConnection(new JedisOverClient(used));
     connection.setConvertPipelineAndTxResults(getConvertPipelineAndTxResults());
     return connection;
   }

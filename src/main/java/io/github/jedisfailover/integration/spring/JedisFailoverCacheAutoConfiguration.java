@@ -12,6 +12,7 @@ import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProce
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
@@ -41,6 +42,12 @@ public final class JedisFailoverCacheAutoConfiguration {
 
   /** Spring Boot calls this constructor. */
   JedisFailoverCacheAutoConfiguration() {}
+
+  @Bean
+  @ConditionalOnBooleanProperty(CacheableFallback.PROPERTY)
+  static CacheableFallback jedisFailoverCacheableFallback(ConfigurableListableBeanFactory beans) {
+    return new CacheableFallback(beans);
+  }
 
   /** Registers a bean definition, because the type has different names in Boot 3 and Boot 4. */
   @Bean

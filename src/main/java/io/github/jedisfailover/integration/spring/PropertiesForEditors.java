@@ -69,6 +69,12 @@ final class PropertiesForEditors {
             true));
     properties.add(
         property(
+            CacheableFallback.PROPERTY,
+            "java.lang.Boolean",
+            "Whether @Cacheable treats an outage as a miss and skips the put.",
+            false));
+    properties.add(
+        property(
             "management.health.jedis-failover.enabled",
             "java.lang.Boolean",
             "Whether to enable the health check of the nodes and monitors.",

@@ -1,0 +1,41 @@
+package io.github.jedisfailover.integration.spring;
+
+import io.github.jedisfailover.FailoverView;
+import io.github.jedisfailover.RedisFailoverClient;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.UnifiedJedis;
+
+/**
+ * Marks the calls of the current thread that must not wait for a server. Spring's caches obtain
+ * their own connections, so the choice cannot be passed as an argument.
+ */
+@NullMarked
+final class FailFastScope {
+  private static final ThreadLocal<Boolean> ACTIVE = ThreadLocal.withInitial(() -> false);
+
+  private FailFastScope() {}
+
+  /** Runs a call inside the scope, or outside of it. */
+  static <T extends @Nullable Object> T with(boolean active, Supplier<T> call) {
+    boolean before = ACTIVE.get();
+    ACTIVE.set(active);
+    try {
+      return call.get();
+    } finally {
+      ACTIVE.set(before);
+    }
+  }
+
+  /** Returns the client that a new connection of this thread uses. */
+  static UnifiedJedis apply(UnifiedJedis client) {
+    if (!ACTIVE.get()) {
+      return client;
+    }
+    if (client instanceof RedisFailoverClient own) {
+      return own.failingFast();
+    }
+    return client instanceof FailoverView view ? view.failingFast() : client;
+  }
+}
