@@ -189,6 +189,10 @@ public final class CandidateRounds {
         continue;
       }
       if (failsFastAt(lane)) {
+        lane.pool()
+            .probe()
+            .responds(0); // Later reads need its result to continue without the master.
+
         continue;
       }
       if (tried.contains(lane)) {
