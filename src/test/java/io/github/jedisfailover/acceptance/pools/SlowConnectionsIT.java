@@ -117,10 +117,11 @@ class SlowConnectionsIT {
 
   /** Passes the master's replies on at 50 kB/s. */
   private void throttle(Socket client) throws IOException {
-    try (Socket node = new Socket(stage.master.address().host(), stage.master.address().port())) {
+    try (Socket node = new Socket(stage.master.address().host(), stage.master.address().port());
+        InputStream replies = node.getInputStream()) {
       stage.callers.submit(() -> client.getInputStream().transferTo(node.getOutputStream()));
       byte[] chunk = new byte[1_000];
-      InputStream replies = node.getInputStream();
+
       for (int size = replies.read(chunk); size > 0; size = replies.read(chunk)) {
         client.getOutputStream().write(chunk, 0, size);
         LockSupport.parkNanos(20_000_000);

@@ -3,10 +3,17 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
+import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.lag.Progress;
+import io.github.jedisfailover.internal.client.probe.ReplicationInfo;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Tracks the nodes that refuse to report their replication offset, usually because the user lacks
@@ -33,6 +40,23 @@ public final class InfoRefusals {
   public InfoRefusals(MonotonicClock clock, String client) {
     this.clock = clock;
     this.client = client;
+  }
+
+  /** Parses a reply to {@code INFO replication}, and records a refusal unless it is temporary. */
+  Optional<Progress> read(Lane lane, @Nullable Object reply) {
+    Optional<Progress> progress = ReplicationInfo.read(reply);
+    String reason =
+        reply instanceof JedisDataException error
+            ? String.valueOf(error.getMessage())
+            : "no offset";
+    if (progress.isEmpty() && !FailureClassifier.isRefusal(reason)) {
+      if (lane.isReplica()) {
+        byReplica(lane.pool().address(), reason);
+      } else {
+        byMaster(reason);
+      }
+    }
+    return progress;
   }
 
   void byMaster(String reason) {

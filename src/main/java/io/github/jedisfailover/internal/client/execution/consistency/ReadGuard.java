@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.execution.consistency;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.TooStaleException;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Need;
@@ -25,7 +24,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
-import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * Lets a read to a replica only if the replica is proven to have what the read must see. The master
@@ -454,7 +452,7 @@ public final class ReadGuard {
      */
     private void confirm(Lane lane, Object answer) {
       NodeAddress node = lane.pool().address();
-      Optional<Progress> said = asks ? said(lane, answer) : Optional.empty();
+      Optional<Progress> said = asks ? refusals.read(lane, answer) : Optional.empty();
       said.ifPresent(progress -> probes.told(reign, node, askedNanos, progress));
       if (isMaster(lane)) {
         if (askedNanos != 0) {
@@ -488,28 +486,9 @@ public final class ReadGuard {
         throw new TooStaleException(node);
       }
     }
-
-    private Optional<Progress> said(Lane lane, Object answer) {
-      Optional<Progress> said = ReplicationInfo.read(answer);
-      boolean error = answer instanceof JedisDataException;
-      if (said.isEmpty() && !(error && isRefusal((JedisDataException) answer))) {
-        String why = error ? ((JedisDataException) answer).getMessage() : "no offset";
-        if (isMaster(lane)) {
-          refusals.byMaster(why);
-        } else {
-          refusals.byReplica(lane.pool().address(), why);
-        }
-      }
-      return said;
-    }
   }
 
   private static boolean isMaster(Lane lane) {
     return lane.pool().role() == NodeRole.MASTER;
-  }
-
-  /** Loading its data, say: it will tell later. */
-  private static boolean isRefusal(JedisDataException answer) {
-    return FailureClassifier.isRefusal(answer.getMessage());
   }
 }
