@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -19,6 +21,7 @@ import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.testsupport.NamedGroup;
 import io.github.jedisfailover.testsupport.TlsAccess;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -192,6 +195,43 @@ class HostNamesIT {
       assertShows(run.apply("status" + nodes(names[1])), names);
       assertChanged(run.apply("switchover --to " + replica + nodes(names[0])), replica);
       assertThat(record(replica).members().all()).containsExactlyInAnyOrder(names);
+    }
+  }
+
+  @Test
+  void aReplacementThatWasFirstListedByItsAddressBecomesAMemberUnderItsName() {
+    assumeTrue(TlsAccess.missing().isEmpty(), "needs a server with TLS");
+    TlsAccess tls = TlsAccess.create(directory, "dns:localhost");
+    try (ElectionStage stage = new ElectionStage(new ByName(tls), servers -> servers.group(3))) {
+      List<RedisNode> nodes = stage.group().nodes();
+      RedisNode master = nodes.get(0);
+      RedisNode added = nodes.get(3);
+      Function<RedisNode, RedisFailoverClient> deploy =
+          third ->
+              RedisFailoverClient.builder()
+                  .nodes(local(master), local(nodes.get(1)), local(third))
+                  .election(ElectionMode.NODES)
+                  .clientConfig(tls.client().build())
+                  .startTimeout(Waits.DEFAULT)
+                  .callTimeout(Waits.DEFAULT)
+                  .build();
+      try (RedisFailoverClient before = deploy.apply(nodes.get(2))) {
+        before.set("cart", "full");
+        await().until(() -> record(master).toString().contains(added.address().toString()));
+      }
+
+      try (RedisFailoverClient after = deploy.apply(added)) {
+        nodes.get(2).kill();
+        await()
+            .untilAsserted(
+                () ->
+                    assertThat(record(master).members().all())
+                        .containsExactlyInAnyOrder(
+                            local(master), local(nodes.get(1)), local(added)));
+        master.kill();
+
+        assertThat(after.reading(ReadFrom.MASTER).get("cart")).isEqualTo("full");
+      }
     }
   }
 

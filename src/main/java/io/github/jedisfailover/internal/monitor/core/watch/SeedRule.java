@@ -45,6 +45,11 @@ public final class SeedRule {
         .filter(seed -> !s.names.ip(seed.host()).equals(seed.host()))
         .forEach(g.seeds::unbind);
     g.seeds.update(seeds, names, s.names::isAnswer);
+    // The master may have listed such a node by its IP address before its name was configured.
+    seeds.stream()
+        .map(seed -> new NodeAddress(s.names.ip(seed.host()), seed.port()))
+        .filter(address -> g.node(address) != null)
+        .forEach(address -> retireUnanswered(g, address));
     // A record that was taken from another monitor can have addresses that this one has forgotten.
     g.forget(
         g.seeds.moves().stream().map(SeedList.Move::to).filter(a -> g.node(a) == null).toList());
