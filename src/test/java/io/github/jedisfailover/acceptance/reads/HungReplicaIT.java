@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,9 +55,13 @@ class HungReplicaIT {
       await()
           .until(
               () -> {
-                long start = System.nanoTime();
-                redis.uncached().sinter("a", "b");
-                return System.nanoTime() - start < 50_000_000;
+                return IntStream.range(0, 1_000)
+                    .allMatch(
+                        run -> {
+                          long start = System.nanoTime();
+                          redis.uncached().sinter("a", "b");
+                          return System.nanoTime() - start < 200_000_000;
+                        });
               });
       stage.one.command("CLIENT", "PAUSE", "60000");
 

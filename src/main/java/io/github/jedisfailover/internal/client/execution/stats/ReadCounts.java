@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.execution.stats;
 
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import io.github.jedisfailover.internal.client.routing.ReadHistory;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;

@@ -1,5 +1,7 @@
-package io.github.jedisfailover.internal.client.routing;
+package io.github.jedisfailover.internal.client.execution.stats;
 
+import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.concurrent.atomic.AtomicIntegerArray;
@@ -15,6 +17,7 @@ import redis.clients.jedis.args.Rawable;
 @NullMarked
 public final class ReadHistory {
   private static final int SLOTS = 1_024;
+  private static final int RUNS_AFTER_SLOW = 1_000;
   private static final int HASHED_ARGUMENTS = 6;
   private static final long SLOW_NANOS = 200_000_000;
 
@@ -23,6 +26,9 @@ public final class ReadHistory {
 
   /** Holds the hashes of the expensive commands and scripts that were short. */
   private final AtomicIntegerArray shortCommands = new AtomicIntegerArray(SLOTS);
+
+  /** Holds how many short runs an expensive command needs after a slow one to count as short. */
+  private final AtomicIntegerArray runsNeeded = new AtomicIntegerArray(SLOTS);
 
   public ReadCost costOf(CommandArguments read) {
     ReadCost cost = ReadCost.of(read);
@@ -63,7 +69,11 @@ public final class ReadHistory {
   private void record(ReadCost cost, int command, int call, long nanos) {
     set(slowCalls, call, nanos > SLOW_NANOS);
     if (cost == ReadCost.EXPENSIVE) {
-      set(shortCommands, command, nanos <= SLOW_NANOS);
+      int needed =
+          runsNeeded.updateAndGet(
+              Math.floorMod(command, SLOTS),
+              runs -> nanos > SLOW_NANOS ? RUNS_AFTER_SLOW : Math.max(0, runs - 1));
+      set(shortCommands, command, needed == 0);
     }
   }
 

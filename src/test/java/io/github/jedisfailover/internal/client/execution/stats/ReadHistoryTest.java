@@ -1,7 +1,8 @@
-package io.github.jedisfailover.internal.client.routing;
+package io.github.jedisfailover.internal.client.execution.stats;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
@@ -34,9 +35,13 @@ class ReadHistoryTest {
   }
 
   @Test
-  void aShortRunAppliesToOtherKeysButNotToSlowCallsOrOtherScripts() {
+  void manyShortRunsApplyToOtherKeysButNotToSlowCallsOrOtherScripts() {
     history.ran(read(Protocol.Command.SINTER, "large"), SECOND);
-    history.ran(read(Protocol.Command.SINTER, "small"), 1);
+    for (int i = 0; i < 1_000; i++) {
+      assertThat(history.costOf(read(Protocol.Command.SINTER, "other")))
+          .isEqualTo(ReadCost.EXPENSIVE);
+      history.ran(read(Protocol.Command.SINTER, "small"), 1);
+    }
     history.ran(read(Protocol.Command.EVAL_RO, "return 1"), 1);
     assertThat(history.costOf(read(Protocol.Command.SINTER, "other"))).isEqualTo(ReadCost.VARIABLE);
     assertThat(history.costOf(read(Protocol.Command.SINTER, "large")))
