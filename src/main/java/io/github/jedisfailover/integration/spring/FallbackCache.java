@@ -1,6 +1,5 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.internal.base.connection.Dialer;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -9,6 +8,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.cache.Cache;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
  * The cache of a {@code @Cacheable} operation. During an outage, a lookup misses and a put is
@@ -69,8 +69,17 @@ final class FallbackCache implements Cache {
     }
   }
 
+  /** A full disk or full memory counts too, because the server then rejects every put. */
+  private static boolean isOutage(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof JedisConnectionException
+            || failure instanceof JedisDataException
+                && String.valueOf(failure.getMessage()).matches("(MISCONF|OOM) .*")
+            || isOutage(failure.getCause()));
+  }
+
   private void skip(String operation, RuntimeException failure) {
-    if (!Dialer.hasCause(failure, JedisConnectionException.class::isInstance)) {
+    if (!isOutage(failure)) {
       throw failure;
     }
     onSkipped.accept(cache.getName(), operation);

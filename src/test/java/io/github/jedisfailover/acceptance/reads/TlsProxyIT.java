@@ -39,8 +39,13 @@ class TlsProxyIT {
                           tls.trusted(),
                           "trustStorePassword",
                           TlsAccess.STORE_PASSWORD)))) {
+        for (int i = 0; i < 50; i++) {
+          redis.set("cart", "full");
+          redis.uncached().get("cart");
+        }
         redis.set("cart", "full");
         stage.syncReplicas();
+        redis.set("cart", "full");
         stage.master.freeze();
 
         // The later reads run while probes connect to the proxy.

@@ -142,6 +142,7 @@ class AtMostOnceIT {
         RedisFailover failover =
             RedisFailover.builder().nodes(stage.master.address()).source(source).build()) {
       UnifiedJedis redis = genuine ? failover.redisClient() : own;
+      redis.del("warm-up"); // A new connection would detect the demotion.
       stage.one.promote();
       stage.master.replicaOf(stage.one);
 

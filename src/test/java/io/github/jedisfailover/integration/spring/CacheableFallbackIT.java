@@ -221,6 +221,18 @@ class CacheableFallbackIT {
   }
 
   @Test
+  void aServerWithoutFreeMemoryOnlySkipsThePut() {
+    RedisNode server = servers.start();
+    server.command("CONFIG", "SET", "maxmemory", "1");
+    application(List.of(server), "static-nodes=true")
+        .run(
+            context -> {
+              assertThat(context.getBean(Prices.class).plain("pear", () -> 1)).isOne();
+              assertThat(skipped("put")).isOne();
+            });
+  }
+
+  @Test
   void anOutageThrowsByDefault() {
     RedisNode server = servers.start();
     application(List.of(server), "static-nodes=true")

@@ -39,6 +39,7 @@ class SpringSettingsTest {
             .map(PropertyNames::property)
             .collect(Collectors.toCollection(TreeSet::new));
     expected.add("jedis-failover.enabled");
+    expected.add(CacheableFallback.PROPERTY);
     expected.add("management.health.jedis-failover.enabled");
 
     assertThat(properties.keySet()).containsExactlyInAnyOrderElementsOf(expected);

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.execution.failure.FailureClassifi
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.discovery.LateLogin;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,7 +62,7 @@ final class MasterCheck implements AutoCloseable {
       try {
         return Optional.of(talks.askAgainIfDropped(master.address(), c -> examine(master, c, "")));
       } catch (JedisException e) {
-        if (isBusy(e)) {
+        if (isBusy(e) || LateLogin.isAwaited(config, e)) {
           return Optional.empty();
         }
         // A change of role or a pause of this JVM can fail one attempt.
@@ -82,7 +83,7 @@ final class MasterCheck implements AutoCloseable {
   }
 
   private Result withOpenConnections(NodePool master, String rejection) {
-    boolean connected = master.isInUse();
+    boolean connected = master.hasOpenConnection();
     if (master.jedisPool().getNumIdle() > 0) {
       try (NodeConnection idle = master.borrow(Duration.ZERO, null)) {
         idle.limit(TIMEOUT_MILLIS);

@@ -482,6 +482,13 @@ public final class NodePool {
     return pool.getNumActive() + dialler.open() > held.get() || allShared().findAny().isPresent();
   }
 
+  /** Works like {@link #isInUse}, but idle connections count too. */
+  public boolean hasOpenConnection() {
+    // The sum of active and idle connections can miss one that is changing between the two.
+    return pool.getCreatedCount() - pool.getDestroyedCount() + dialler.open() > held.get()
+        || allShared().findAny().isPresent();
+  }
+
   /** As last seen. */
   public boolean isReachable() {
     return reachable;

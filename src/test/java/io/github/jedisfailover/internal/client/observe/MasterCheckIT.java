@@ -5,8 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -16,10 +19,13 @@ import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 
 /** Health follows the master's rejections, in both directions, without application calls. */
@@ -66,6 +72,36 @@ class MasterCheckIT {
 
       master.command("ACL", "SETUSER", "app", ">secret");
       awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  void aCallWaitsForAnOpenConnectionAfterThePasswordHasChanged() throws Exception {
+    try (ElectionStage stage = new ElectionStage(2);
+        Callers callers = new Callers();
+        RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
+      RedisNode master = stage.group().master();
+      Future<Long> call;
+      try (AbstractTransaction held = client.transaction(false)) {
+        held.watch("k");
+        master.command("ACL", "SETUSER", "app", "resetpass", ">other");
+        call = callers.submit(() -> client.incr("k"));
+        await().until(() -> call.isDone() || !((List<?>) master.command("ACL", "LOG")).isEmpty());
+        held.unwatch();
+      }
+      assertThat(call.get()).isOne();
+    }
+  }
+
+  @Test
+  void anApplicationThatLogsInItselfIsNotDown() {
+    try (FaultStage stage = new FaultStage()) {
+      stage.master.command("CONFIG", "SET", "requirepass", "secret");
+      try (JedisFailoverPool pool = stage.pool()) {
+        await()
+            .during(Duration.ofSeconds(1))
+            .until(() -> pool.health().status() != HealthStatus.DOWN);
+      }
     }
   }
 

@@ -287,13 +287,19 @@ public final class CandidateRounds {
       if (guard != null && FailureClassifier.isRefusedConnection(failure)) {
         guard.masterIsGone(roundNanos, replicas());
       }
-    } else if (!context.routes().policy().allowsMaster()
-        && LoginFailures.isLasting(failure, context.config().clientConfig())) {
+    } else if (!context.routes().policy().allowsMaster() && isLockedOut(lane.pool(), failure)) {
       rejectedLogins++;
       if (rejectedLogins == replicas() && lastResort() == null) {
         state.giveUp();
       }
     }
+  }
+
+  /** Open connections outlive a change of the password, so a call can wait for one of them. */
+  private boolean isLockedOut(NodePool node, RuntimeException failure) {
+    boolean loggedIn =
+        LoginFailures.hasFixedPassword(context.config().clientConfig()) && node.hasOpenConnection();
+    return !loggedIn && LoginFailures.isLasting(failure, context.config().clientConfig());
   }
 
   private int replicas() {
@@ -307,7 +313,7 @@ public final class CandidateRounds {
   private void failedAtMaster(NodePool master, RuntimeException failure, NodeFault why) {
     if (why == NodeFault.FULL) {
       full(master, failure);
-    } else if (LoginFailures.isLasting(failure, context.config().clientConfig())) {
+    } else if (isLockedOut(master, failure)) {
       refuse(
           LoginFailures.explain(failure, master.address(), context.config().clientConfig()),
           failure);

@@ -58,7 +58,6 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final SharedCall call;
 
   private int replicaMillis;
-  private boolean durable;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
   private SharedAttempt(
@@ -142,7 +141,6 @@ final class SharedAttempt<T> implements Exchange<T> {
     }
     SharedAttempt<T> attempt = new SharedAttempt<>(context, session, lane, shared, command, call);
 
-    attempt.durable = write != null;
     if (waitsForReplicas) {
       attempt.replicated = write;
       call.goesWith(new DurableBatch(context, lane.pool(), attempt.connection()));
@@ -310,7 +308,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (call.wasInterrupted()) {
       return interrupted();
     }
-    if (durable) {
+    if (replicated != null) {
       return new NotMultiplexedException();
     }
     // A read has given up on an unresponsive server.
