@@ -47,6 +47,7 @@ class TlsProxyIT {
         stage.syncReplicas();
         redis.set("cart", "full");
         stage.master.freeze();
+        int connections = master.accepted();
 
         // The later reads run while probes connect to the proxy.
         for (int i = 0; i < 200; i++) {
@@ -57,6 +58,9 @@ class TlsProxyIT {
                       .get(20, TimeUnit.SECONDS))
               .isEqualTo("full");
         }
+        assertThat(master.accepted() - connections)
+            .as("new connections to the master")
+            .isLessThan(50);
       }
     }
   }
