@@ -48,7 +48,7 @@ public final class SeedRule {
     // The master may have listed such a node by its IP address before its name was configured.
     seeds.stream()
         .map(seed -> new NodeAddress(s.names.ip(seed.host()), seed.port()))
-        .filter(address -> g.node(address) != null)
+        .filter(address -> g.node(address) != null && !g.record().members().containsKey(address))
         .forEach(address -> retireUnanswered(g, address));
     // A record that was taken from another monitor can have addresses that this one has forgotten.
     g.forget(
