@@ -1,8 +1,8 @@
 /**
- * One client, put together: builds the parts in order, closes them in reverse, and takes changed
- * settings and planned changes of the master to the part that acts on them.
+ * Assembles one client. This package builds the components in order and closes them in reverse
+ * order. It passes setting changes and switchovers to the component that handles them.
  *
- * <p><b>Why</b> apart from the root package: that is API, and what stands there is a promise. The
- * five types that the API holds on to are the door.
+ * <p><b>Why</b> it is separate from the root package: the root package is public API and must stay
+ * compatible. The API uses this package through its public types.
  */
 package io.github.jedisfailover.internal.client;

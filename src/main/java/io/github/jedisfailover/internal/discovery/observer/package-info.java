@@ -1,5 +1,6 @@
 /**
- * Follows the voters of other JVMs, or Redis Sentinels, and believes the latest epoch.
+ * Gets the topology from the monitors of other JVMs or from Redis Sentinels, and uses the latest
+ * epoch.
  *
  * <p><b>Why</b> it weighs what voters say by its epoch: a client that believes the first Sentinel
  * that answers is moved back to the old master by a single one that lags behind. <b>Why</b> it does

@@ -1,7 +1,7 @@
 /**
- * Follows nodes that nobody monitors, and promotes one by hand.
+ * Discovers the topology of nodes that have no monitors, and supports manual promotion.
  *
- * <p><b>Why</b> it only ever promotes when told to: without votes, two clients that each see
- * another half of the network would make two masters.
+ * <p><b>Why</b> it promotes a node only on request: without an election, two clients on different
+ * sides of a network partition would cause a split brain.
  */
 package io.github.jedisfailover.internal.discovery.staticnodes;

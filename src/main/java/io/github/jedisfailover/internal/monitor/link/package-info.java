@@ -1,6 +1,6 @@
 /**
- * The connections of a monitor to nodes and to other voters: each carries out orders one after the
- * other, and tells the state machine what came of them.
+ * Connects a monitor to the nodes and to the other monitors. Each connection executes commands in
+ * order and reports the results to the state machine.
  *
  * <p><b>Why</b> one blocking connection per thread: Jedis' connections bring TLS and every kind of
  * log-in, and a monitor has few links. Nothing here decides.

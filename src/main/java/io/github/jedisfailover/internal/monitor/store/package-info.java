@@ -1,7 +1,8 @@
 /**
- * Files that survive a crash: identity, epochs and votes of a monitor, and the files of a process.
+ * Stores a monitor's identity, epochs and votes, and the files of a standalone process, so that
+ * they survive a crash.
  *
- * <p><b>Why</b> a file is replaced as a whole and flushed before anybody hears of what is in it: a
- * vote that was told and is forgotten can elect two leaders.
+ * <p><b>Why</b> a file is replaced atomically and flushed before its content is announced: if a
+ * monitor sends a vote and then loses it, two leaders can be elected.
  */
 package io.github.jedisfailover.internal.monitor.store;

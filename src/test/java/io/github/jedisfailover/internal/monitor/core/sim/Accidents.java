@@ -4,13 +4,13 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Random;
 
-/** What befalls servers and their data, by chance and by people. */
+/** Injects random faults and operator actions that affect the servers and their data. */
 final class Accidents {
   private static final int AT_ONCE = 200;
 
   private final SimWorld w;
 
-  /** When the last one that has begun is over. */
+  /** The time at which the last scheduled fault ends. */
   long busyUntil;
 
   Accidents(SimWorld world) {
@@ -27,7 +27,7 @@ final class Accidents {
       case 8, 9 -> stranger(any, dice);
       case 10, 11 -> promote(dice);
       case 12 -> failover(dice);
-      case 13, 14, 15 -> nobodyWatches(dice);
+      case 13, 14, 15 -> injectWhileMonitorsAreDown(dice);
       case 16 -> upgrade(dice.nextBoolean() ? any : master(any), dice);
       case 17 -> flush(master(any));
       case 18 -> freeze(master(any), 500 + dice.nextInt(5_000));
@@ -132,7 +132,7 @@ final class Accidents {
     busyUntil = Math.max(busyUntil, node.frozenUntil);
   }
 
-  /** The server is gone for good, and somebody else's gets its address. */
+  /** Removes the server permanently and gives its address to another application's server. */
   void stranger(SimRedis node, Random dice) {
     if (nodes().stream().anyMatch(n -> n.foreign) || !end(node, false)) {
       return;
@@ -152,7 +152,7 @@ final class Accidents {
     later(500 + dice.nextInt(8_000), () -> start(next));
   }
 
-  /** As people do it, when they think that the master is gone, or by mistake. */
+  /** An operator promotes a replica, either after the master has stopped or by mistake. */
   void promote(Random dice) {
     List<SimRedis> replicas =
         nodes().stream().filter(n -> n.alive && !n.master() && !n.frozen(w.now)).toList();
@@ -202,7 +202,7 @@ final class Accidents {
     }
   }
 
-  /** Redis' own {@code FAILOVER}: nothing is lost. */
+  /** Simulates Redis' {@code FAILOVER} command, which loses no writes. */
   void handOver(SimRedis next) {
     SimRedis master = w.nodes.get(next.masterAddress);
     if (master.alive && master.master() && !master.frozen(w.now) && !next.frozen(w.now)) {
@@ -213,7 +213,7 @@ final class Accidents {
     }
   }
 
-  private void nobodyWatches(Random dice) {
+  private void injectWhileMonitorsAreDown(Random dice) {
     int away = 1_000 + dice.nextInt(9_000);
     stopMonitors(away, false);
     int more = 1 + dice.nextInt(3);
@@ -224,7 +224,7 @@ final class Accidents {
   }
 
   /**
-   * @param forget whether others take their place, without their memory
+   * @param forget whether the monitors restart without their saved state
    */
   void stopMonitors(long away, boolean forget) {
     w.tell("all monitors are stopped%s", forget ? ", and lose their memory" : "");
@@ -280,7 +280,7 @@ final class Accidents {
     }
   }
 
-  /** Everything is there again. */
+  /** Heals the network and starts the stopped nodes and monitors. */
   void end() {
     w.tell("nothing happens any more");
     w.faults = false;

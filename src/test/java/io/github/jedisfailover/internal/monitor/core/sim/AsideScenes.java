@@ -2,11 +2,16 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.List;
 
-/** A master is back with less than it had, and what it lacks is with one that would copy it. */
+/**
+ * Scenarios in which a master restarts with data loss, and a node that would replicate from it
+ * still has the lost writes.
+ */
 final class AsideScenes {
   private static final int SIX = 6;
 
-  /** Of a replica whose link was down for longer, when its master starts, less is known. */
+  /**
+   * Less is known about a replica whose link has been down longer than this when its master starts.
+   */
   private static final int MINUTE = 60_000;
 
   static final List<Scene> ALL =
@@ -18,13 +23,18 @@ final class AsideScenes {
 
   private AsideScenes() {}
 
-  /** What is written from now on is in no file, and no history tells who has it. */
+  /**
+   * Saves a snapshot on each node. Later writes are not persisted, and the replication IDs of Redis
+   * 6 do not show which node has them.
+   */
   private static void saveAll(Stage s) {
     s.install(SIX, SimDisk.Kind.RDB);
     s.w.nodes.values().forEach(n -> n.disk.save(n.data));
   }
 
-  /** The new master is started anew, and the one before it returns with what is lost. */
+  /**
+   * The new master restarts, and the former master returns with writes that the new one has lost.
+   */
   private static void fallback(Stage s) {
     SimRedis old = s.master();
     SimRedis next = s.others(old).get(0);
@@ -50,8 +60,8 @@ final class AsideScenes {
   }
 
   /**
-   * An empty master was accepted while it was alone. It stands still as its replicas return, and
-   * feeds them as soon as it goes on.
+   * An empty master is accepted while its replicas are down. It is paused when they return, and
+   * synchronizes them as soon as it resumes.
    */
   private static void standstill(Stage s) {
     SimRedis master = s.master();
@@ -69,8 +79,9 @@ final class AsideScenes {
   }
 
   /**
-   * A replica begins with the roles of before the last failover, and is set aside. When it is told
-   * to copy the new master, that one ends, and is back with less before it has fed anybody.
+   * A replica restarts with its configuration from before the last failover and is detached. When
+   * it is pointed at the new master, that master restarts with data loss before it has synchronized
+   * a replica.
    */
   private static void latecomer(Stage s) {
     SimRedis old = s.master();
@@ -101,7 +112,7 @@ final class AsideScenes {
     s.pass(500, 2_000);
   }
 
-  /** For almost a minute nothing runs but the replicas, and only one monitor is back in time. */
+  /** Only the replicas run for almost a minute, and only one monitor returns before the master. */
   private static void maintenance(Stage s) {
     SimRedis master = s.master();
     saveAll(s);

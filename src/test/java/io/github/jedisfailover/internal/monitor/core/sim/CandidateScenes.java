@@ -2,13 +2,13 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.List;
 
-/** Replicas hold different things when one of them has to lead. */
+/** Scenarios in which the replicas hold different data when one of them must be promoted. */
 final class CandidateScenes {
   static final List<Scene> ALL =
       List.of(
           new Scene("one misses the restart", CandidateScenes::oneMissesTheRestart),
           new Scene("ahead and replaced", CandidateScenes::aheadAndReplaced),
-          new Scene("handed over to one that ends", CandidateScenes::handedOverToOneThatEnds),
+          new Scene("handed over to one that ends", CandidateScenes::switchoverTargetCrashes),
           new Scene("emptied by an upgrade", CandidateScenes::emptiedByAnUpgrade));
 
   private CandidateScenes() {}
@@ -23,7 +23,9 @@ final class CandidateScenes {
     s.accidents.later(s.between(least, most), () -> s.start(node));
   }
 
-  /** Its offset is that of the history before, which was longer. */
+  /**
+   * A replica misses the master's restart and keeps its higher offset under the old replication ID.
+   */
   private static void oneMissesTheRestart(Stage s) {
     SimRedis master = s.master();
     List<SimRedis> others = s.others(master);
@@ -42,10 +44,10 @@ final class CandidateScenes {
   }
 
   /**
-   * The master stands still while its replicas lack its last writes, and returns as a replica that
-   * needs a whole copy.
+   * Pauses the master while its replicas lack its last writes. It returns as a replica that needs a
+   * full resynchronization.
    *
-   * @return whether another one leads, and the first has not copied it yet
+   * @return whether a replica was promoted and the first master was demoted
    */
   private static boolean isReplacedWhileAhead(Stage s, SimRedis first) {
     List<SimRedis> others = s.others(first);
@@ -62,7 +64,7 @@ final class CandidateScenes {
         && s.await(() -> !first.master(), 6_000);
   }
 
-  /** Its successor is started anew and ends, so that nobody has the newest history. */
+  /** The new master restarts and then crashes, so no running node has the newest replication ID. */
   private static void aheadAndReplaced(Stage s) {
     SimRedis first = s.master();
     if (isReplacedWhileAhead(s, first)) {
@@ -77,8 +79,10 @@ final class CandidateScenes {
     }
   }
 
-  /** People give {@code FAILOVER} to its successor, and the one that leads then ends at once. */
-  private static void handedOverToOneThatEnds(Stage s) {
+  /**
+   * An operator sends {@code FAILOVER} to the new master, and the target crashes soon afterwards.
+   */
+  private static void switchoverTargetCrashes(Stage s) {
     SimRedis first = s.master();
     if (isReplacedWhileAhead(s, first)) {
       SimRedis next = s.master();
@@ -92,7 +96,7 @@ final class CandidateScenes {
     }
   }
 
-  /** New monitors find an empty replica, and one that was started anew with all the data. */
+  /** New monitors find an empty replica and a replica that has restarted with all the data. */
   private static void emptiedByAnUpgrade(Stage s) {
     SimRedis master = s.master();
     List<SimRedis> others = s.others(master);

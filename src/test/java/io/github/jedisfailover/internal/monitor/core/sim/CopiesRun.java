@@ -6,18 +6,21 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Random;
 
-/** One seed of a group that counts copies: faults, then quiet, then a look at the data. */
+/**
+ * Runs one seed for a group that requires replica acknowledgements. It injects faults, waits for
+ * recovery and then checks the data.
+ */
 final class CopiesRun {
   private static final int LONGEST_END = 60_000;
   private final SimWorld w;
   private final boolean calm;
   private boolean leftToPeople;
 
-  /** Taken away for good; {@code null} if none is. */
+  /** The permanently removed node, or {@code null} if there is none. */
   private SimRedis removed;
 
   /**
-   * @param calm one fault at a time, the next when all is well again
+   * @param calm whether the group recovers from each fault before the next one is injected
    */
   private CopiesRun(long seed, boolean calm, Story story) {
     this.calm = calm;
@@ -28,7 +31,7 @@ final class CopiesRun {
     return new CopiesRun(seed, calm, null);
   }
 
-  /** The same run again, told for people. */
+  /** Repeats the run and returns a readable trace. */
   static String story(long seed, boolean calm) {
     Story story = new Story();
     CopiesRun run = new CopiesRun(seed, calm, story);
@@ -36,7 +39,7 @@ final class CopiesRun {
     return "seed " + seed + ": " + failure + "\n" + story + new DataGoals(run.w).describe();
   }
 
-  /** Runs it; {@code null} if all was well. */
+  /** Runs the simulation and returns the failure message, or {@code null} if it passes. */
   String failure() {
     try {
       play();
@@ -54,7 +57,7 @@ final class CopiesRun {
     w.runFor(6_000);
     Accidents accidents = new Accidents(w);
     if (!calm && w.random.nextInt(8) == 0) {
-      onlyTheNewestReplicaConfirms(accidents);
+      onlyTheNewestReplicaAcknowledges(accidents);
     }
     int many = 1 + w.random.nextInt(5);
     for (int i = 0; i < many; i++) {
@@ -73,10 +76,11 @@ final class CopiesRun {
   }
 
   /**
-   * A master is replaced, comes back, and is the only replica that confirms some writes; a voter
-   * that was cut off meanwhile has never heard of it there. Then both are gone for a while.
+   * A replaced master returns and is the only replica that acknowledges some writes. A partitioned
+   * monitor does not learn that it has rejoined. Then this replica and the new master are both
+   * unavailable for a while.
    */
-  private void onlyTheNewestReplicaConfirms(Accidents accidents) {
+  private void onlyTheNewestReplicaAcknowledges(Accidents accidents) {
     SimRedis newest = accidents.master(w.nodes.get(w.nodeOrder.get(0)));
     accidents.restart(newest, 1_500, false);
     w.runFor(1_500 + w.random.nextInt(300));
@@ -97,8 +101,8 @@ final class CopiesRun {
   }
 
   /**
-   * A supervisor starts the master again at once, as a master, and its append-only file lacks the
-   * last writes. Where those made no new keys, nothing in INFO shows it.
+   * A supervisor restarts the master at once, as a master, and its append-only file lacks the last
+   * writes. If those writes created no keys, INFO does not show the loss.
    */
   void masterReturnsWithoutItsLastWrites() {
     Stage stage = new Stage(w, new Accidents(w), w.random);
@@ -116,8 +120,9 @@ final class CopiesRun {
   }
 
   /**
-   * A replica is the only one that confirms some writes, and is taken away for good; people tell
-   * the voters, and the master dies: when they have had their time if it is calm, else at any.
+   * The only replica that has acknowledged some writes is removed permanently. An operator sends
+   * {@code SENTINEL RESET} to the monitors, and then the master crashes. If {@code calm} is set,
+   * the monitors have time to complete the reset before the crash.
    */
   void replicaIsRemoved() {
     SimInstallation.of(w);
@@ -148,7 +153,7 @@ final class CopiesRun {
       w.invariants.check(w.now < limit, "one fault has left the group without a master");
       w.runFor(500);
     }
-    w.runFor(2_000); // until the voters know which replicas are level with the master
+    w.runFor(2_000); // The monitors learn which replicas have caught up.
   }
 
   private void one(Accidents accidents, Random dice) {
@@ -185,7 +190,7 @@ final class CopiesRun {
     w.invariants.check(w.copies.areAllIn(master), "the last master lacks confirmed writes");
   }
 
-  /** All clients write to one master, and the others copy it. */
+  /** Whether all clients write to one master and the other nodes replicate from it. */
   private boolean whole() {
     NodeAddress first = w.monitors.get(0).master();
     SimRedis master = first == null ? null : w.nodes.get(first);

@@ -5,7 +5,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What must hold once everything is reachable and quiet. */
+/** The conditions that must hold after all faults have ended. */
 final class DataGoals {
   private final SimWorld w;
 
@@ -24,7 +24,7 @@ final class DataGoals {
         && (node.copying.up || node.version < master.version);
   }
 
-  /** {@code null} unless all clients write to the same one. */
+  /** Returns the master that all clients write to, or {@code null} if there is no such node. */
   SimRedis master() {
     SimRedis master = w.takingWritesOf(w.monitors.get(0));
     return w.monitors.stream().allMatch(m -> w.takingWritesOf(m) == master) ? master : null;

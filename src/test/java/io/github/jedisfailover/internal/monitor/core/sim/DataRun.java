@@ -10,8 +10,9 @@ import java.util.Random;
 import java.util.stream.Stream;
 
 /**
- * One history under one policy: faults, then quiet. Odd seeds play a {@link FaultSchedule}. Even
- * seeds play a {@link Scene} and accidents, which include foreign servers and operators.
+ * Runs one sequence of faults under one policy and waits for recovery. Odd seeds play a {@link
+ * FaultSchedule}. Even seeds play a {@link Scene} and random faults, which include foreign servers
+ * and operator actions.
  */
 final class DataRun {
   private static final int LONGEST_END = 90_000;
@@ -47,7 +48,7 @@ final class DataRun {
     w.faults = w.random.nextInt(5) == 0;
     w.tell("%s; messages are %s", w.settings, w.faults ? "lost and delayed" : "delivered");
     Random dice = new Random(w.random.nextLong());
-    // After some seconds each voter has a memory.
+    // After a few seconds, each monitor has saved its state.
     w.runFor(dice.nextInt(10) == 0 ? 1_500 : 5_000);
     Accidents accidents = new Accidents(w);
     if (recreatesAll) {
@@ -58,7 +59,7 @@ final class DataRun {
     } else {
       new FaultSchedule(w, accidents, dice).begin();
     }
-    while (accidents.busyUntil > w.now) { // One may begin another.
+    while (accidents.busyUntil > w.now) { // A fault may schedule another fault.
       w.runFor(accidents.busyUntil - w.now);
     }
     accidents.end();
@@ -109,7 +110,10 @@ final class DataRun {
     return !goals.whole();
   }
 
-  /** The acknowledged writes that the master lacks, or without one the node with the most. */
+  /**
+   * Returns the acknowledged writes that the master lacks. If there is no master, the running node
+   * that lacks the fewest is used.
+   */
   BitSet lost() {
     SimRedis master = goals.master();
     Stream<SimRedis> holders = master == null ? w.nodes.values().stream() : Stream.of(master);
@@ -126,7 +130,7 @@ final class DataRun {
     return lost;
   }
 
-  /** Compares this run with the same history under Sentinel's policy. */
+  /** Compares this run with the run of the same seed under Sentinel's policy. */
   Verdict comparedWith(DataRun sentinel) {
     if (needsOperator()) {
       w.invariants.check(goals.told(), "an operator is needed, and the monitors do not report it");

@@ -3,12 +3,12 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import java.util.BitSet;
 
-/** What a node holds, and the replication ids and offsets by which it tells of it. */
+/** A node's data, and the replication IDs and offsets that the node reports for it. */
 final class DataSet {
   private static final long NONE = -1;
   private static final int COMMAND_BYTES = 30;
 
-  /** The truth, which no server can tell. */
+  /** The actual sequence of writes, which a real server cannot report. */
   Timeline line;
 
   long writes;
@@ -18,15 +18,15 @@ final class DataSet {
 
   long offset;
 
-  /** {@code master_replid2}, and how far it goes. */
+  /** {@code master_replid2}, and the offset up to which it is valid. */
   private String formerId = "";
 
   private long formerUntil;
 
-  /** Since when the stream is kept for replicas that come back; {@link #NONE} if it is not. */
+  /** The first offset in the replication backlog, or {@link #NONE} if there is no backlog. */
   private long backlog = NONE;
 
-  /** Up to when keys have expired. A replica expires none itself. */
+  /** The time up to which keys have expired. A replica does not expire keys itself. */
   long asOf;
 
   DataSet(Timeline line, long writes, String id) {
@@ -75,7 +75,7 @@ final class DataSet {
     stream(1);
   }
 
-  /** What is sent to replicas, writes or not; without any, and no backlog, nothing is counted. */
+  /** Advances the offset by replicated commands of any kind, unless there is no backlog. */
   void stream(int commands) {
     if (backlog != NONE) {
       offset += (long) commands * COMMAND_BYTES;
@@ -89,7 +89,7 @@ final class DataSet {
     id = nextId;
   }
 
-  /** As a master that was started anew, from a snapshot, by Redis 7.0 and later. */
+  /** Restores the replication state from a snapshot, as a restarted master does since Redis 7.0. */
   void continueSnapshot(DataSet snapshot) {
     formerId = snapshot.id;
     formerUntil = snapshot.offset;
@@ -97,12 +97,12 @@ final class DataSet {
     backlog = offset;
   }
 
-  /** Whether INFO shows a position in an earlier history. */
+  /** Whether INFO shows an offset under an earlier replication ID. */
   boolean continuesAnother() {
     return formerUntil > 0;
   }
 
-  /** A replica comes: a master without a backlog begins a history of its own for it. */
+  /** Accepts a replica. A master without a backlog creates one and takes a new replication ID. */
   void feed(String nextId) {
     if (backlog == NONE) {
       id = nextId;
@@ -111,13 +111,15 @@ final class DataSet {
     }
   }
 
-  /** Whether a replica with {@code other} needs only what it has missed. */
+  /** Whether a partial resynchronization is enough for a replica that holds {@code other}. */
   boolean continues(DataSet other) {
     boolean known = other.id.equals(id) || other.id.equals(formerId) && other.offset <= formerUntil;
     return known && backlog != NONE && other.offset >= backlog && other.offset <= offset;
   }
 
-  /** What is left when a copy cannot be read: the ids are those of before. */
+  /**
+   * Discards the data but keeps the replication IDs, as when the master's snapshot is unreadable.
+   */
   void lose(Timeline nothing) {
     line = nothing;
     writes = 0;
@@ -134,7 +136,7 @@ final class DataSet {
     backlog = offset;
   }
 
-  /** The next piece of the stream. */
+  /** Applies the next part of the replication stream. */
   void copyNews(DataSet master) {
 
     if (!id.equals(master.id)) {
@@ -151,7 +153,7 @@ final class DataSet {
     offset = master.offset;
   }
 
-  /** How many of its writes the other has too. */
+  /** Returns the number of writes that both data sets contain. */
   long in(DataSet other) {
     return Timeline.common(line, writes, other.line, other.writes);
   }

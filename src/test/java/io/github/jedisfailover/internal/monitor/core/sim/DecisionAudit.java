@@ -14,7 +14,9 @@ import java.util.Optional;
  * case is one of the documented exceptions, which it collects.
  */
 final class DecisionAudit {
-  /** A replica in sync may lack two seconds, and the link-down time has a resolution of one. */
+  /**
+   * A replica in sync may lag by two seconds, and the link-down time has a one-second resolution.
+   */
   private static final int TAIL_IDS = 4 * Workload.IDS_PER_SECOND;
 
   /** A monitor knows its nodes this long after it started or was paused. */
@@ -84,7 +86,7 @@ final class DecisionAudit {
     return master != null && servedAt.equals(address) ? master : w.nodes.get(address);
   }
 
-  /** With each moment of replication. */
+  /** Tracks the master's availability at each replication step. */
   void look() {
     boolean available =
         master == null
@@ -103,7 +105,9 @@ final class DecisionAudit {
     return w.now - lastDownAt <= w.decisionMillis();
   }
 
-  /** A monitor sends a promotion. It may be executed much later, and nobody can recall it. */
+  /**
+   * Records that a monitor has sent a promotion, which may run much later and cannot be cancelled.
+   */
   void promotionSent(SimRedis next) {
     promotions.put(next.runId, promotionNow());
   }
@@ -114,7 +118,7 @@ final class DecisionAudit {
     return new Promotion(w.now, wasDown(), gone);
   }
 
-  /** Just before a replica is promoted, which changes what it reports. */
+  /** Called just before a replica is promoted, because the promotion changes what it reports. */
   void promoting(SimRedis next, SimMonitor by) {
     if (master != null && !next.master()) {
       alternatives.put(
@@ -122,7 +126,7 @@ final class DecisionAudit {
     }
   }
 
-  /** A monitor has told its clients which master to use. */
+  /** Called when a monitor has published a master to its clients. */
   void published(SimMonitor by) {
     SimRedis next = w.nodes.get(by.master());
     if (master != null
@@ -240,7 +244,7 @@ final class DecisionAudit {
     } else if (!tail && !unobserved) {
       return Optional.empty();
     }
-    // After two restarts, the snapshot has the replication ID of a process that nobody accepted.
+    // After two restarts, the snapshot's replication ID is from a process that was never accepted.
     boolean unknownAge = old.version < 7 || old.incarnation > incarnation + 1;
     if (old.alive && old.disk.kind != SimDisk.Kind.AOF && unknownAge) {
       return Optional.of(Verdict.UNPROVEN_SNAPSHOT);
@@ -259,7 +263,10 @@ final class DecisionAudit {
     return Optional.empty();
   }
 
-  /** The protection beyond Sentinel: a master that lost everything does not empty its replicas. */
+  /**
+   * Checks that a master that lost all data does not empty its replicas. Sentinel lacks this
+   * protection.
+   */
   private void checkAcceptance(SimRedis next, SimMonitor by) {
     if (!next.startedWithoutData() || w.faults || !wasWatchedSince(next.endedAt - WARM_UP_MILLIS)) {
       return;

@@ -2,24 +2,27 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.List;
 
-/** Masters that have lost something when they are started anew, and are used all the same. */
+/** Scenarios in which a master loses data in a restart and is used nevertheless. */
 final class JudgedScenes {
   static final List<Scene> ALL =
       List.of(
           new Scene("beside", JudgedScenes::promotedBesideAMasterInUse),
-          new Scene("thaw", JudgedScenes::replacedMasterThaws),
-          new Scene("doubt", JudgedScenes::upgradeInDoubt),
-          new Scene("unwritten", JudgedScenes::promotionThatNoFileTells),
+          new Scene("thaw", JudgedScenes::replacedMasterResumes),
+          new Scene("doubt", JudgedScenes::cleanRestartAfterDataLoss),
+          new Scene("unwritten", JudgedScenes::promotionWithoutConfigRewrite),
           new Scene("forgotten", JudgedScenes::forgottenMaster));
 
   private JudgedScenes() {}
 
-  /** By mistake: clients go on with their master, which is started anew and ends soon after. */
+  /**
+   * An operator promotes a replica by mistake. Clients continue to use the master, which restarts
+   * and crashes soon afterwards.
+   */
   private static void promotedBesideAMasterInUse(Stage s) {
     SimRedis master = s.master();
     List<SimRedis> replicas = s.others(master);
     if (replicas.size() < 2) {
-      return; // nobody is left who has more than the promoted one
+      return; // No remaining replica would be ahead of the promoted one.
     }
     install(s, SimDisk.Kind.RDB);
     s.accidents.promote(replicas.get(s.dice.nextInt(2)), false, false);
@@ -33,8 +36,11 @@ final class JudgedScenes {
     s.start(master);
   }
 
-  /** A power cut hits its successor, which has a snapshot of before; it has all but the last. */
-  private static void replacedMasterThaws(Stage s) {
+  /**
+   * A paused master is replaced, and its successor restarts from an old snapshot after a power cut.
+   * The former master resumes with all writes except the latest.
+   */
+  private static void replacedMasterResumes(Stage s) {
     SimRedis old = s.master();
     install(s, SimDisk.Kind.RDB);
     s.accidents.freeze(old, s.between(3_000, 5_000));
@@ -47,10 +53,11 @@ final class JudgedScenes {
   }
 
   /**
-   * It was used while nobody was there who knew that it had lost something. As soon as somebody is,
-   * it is upgraded, and goes on from what it has. One monitor alone cannot replace it before.
+   * A master restarts with data loss and is used while the replicas that would reveal the loss are
+   * down. When they return, it restarts cleanly, as in an upgrade. The only running monitor cannot
+   * replace it before that.
    */
-  private static void upgradeInDoubt(Stage s) {
+  private static void cleanRestartAfterDataLoss(Stage s) {
     SimRedis master = s.master();
     install(s, SimDisk.Kind.RDB);
     s.others(master).forEach(s::kill);
@@ -70,16 +77,16 @@ final class JudgedScenes {
   }
 
   /**
-   * The promoted one takes a write or two, and is a replica again after a power cut. Clients are
-   * waiting when the master of before comes back.
+   * A promoted replica accepts a few writes and is a replica again after a power cut, because its
+   * configuration was not rewritten. Clients are blocked when the former master returns.
    */
-  private static void promotionThatNoFileTells(Stage s) {
+  private static void promotionWithoutConfigRewrite(Stage s) {
     SimRedis master = s.master();
     SimRedis next = s.others(master).get(0);
     install(s, SimDisk.Kind.AOF);
     s.stopMonitors();
     s.forgetMonitors();
-    s.pass(100, 200); // all replicas have its last write
+    s.pass(100, 200); // All replicas receive the master's last write.
     s.kill(master);
     s.accidents.promote(next, false, false);
     s.await(() -> next.data.writes > master.data.writes, 500);
@@ -92,8 +99,9 @@ final class JudgedScenes {
   }
 
   /**
-   * It is back when its successor, from a snapshot of before, has been used for a while and was
-   * started anew once more. Monitors that were stopped meanwhile do not know how much there was.
+   * The new master restarts from an old snapshot, is used for a while and restarts again. The
+   * former master returns before or after the second restart. The monitors were stopped during the
+   * first restart, so they do not know how much data there was.
    */
   private static void forgottenMaster(Stage s) {
     SimRedis old = s.master();
@@ -117,13 +125,13 @@ final class JudgedScenes {
     s.start(old);
   }
 
-  /** Who leads instead of {@code old}, as soon as somebody does. */
+  /** Waits for a node to replace {@code old} and returns it. Returns {@code old} on timeout. */
   private static SimRedis successor(Stage s, SimRedis old) {
     s.await(() -> s.others(old).stream().anyMatch(SimRedis::master), 3_000);
     return s.others(old).stream().filter(SimRedis::master).findFirst().orElse(old);
   }
 
-  /** All are Redis 7, and each has a file that names its master. */
+  /** Gives each node Redis 7 and a configuration file that contains its current role. */
   private static void install(Stage s, SimDisk.Kind kind) {
     s.install(7, kind);
     s.w.nodes.values().forEach(SimRedis::rewrite);

@@ -2,24 +2,27 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.List;
 
-/** What becomes of data that one monitor knows to be kept, and of what people did at night. */
+/**
+ * Scenarios in which only one monitor knows that a detached replica preserves lost writes, or an
+ * operator promotes a replica without the monitors.
+ */
 final class KeptScenes {
   static final List<Scene> ALL =
       List.of(
-          new Scene("kept starts anew", KeptScenes::keptStartsAnew),
-          new Scene("kept is lost", KeptScenes::keptIsLost),
-          new Scene("kept is passed over", KeptScenes::keptIsPassedOver),
+          new Scene("kept starts anew", KeptScenes::detachedReplicaRestarts),
+          new Scene("kept is lost", KeptScenes::detachedReplicaLosesItsData),
+          new Scene("kept is passed over", KeptScenes::masterCrashesWhileAReplicaIsDetached),
           new Scene("night", KeptScenes::night));
 
   private KeptScenes() {}
 
   /**
-   * One monitor alone sees that the master has lost something. It is used all the same, and one
-   * replica keeps what it lacks.
+   * Only one monitor sees that the master has lost data. The master is used nevertheless, and a
+   * detached replica preserves the lost writes.
    */
   private static SimRedis keep(Stage s, int othersReturnAfter) {
     SimRedis master = s.master();
-    s.install(6, SimDisk.Kind.AOF); // its history tells nothing
+    s.install(6, SimDisk.Kind.AOF); // The replication ID of Redis 6 does not show the loss.
     s.w.nodes.values().forEach(SimRedis::rewrite);
     master.disk.kind = SimDisk.Kind.RDB;
     master.disk.save(master.data);
@@ -30,23 +33,26 @@ final class KeptScenes {
     s.pass(0, 300);
     s.start(master);
     master.loadingUntil = s.w.now;
-    s.pass(3_300, 3_500); // a bit more than a failover may take
+    s.pass(3_300, 3_500); // This is slightly longer than a failover may take.
     return s.others(master).stream()
         .filter(n -> Goals.NOBODY.equals(n.masterAddress))
         .reduce((first, last) -> last)
         .orElse(master);
   }
 
-  /** It begins as its file says, and copies the master. */
-  private static void keptStartsAnew(Stage s) {
+  /** The detached replica restarts from its configuration file and replicates from the master. */
+  private static void detachedReplicaRestarts(Stage s) {
     SimRedis kept = keep(s, 8_000);
     s.pass(500, 1_500);
     restart(s, kept);
     s.pass(1_000, 3_000);
   }
 
-  /** It loses everything as the other one, which had the same, is about to copy the master. */
-  private static void keptIsLost(Stage s) {
+  /**
+   * The detached replica loses all data just as the other replica, which had the same data, is
+   * about to resynchronize with the master.
+   */
+  private static void detachedReplicaLosesItsData(Stage s) {
     SimRedis kept = keep(s, 9_000);
     SimRedis master = s.master();
     master.copyMillis = 5_000;
@@ -59,8 +65,8 @@ final class KeptScenes {
     s.pass(4_000, 5_000);
   }
 
-  /** The master dies as soon as all monitors are back. */
-  private static void keptIsPassedOver(Stage s) {
+  /** The master crashes soon after all monitors are reachable again. */
+  private static void masterCrashesWhileAReplicaIsDetached(Stage s) {
     SimRedis kept = keep(s, 4_500);
     SimRedis master = s.master();
     s.w.tell("people make %s store each write", master);
@@ -78,13 +84,16 @@ final class KeptScenes {
     s.start(node);
   }
 
-  /** Nobody watches: a replica is started anew, is made a master, and takes writes. */
+  /**
+   * An operator promotes a replica, which accepts writes while no monitor runs. The promotion
+   * happens either before the monitors stop, or afterwards and following a restart of the replica.
+   */
   private static void night(Stage s) {
     SimRedis master = s.master();
     SimRedis next = s.others(master).get(0);
     s.install(s.dice.nextBoolean() ? 6 : 7, SimDisk.Kind.RDB);
     next.rewrite();
-    if (s.dice.nextBoolean()) { // so that it was the master once
+    if (s.dice.nextBoolean()) { // After this failover, the chosen replica is a former master.
       s.kill(master);
       s.await(next::master, 3_000);
       s.pass(500, 1_500);

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import java.util.List;
 import java.util.Random;
 
-/** What befalls a whole group: power cuts, upgrades, monitors that are replaced. */
+/** Scenarios that affect a whole group, such as power cuts, upgrades and replaced monitors. */
 final class LifeScenes {
   private static final int DOWN_AFTER = 1_000;
 
@@ -19,7 +19,7 @@ final class LifeScenes {
 
   private LifeScenes() {}
 
-  /** Each master is replaced, and the next one ends as soon as the one before is back. */
+  /** Several masters crash in succession, each soon after the previous one has restarted. */
   private static void relay(Stage s) {
     long at = 0;
     for (int i = 2 + s.dice.nextInt(2); i > 0; i--) {
@@ -35,7 +35,7 @@ final class LifeScenes {
     s.accidents.restart(master, away, losesDisk);
   }
 
-  /** While its replicas are away it is started anew, or another server gets its address. */
+  /** While the replicas are down, the master restarts or another server gets its address. */
   private static void masterAlone(Stage s) {
     SimRedis master = s.master();
     for (SimRedis n : s.others(master)) {
@@ -57,7 +57,10 @@ final class LifeScenes {
     }
   }
 
-  /** It is back in the moment in which a replica is promoted, which may be copying it by then. */
+  /**
+   * The master returns empty just as a replica is promoted. That replica may already be
+   * resynchronizing with it.
+   */
   private static void emptyAgainAsItIsReplaced(Stage s) {
     endMaster(s, DOWN_AFTER - 100 + s.dice.nextInt(500), true);
     if (s.dice.nextInt(3) == 0) {
@@ -72,7 +75,7 @@ final class LifeScenes {
     s.others(master).forEach(n -> s.accidents.restart(n, s.dice.nextInt(3_000), false));
   }
 
-  /** The voters are back before the master is, which has lost something. */
+  /** The monitors and the master restart. The master usually returns last and without its disk. */
   private static void startWithoutMaster(Stage s) {
     s.accidents.stopMonitors(500 + s.dice.nextInt(1_000), false);
     endMaster(s, 1_500 + s.dice.nextInt(1_500), s.dice.nextInt(3) > 0);
@@ -81,7 +84,7 @@ final class LifeScenes {
     }
   }
 
-  /** They have no memory, and find more than one master. */
+  /** Monitors start without saved state and may find more than one master. */
   private static void newMonitors(Stage s) {
     s.accidents.promote(s.dice);
     s.accidents.later(
@@ -90,7 +93,7 @@ final class LifeScenes {
         2_000 + s.dice.nextInt(2_000), () -> endMaster(s, s.dice.nextInt(3_000), false));
   }
 
-  /** Its replicas cannot read its copies, and are empty from then on. */
+  /** The master is upgraded first. Its replicas cannot read its snapshots and become empty. */
   private static void upgradeOfTheMasterFirst(Stage s) {
     SimRedis master = s.master();
     s.accidents.upgrade(master, s.dice);

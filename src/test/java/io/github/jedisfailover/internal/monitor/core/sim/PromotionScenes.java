@@ -3,18 +3,23 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** Replicas that become masters by people, or are not any more what they were when chosen. */
+/**
+ * Scenarios in which an operator promotes a replica, or a replica changes between its selection and
+ * its promotion.
+ */
 final class PromotionScenes {
   private static final int DOWN_AFTER = 1_000;
 
   static final List<Scene> ALL =
       List.of(
-          new Scene("unwatched", PromotionScenes::whileNobodyWatches),
-          new Scene("by people", PromotionScenes::byPeople),
+          new Scene("unwatched", PromotionScenes::promotionWhileMonitorsAreDown),
+          new Scene("by people", PromotionScenes::manualSwitchover),
           new Scene("emptied", PromotionScenes::emptied),
           new Scene("restarted", PromotionScenes::restarted));
 
-  /** Until all write to a master that was changed in order. */
+  /**
+   * The time in milliseconds within which all clients must use the new master after a switchover.
+   */
   private static final long LONGEST = 5_000;
 
   private PromotionScenes() {}
@@ -23,8 +28,11 @@ final class PromotionScenes {
     return of.get(s.dice.nextInt(of.size()));
   }
 
-  /** People use a replica that they have promoted, and the old master is there too. */
-  private static void whileNobodyWatches(Stage s) {
+  /**
+   * An operator promotes and uses a replica while no monitor runs. The monitors then find two
+   * masters.
+   */
+  private static void promotionWhileMonitorsAreDown(Stage s) {
     SimRedis old = s.master();
     SimRedis next = any(s, s.others(old));
     s.stopMonitors();
@@ -40,9 +48,9 @@ final class PromotionScenes {
   }
 
   /**
-   * As operators and scripts do it: the old master is made a replica, and clients are to follow.
+   * An operator's switchover makes the old master a replica. Clients must move to the new master.
    */
-  private static void byPeople(Stage s) {
+  private static void manualSwitchover(Stage s) {
     SimRedis old = s.master();
     SimRedis next = any(s, s.others(old));
     if (!next.copying.up || s.w.faults) {
@@ -56,8 +64,8 @@ final class PromotionScenes {
   }
 
   /**
-   * The network breaks, and the master comes back without its disk. One replica reaches it, and has
-   * copied it when the voters agree at last that this one is to lead.
+   * During a network partition, the master restarts without its disk. One replica reaches it, and
+   * has resynchronized with it by the time that the monitors agree to promote that replica.
    */
   private static void emptied(Stage s) {
     SimRedis master = s.master();
@@ -72,18 +80,18 @@ final class PromotionScenes {
     s.w.cut(others.get(1).address, master.address, 9_000);
     s.w.monitors.forEach(m -> s.w.cut(m.address, master.address, 9_000));
     s.killWithDisk(master);
-    master.copyMillis = s.dice.nextInt(50); // there is nothing to copy
+    master.copyMillis = s.dice.nextInt(50); // The master has no data to transfer.
     s.pass(DOWN_AFTER, apart);
     s.start(master);
     if (s.dice.nextBoolean() && await(s, next::master)) {
       s.stopMonitors();
-      s.w.clients.byHand = null; // nobody was told of it yet
+      s.w.clients.byHand = null; // The new master has not been announced yet.
       s.pass(200, 2_000);
       s.startMonitors();
     }
   }
 
-  /** To the millisecond. */
+  /** Waits up to two seconds for the condition and checks it every millisecond. */
   private static boolean await(Stage s, BooleanSupplier so) {
     long end = s.w.now + 2_000;
     while (!so.getAsBoolean() && s.w.now < end) {
@@ -93,8 +101,8 @@ final class PromotionScenes {
   }
 
   /**
-   * The voters agree late, as their network is slow, and the one that they choose hangs by then.
-   * Whoever looks after it starts it anew, as a master, from a snapshot.
+   * A partition delays the monitors' election, and the replica that they choose is paused by then.
+   * A supervisor restarts it as a master, from a snapshot.
    */
   private static void restarted(Stage s) {
     SimRedis master = s.master();

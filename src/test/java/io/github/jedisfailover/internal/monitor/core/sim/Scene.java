@@ -6,11 +6,11 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Accidents that follow from each other, as they do in life: what one leaves is what the next one
- * meets. Chance alone seldom puts them together.
+ * A scripted sequence of faults in which each fault depends on the state that the previous one
+ * leaves. Random faults rarely produce such sequences.
  */
 record Scene(String name, Consumer<Stage> script) {
-  /** {@code -Dsimulation.scene=NAME}: each run begins with this one. */
+  /** {@code -Dsimulation.scene=NAME} selects the only scenario to play. */
   private static final String ONLY = System.getProperty("simulation.scene", "");
 
   private static final List<Scene> ALL =
@@ -27,7 +27,9 @@ record Scene(String name, Consumer<Stage> script) {
           .filter(s -> ONLY.isEmpty() || s.name.equals(ONLY))
           .toList();
 
-  /** One run in four has none. */
+  /**
+   * Plays a random scenario and returns whether it did. By default, one call in four plays none.
+   */
   static boolean play(SimWorld w, Accidents accidents, Random dice) {
     if (ONLY.isEmpty() && dice.nextInt(4) == 0) {
       return false;

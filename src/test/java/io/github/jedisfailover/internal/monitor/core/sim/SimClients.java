@@ -3,8 +3,9 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.topology.NodeAddress;
 
 /**
- * The applications: each writes to the master that the monitor in its process has told it, and to
- * the server process that this monitor knows. People write where they have made a master.
+ * Simulates the applications. Each writes to the master that its embedded monitor has published,
+ * and only to the server process that this monitor knows. An operator writes to a manually promoted
+ * node.
  */
 final class SimClients {
 
@@ -13,7 +14,7 @@ final class SimClients {
 
   private final SimWorld w;
 
-  /** Whom people have promoted last: that is where they write while no monitor runs. */
+  /** The most recently promoted node, to which an operator writes while no monitor runs. */
   SimRedis byHand;
 
   SimClients(SimWorld world) {

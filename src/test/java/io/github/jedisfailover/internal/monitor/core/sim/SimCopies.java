@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Writes whose clients wait until so many replicas have them: a master that the monitors publish
- * has each of those that were confirmed, for ever.
+ * Simulates writes that wait for replica acknowledgements. Checks that each master that the
+ * monitors publish has all acknowledged writes.
  */
 final class SimCopies {
   private record Written(SimRedis master, String process, Timeline line, long writes) {
@@ -32,7 +32,7 @@ final class SimCopies {
     this.needed = needed;
   }
 
-  /** Between the election and what follows from it a leader may stand still, and go on. */
+  /** Sometimes pauses a leader between its election and its next action. */
   void elected(SimMonitor m) {
     electedAt = w.now;
     if (w.faults && w.random.nextInt(3) == 0) {
@@ -47,13 +47,13 @@ final class SimCopies {
     atPromotion.put(node, node.data.copy());
   }
 
-  /** Clients of this leader's process write there from now on. */
+  /** Called when a leader publishes a master to the clients in its process. */
   void published(SimRedis next, long epoch) {
     promotions++;
     w.tell("%s is published in epoch %d: %s", next, epoch, next.data);
     if (epoch > newestEpoch) {
       newestEpoch = epoch;
-      // The promoted process may have ended while its leader stood still: the next is no master.
+      // The promoted node may have restarted as a replica while the leader was paused.
       if (next.master() || next.startedAt <= electedAt) {
         check(
             next,
@@ -63,9 +63,9 @@ final class SimCopies {
     }
   }
 
-  /** After a moment of replication, and of new writes. */
+  /** Checks the pending writes and records new ones after each step of replication and writes. */
   void look() {
-    waiting.values().forEach(this::confirmIfCopied);
+    waiting.values().forEach(this::acknowledgeIfReplicated);
     waiting.clear();
     for (SimMonitor m : w.monitors) {
       SimRedis node = w.takingWritesOf(m);
@@ -75,7 +75,7 @@ final class SimCopies {
     }
   }
 
-  private void confirmIfCopied(Written write) {
+  private void acknowledgeIfReplicated(Written write) {
     SimRedis master = write.master();
     boolean there =
         master.alive
@@ -115,7 +115,7 @@ final class SimCopies {
     }
   }
 
-  /** Whether the master has all of them, once nothing happens any more. */
+  /** Whether the master has all acknowledged writes. Called after the faults have ended. */
   boolean areAllIn(SimRedis master) {
     return confirmed.stream().allMatch(c -> c.isIn(master.data));
   }

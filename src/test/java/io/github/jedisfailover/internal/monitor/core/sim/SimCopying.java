@@ -1,41 +1,43 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
-/** The replica's side of replication: its link, and the copy that it makes if it must. */
+/** Simulates the replica's side of replication, including its link and full resynchronizations. */
 final class SimCopying {
   private static final long NEVER = -1;
 
-  /** How long a copy is on its way, out of the time that it takes. */
+  /** The duration of the transfer at the end of a full resynchronization. */
   private static final long TRANSFER_MILLIS = 100;
 
   private final SimRedis node;
   boolean up;
 
-  /** Whether this process ever was in step with a master. */
+  /** Whether this process has ever been in sync with a master. */
   boolean wasUp;
 
   /** {@code master_link_down_since_seconds} counts from here; {@link #NEVER} if it never was up. */
   private long downSince = NEVER;
 
-  /** It can ask for what it has missed; if not, it needs a whole copy. */
+  /** Whether the replica knows its offset and can request a partial resynchronization. */
   private boolean knowsHowFar;
 
-  /** The process that it copies, and when the whole copy will have arrived. */
+  /** The master process that the replica replicates from. */
   private int process;
 
   private SimRedis source;
 
+  /** The time at which the full resynchronization completes. */
   private long copiedAt = NEVER;
 
-  /** Until then it applies nothing although its link is up, or cannot connect. */
+  /** Until this time, the replica applies no writes although its link is up. */
   private long lagsUntil;
 
+  /** Until this time, the replica cannot connect. */
   private long cutUntil;
 
   SimCopying(SimRedis node) {
     this.node = node;
   }
 
-  /** The process is new. */
+  /** Resets the link for a new process. */
   void start(boolean tellsHowFar) {
     up = false;
     wasUp = false;
@@ -44,7 +46,7 @@ final class SimCopying {
     knowsHowFar = tellsHowFar;
   }
 
-  /** It was a master, and continues its own history as a replica. */
+  /** Demotes a master, which keeps its replication ID and offset. */
   void becomeReplica() {
     start(true);
   }
@@ -57,7 +59,9 @@ final class SimCopying {
     copiedAt = NEVER;
   }
 
-  /** Who fed it last, if that was not before; {@code null} if nobody did. */
+  /**
+   * Returns the last master if the link was up at or after {@code when}, otherwise {@code null}.
+   */
   SimRedis sourceSince(long when) {
     return up || wasUp && downSince >= when ? source : null;
   }
@@ -87,7 +91,7 @@ final class SimCopying {
    * One moment of replication.
    *
    * @param master {@code null} if it cannot be reached
-   * @return whether a whole copy has just replaced what the node held
+   * @return whether a full resynchronization has just completed
    */
   boolean step(SimRedis master, long now) {
     boolean feeds = master != null && now >= cutUntil && !master.loading(now) && master.feeds();

@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.BitSet;
 
-/** What a server finds when it is started, by what its processes before have written. */
+/** The persisted data that a server loads when it starts. */
 final class SimDisk {
   enum Kind {
     NONE,
@@ -21,7 +21,7 @@ final class SimDisk {
     }
   }
 
-  /** The file that came from the master stays, also where nothing else is ever written. */
+  /** Keeps the snapshot of a full resynchronization, even if persistence is disabled. */
   void received(DataSet copy) {
     snapshot = copy.copy();
   }
@@ -31,8 +31,8 @@ final class SimDisk {
   }
 
   /**
-   * @param last what the process before held when it ended
-   * @param nothing for a server without data
+   * @param last the data that the previous process held when it exited
+   * @param nothing the timeline of a server without data
    * @param sinceSeven whether the server is Redis 7.0 or later
    */
   DataSet load(DataSet last, Timeline nothing, String id, boolean replica, boolean sinceSeven) {
@@ -55,7 +55,7 @@ final class SimDisk {
     return old;
   }
 
-  /** Whether a replica that was started anew knows how far it is. */
+  /** Whether a restarted replica knows its replication offset. */
   boolean tellsHowFar() {
     return kind != Kind.AOF && snapshot != null;
   }

@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Random;
 
 /**
- * A client with {@code fenced} writes beside each monitor: none has a write confirmed by a master
- * once the next one is published. It only looks on, with dice of its own, so a seed is the same run
- * with and without it.
+ * Simulates a client with {@code fenced} writes beside each monitor. Checks that no client
+ * acknowledges a write to a master after its successor is published. This class only observes and
+ * has its own random numbers, so it does not change the run of a seed.
  */
 final class SimFence {
   private static final int ASK_PERIOD = 250;

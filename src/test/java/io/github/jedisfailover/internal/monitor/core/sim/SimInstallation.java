@@ -3,21 +3,21 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Random;
 
-/** How the servers of a group are installed: their version, what they store, how soon they feed. */
+/** Chooses the version, persistence and full resynchronization delay of each server. */
 final class SimInstallation {
   private static final int SIX = 6;
   private static final int SEVEN = 7;
 
   private SimInstallation() {}
 
-  /** Mostly all the same. */
+  /** Configures the nodes at random. In most runs, all nodes get the same settings. */
   static void of(SimWorld w) {
     Random dice = w.random;
     int version = dice.nextBoolean() ? SIX : SEVEN;
     boolean delayed = dice.nextInt(3) > 0;
     SimDisk.Kind kind = kind(dice);
     boolean files = dice.nextInt(4) > 0;
-    boolean byCommand = !files && dice.nextBoolean(); // the next process is a master
+    boolean byCommand = !files && dice.nextBoolean(); // Each node restarts as a master.
     for (NodeAddress a : w.nodeOrder) {
       SimRedis node = w.nodes.get(a);
       node.version = version;
@@ -31,7 +31,7 @@ final class SimInstallation {
       } else {
         node.disk.received(node.data);
       }
-      feedAfter(node, delayed, dice);
+      chooseFullSyncTime(node, delayed, dice);
       w.tell(
           "%s: Redis %d, %s, feeds after %d ms%s",
           node, version, node.disk.kind, node.copyMillis, files ? "" : ", no file");
@@ -43,18 +43,19 @@ final class SimInstallation {
   }
 
   /**
-   * From 7.0 on a master waits for more replicas first.
+   * Sets the duration of a full resynchronization. Since Redis 7.0, a master first waits for more
+   * replicas.
    *
-   * @param delayed {@code repl-diskless-sync-delay} is as it comes
+   * @param delayed whether {@code repl-diskless-sync-delay} has its default value
    */
-  private static void feedAfter(SimRedis node, boolean delayed, Random dice) {
+  private static void chooseFullSyncTime(SimRedis node, boolean delayed, Random dice) {
     node.copyMillis =
         node.version >= SEVEN && delayed ? 4_900 + dice.nextInt(1_000) : 300 + dice.nextInt(200);
   }
 
-  /** The next version, with the same files. */
+  /** Upgrades the node to the next version and keeps its files. */
   static void upgrade(SimRedis node, Random dice) {
     node.version++;
-    feedAfter(node, true, dice);
+    chooseFullSyncTime(node, true, dice);
   }
 }

@@ -124,7 +124,7 @@ final class SimNames {
     w.at(SimResolver.PERIOD_MILLIS, () -> poll(m, life));
   }
 
-  /** Whether the node has moved to this address and on before DNS told the monitor of it. */
+  /** Whether the node has moved to this address and away again before the monitor resolved it. */
   boolean hasMissed(SimMonitor m, SimRedis node, NodeAddress address) {
     return Collections.frequency(moved, node) > 1
         && !node.address.equals(address)
@@ -225,7 +225,9 @@ final class SimNames {
     strangers.removeIf(node -> w.monitors.stream().anyMatch(m -> m.alive && mistakes(m, node)));
   }
 
-  /** Unless DNS shows that the name has left, a stranger looks like a restart from an AOF. */
+  /**
+   * Unless DNS shows that the name has moved, a foreign server looks like a restart from an AOF.
+   */
   private boolean mistakes(SimMonitor m, SimRedis node) {
     return m.seeds.names().containsValue(node.address)
         || !resolved.getOrDefault(m, Set.of()).contains(node.address)

@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.BooleanSupplier;
 
-/** What a scene is played on: each thing happens at once, and time passes only where it says so. */
+/**
+ * The operations of a {@link Scene}. Each takes effect at once, and time advances only when the
+ * script waits.
+ */
 final class Stage {
   final SimWorld w;
   final Accidents accidents;
@@ -24,7 +27,7 @@ final class Stage {
     return w.nodeOrder.stream().map(w.nodes::get).filter(n -> n != than).toList();
   }
 
-  /** All are the same, feed replicas without delay, and keep their role in a file. */
+  /** Gives all nodes the same version and persistence, a configuration file and no sync delay. */
   void install(int version, SimDisk.Kind kind) {
     for (SimRedis n : w.nodes.values()) {
       n.version = version;
@@ -34,7 +37,7 @@ final class Stage {
     }
   }
 
-  /** From {@code least} to {@code most} milliseconds. */
+  /** Returns a random number from {@code least} to {@code most}, inclusive. */
   int between(int least, int most) {
     return least + dice.nextInt(most - least + 1);
   }
@@ -43,7 +46,7 @@ final class Stage {
     w.runFor(between(least, most));
   }
 
-  /** Time passes until it is so, or for {@code longest} milliseconds. */
+  /** Advances time until the condition holds, for at most {@code longest} milliseconds. */
   boolean await(BooleanSupplier so, long longest) {
     long end = w.now + longest;
     while (!so.getAsBoolean() && w.now < end) {
@@ -60,7 +63,7 @@ final class Stage {
     accidents.start(node);
   }
 
-  /** It is killed, and the next process finds nothing. */
+  /** Kills the node and deletes its persisted data. */
   void killWithDisk(SimRedis node) {
     kill(node);
     w.tell("%s loses its disk", node);
@@ -76,12 +79,14 @@ final class Stage {
     w.monitors.forEach(accidents::start);
   }
 
-  /** Others take the place of the monitors, without their memory. */
+  /** Deletes the saved state of all monitors. */
   void forgetMonitors() {
     accidents.forgetMonitors();
   }
 
-  /** What only our monitors guarantee is not expected under Sentinel's policy. */
+  /**
+   * Checks a guarantee that Sentinel does not give. The check is skipped under Sentinel's policy.
+   */
   void expect(boolean holds, String what) {
     w.invariants.check(holds || !w.audit.checks, what);
   }

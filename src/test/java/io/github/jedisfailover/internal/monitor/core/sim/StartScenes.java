@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
-/** What monitors find when they are started: each of them may find another master. */
+/** Scenarios in which monitors may find different masters when they start. */
 final class StartScenes {
   static final List<Scene> ALL =
       List.of(
@@ -13,16 +13,19 @@ final class StartScenes {
           new Scene("disagreement", StartScenes::disagreement),
           new Scene("branch", StartScenes::branch));
 
-  /** From the start of a voter to the word of the others, who say hello every two seconds. */
-  private static final long OTHERS_SAY = 4_000;
+  /**
+   * The time that a starting monitor gets to receive hello messages, which are sent every two
+   * seconds.
+   */
+  private static final long HELLO_WAIT_MILLIS = 4_000;
 
   private static final long REPLACED = 5_000;
 
   private StartScenes() {}
 
   /**
-   * A voter was away when a master was elected, and all were when that one was started anew with
-   * less: the voter hears of the election only.
+   * One monitor is down during a failover, and all are down when the new master restarts with data
+   * loss. That monitor learns only of the failover.
    */
   private static void missedElection(Stage s) {
     SimRedis old = s.master();
@@ -54,8 +57,9 @@ final class StartScenes {
   }
 
   /**
-   * A frozen master is replaced by a process that is younger than a minute while one voter is
-   * started anew. What it hears of the other voters is enough: its clients do not wait.
+   * While one monitor restarts, a paused master is replaced by a process that is less than a minute
+   * old. The monitor must accept the new master from the other monitors' messages, so that its
+   * clients do not stay blocked.
    */
   private static void awayAtAnElection(Stage s) {
     SimRedis old = s.master();
@@ -81,15 +85,16 @@ final class StartScenes {
     s.pass(0, 500);
     s.accidents.start(late);
     BooleanSupplier used = () -> next.address.equals(late.master()) && late.admits(next);
-    boolean taken = s.await(used, OTHERS_SAY);
-    boolean left = s.await(() -> !used.getAsBoolean(), old.frozenUntil - s.w.now + OTHERS_SAY);
+    boolean taken = s.await(used, HELLO_WAIT_MILLIS);
+    boolean left =
+        s.await(() -> !used.getAsBoolean(), old.frozenUntil - s.w.now + HELLO_WAIT_MILLIS);
     s.expect(
         taken && !left, "clients wait for a voter that was away when their master was elected");
   }
 
   /**
-   * A frozen master was replaced while one voter was away, and thaws while only that one is there,
-   * with its state of before.
+   * A paused master is replaced while one monitor is down. It resumes while only that monitor runs,
+   * with stale state.
    */
   private static void staleState(Stage s) {
     SimRedis old = s.master();
@@ -110,8 +115,8 @@ final class StartScenes {
   }
 
   /**
-   * People have promoted a replica beside the master, and new monitors can reach one of the two
-   * each: they begin with different ones.
+   * An operator has promoted a replica while the master still runs. Each new monitor reaches only
+   * one of the two, so the monitors start with different masters.
    */
   private static void disagreement(Stage s) {
     SimRedis old = s.master();
@@ -133,7 +138,7 @@ final class StartScenes {
     s.start(next);
     s.pass(3_000, 4_000);
     if (crash) {
-      s.killWithDisk(old); // what it had is left at its replicas only
+      s.killWithDisk(old); // Only its replicas still have its data.
       s.accidents.later(s.between(3_000, 7_000), () -> s.start(old));
     } else {
       Faults.isolate(s.w, old.address, s.between(2_000, 6_000));
@@ -143,8 +148,8 @@ final class StartScenes {
   }
 
   /**
-   * While a master was down people have promoted another one, and the rest copies that: the first
-   * one is the only master that new monitors find, until the other is started anew.
+   * While the master is down, an operator promotes a replica and points the other replicas at it.
+   * New monitors find only the former master until the promoted node restarts.
    */
   private static void branch(Stage s) {
     SimRedis old = s.master();
@@ -159,7 +164,7 @@ final class StartScenes {
     s.forgetMonitors();
     s.kill(old);
     s.accidents.promote(next, true, true);
-    s.kill(replica); // its file names the next master from now on
+    s.kill(replica); // Its configuration file now names the new master.
     s.start(replica);
     s.await(() -> replica.copying.up, 8_000);
     s.pass(500, 2_000);

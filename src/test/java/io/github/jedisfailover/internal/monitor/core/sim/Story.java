@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** What happens in a run, for people; only kept when a seed that failed is run again. */
+/** A readable trace of a run. It is recorded only when a failed seed is run again. */
 final class Story {
-  /** Events that are of no help to somebody who looks for lost data. */
+  /** Events that do not help to diagnose data loss. */
   private static final Set<String> NOISE =
       Set.of(
           "+monitor",

@@ -2,11 +2,11 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import java.util.List;
 
-/** Servers that are not what their addresses say: somebody else's, or new ones without data. */
+/** Scenarios in which a foreign or empty server runs at the address of a known node. */
 final class StrangerScenes {
   static final List<Scene> ALL =
       List.of(
-          new Scene("impostor", StrangerScenes::strangerThatLoadsForLong),
+          new Scene("impostor", StrangerScenes::foreignServerLoadsSlowly),
           new Scene("pretender", StrangerScenes::emptySeed),
           new Scene("hindsight", StrangerScenes::hindsight),
           new Scene("mixup", StrangerScenes::mixup),
@@ -14,8 +14,8 @@ final class StrangerScenes {
 
   private StrangerScenes() {}
 
-  /** Another application's server with many data gets the address of one of ours. */
-  private static void strangerThatLoadsForLong(Stage s) {
+  /** Another application's server with a large data set gets the address of a node. */
+  private static void foreignServerLoadsSlowly(Stage s) {
     SimRedis master = s.master();
     SimRedis gone = s.dice.nextBoolean() ? master : s.others(master).get(0);
     s.accidents.stranger(gone, s.dice);
@@ -25,7 +25,10 @@ final class StrangerScenes {
     load(s, stranger, s.between(4_000, 8_000));
   }
 
-  /** Commands are read between two large keys only: the last ones wait until all is loaded. */
+  /**
+   * Simulates loading, during which the server reads commands only between two large keys. The last
+   * commands wait until loading ends.
+   */
   private static void load(Stage s, SimRedis node, int millis) {
     node.loadingUntil = s.w.now + millis;
     while (node.loading(s.w.now)) {
@@ -36,8 +39,8 @@ final class StrangerScenes {
   }
 
   /**
-   * New monitors have found the master alone. While it cannot be reached, a server without data
-   * comes under the name of a replica.
+   * New monitors have found only the master. While it is unreachable, an empty master starts under
+   * the name of a replica.
    */
   private static void emptySeed(Stage s) {
     SimRedis master = s.master();
@@ -61,12 +64,12 @@ final class StrangerScenes {
   }
 
   /**
-   * One monitor sees the master start from an old snapshot. People make it store each write from
-   * then on, and to monitors that come later it has as many keys as its replicas.
+   * One monitor sees the master start from an old snapshot. An operator then enables AOF. Monitors
+   * that connect later see a master with as many keys as its replicas.
    */
   private static void hindsight(Stage s) {
     SimRedis master = s.master();
-    s.w.nodes.values().forEach(n -> n.version = 6); // its history tells nothing
+    s.w.nodes.values().forEach(n -> n.version = 6); // The replication ID does not show the loss.
     master.disk.kind = SimDisk.Kind.RDB;
     master.disk.save(master.data);
     s.pass(500, 2_000);
@@ -75,14 +78,14 @@ final class StrangerScenes {
     s.kill(master);
     s.pass(0, 500);
     s.start(master);
-    s.pass(2_500, 4_500); // no setting is changed while it loads
+    s.pass(2_500, 4_500); // Settings are not changed while the server loads.
     s.w.tell("people make %s store each write", master);
     master.disk.kind = SimDisk.Kind.AOF;
   }
 
   /**
-   * One of the new monitors finds the master. The others do not reach it, and take the stranger for
-   * it that has got the address of a replica: two against one.
+   * One new monitor finds the master. The other monitors, a majority, cannot reach it and mistake a
+   * foreign server at a replica's address for the master.
    */
   private static void mixup(Stage s) {
     SimRedis master = s.master();
@@ -103,8 +106,8 @@ final class StrangerScenes {
   }
 
   /**
-   * Containers without configuration files: after a power cut all have the roles of before the last
-   * failover again, and the master of then has less than the others.
+   * The nodes have no configuration files, as in containers. After a power cut, they return with
+   * their roles from before the last failover, and the former master has lost its data.
    */
   private static void relapse(Stage s) {
     SimRedis first = s.master();

@@ -5,7 +5,7 @@ import java.util.BitSet;
 
 /**
  * The writes that one master accepted, after those of the timeline that it continued. A node holds
- * a timeline up to some write, so two nodes have the same writes up to where their paths part.
+ * a timeline up to some write, so two nodes have the same writes until their timelines diverge.
  */
 final class Timeline {
   private final Timeline parent;
@@ -50,17 +50,17 @@ final class Timeline {
     end++;
   }
 
-  /** Where a master continues that has {@code writes} of this timeline. */
+  /** Returns the timeline of a master that continues after the first {@code writes} of this one. */
   Timeline fork(long writes) {
     return new Timeline(this, writes, writes == 0 ? 0 : emptiedAt, workload);
   }
 
-  /** The same after {@code FLUSHALL}, which loses no write. */
+  /** Forks the timeline after {@code FLUSHALL}, which does not count as a loss of writes. */
   Timeline flushed(long writes) {
     return new Timeline(this, writes, writes, workload);
   }
 
-  /** The number of keys that exist after {@code writes}, at a time. */
+  /** The number of keys that exist after {@code writes}, at the time {@code millis}. */
   long keys(long writes, long millis) {
     long from = Math.max(0, emptiedAt);
     if (workload.keys() == 0) {
@@ -94,7 +94,10 @@ final class Timeline {
     return all;
   }
 
-  /** How many writes {@code n} of {@code a} and {@code m} of {@code b} have in common. */
+  /**
+   * Counts the writes shared by the first {@code n} of {@code a} and the first {@code m} of {@code
+   * b}.
+   */
   static long common(Timeline a, long n, Timeline b, long m) {
     Timeline x = a;
     Timeline y = b;

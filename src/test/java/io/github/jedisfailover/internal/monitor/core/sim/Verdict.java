@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
-/** How a history ended, compared with the same history under Sentinel's policy. */
+/** The outcome of a run, compared with the run of the same seed under Sentinel's policy. */
 enum Verdict {
   BETTER("better: a decision kept more writes, or Sentinel needs an operator"),
   BETTER_BY_CHANCE("better by chance"),

@@ -16,7 +16,7 @@ import java.util.Random;
 record Workload(int keys, int permanent, int deletePercent, int ttlPercent, int capacity) {
   static final Workload GROWING = new Workload(0, 0, 0, 0, 0);
 
-  /** Writes have ids in the order of time, this many per second. */
+  /** Write IDs increase with time, by this amount per second. */
   static final int IDS_PER_SECOND = 80;
 
   private static final int TTL_MILLIS = 2_000;
@@ -38,7 +38,7 @@ record Workload(int keys, int permanent, int deletePercent, int ttlPercent, int 
     return hash(id, 1) % keys;
   }
 
-  /** Whether the key that this write left exists at a time, in milliseconds of the simulation. */
+  /** Whether this write's key exists at the simulated time {@code millis}. */
   boolean leavesKey(int id, long millis) {
     boolean expires = hash(id, 3) % 100 < ttlPercent;
     boolean expired = expires && millis > id * 1_000L / IDS_PER_SECOND + TTL_MILLIS;

@@ -7,15 +7,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only a leader drops members, and a dropped member's register elects nobody. */
+/** Only a leader drops members, and a dropped member's register does not count in an election. */
 class DroppedMemberSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})
-  void twoNodesSurviveARestartAfterTheThirdHasFallenSilent(int restarted) {
+  void twoNodesSurviveARestartAfterTheUnreachableThirdIsDropped(int restarted) {
     Scene.play(
         3,
         s -> {
-          SimClient leader = dropSilentThird(s);
+          SimClient leader = dropUnreachableThird(s);
           long term = s.term();
           s.crash(s.node(restarted));
           s.node(restarted).start(0);
@@ -30,7 +30,7 @@ class DroppedMemberSimulationTest {
         3,
         1,
         s -> {
-          SimClient leader = dropSilentThird(s);
+          SimClient leader = dropUnreachableThird(s);
           long term = s.term();
           s.node(2).mend();
           s.cut(s.node(0), s.node(1), s.node(2));
@@ -46,7 +46,7 @@ class DroppedMemberSimulationTest {
         });
   }
 
-  private static SimClient dropSilentThird(Scene s) {
+  private static SimClient dropUnreachableThird(Scene s) {
     SimClient leader = s.world.addClient(s.world.names(), true);
     s.clock.run(2_000);
     s.node(2).isolate(Long.MAX_VALUE);

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 final class ElectionFaults {
   private static final int MAX_NODES = 8;
 
-  /** The nodes whose process has ended at least once. */
+  /** The nodes whose process has exited at least once. */
   final Set<SimNode> crashed = new HashSet<>();
 
   private final ElectionWorld world;
@@ -60,7 +60,7 @@ final class ElectionFaults {
     return seeds;
   }
 
-  /** From now on, faults also strike right after a command that matters. */
+  /** Starts to inject faults immediately after randomly chosen commands. */
   void begin() {
     world.rough = !clock.oneIn(3);
     ambushes = clock.between(0, 6);

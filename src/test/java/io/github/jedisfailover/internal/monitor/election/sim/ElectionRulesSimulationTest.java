@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** For each rule of the protocol, a short sequence of faults that does harm without the rule. */
+/**
+ * Each test plays a short sequence of faults that would do harm without one rule of the protocol.
+ */
 class ElectionRulesSimulationTest {
   @Test
   void aLatePromotionOfADeposedLeaderDoesNotRun() {
@@ -167,7 +169,7 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
-  void aListThatSharesOnlyTheRestartedMasterFoundsNoSecondGroup() {
+  void aListThatSharesOnlyTheRestartedMasterCreatesNoSecondGroup() {
     Scene.play(
         5,
         1,
@@ -264,7 +266,7 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
-  void aMajorityOfAClientsOwnListElectsNobody() {
+  void aMajorityOfAClientsOwnListElectsNoLeader() {
     Scene.play(
         5,
         s -> {
@@ -350,7 +352,7 @@ class ElectionRulesSimulationTest {
   }
 
   @Test
-  void aClientThatIsCutOffWithTheMasterLosesItsLease() {
+  void aClientThatIsPartitionedWithTheMasterLosesItsLease() {
     Scene.play(
         3,
         s -> {
@@ -405,7 +407,10 @@ class ElectionRulesSimulationTest {
         });
   }
 
-  /** The leader loses these nodes as soon as it sends the first record with the new members. */
+  /**
+   * Adds two members. The leader is partitioned from the {@code lost} nodes as soon as it sends the
+   * first record with the new members.
+   */
   private static void beginAddingTwoMembers(Scene s, SimClient leader, int... lost) {
     s.world.addNode(s.node(0).address).start(0);
     s.world.addNode(s.node(0).address).start(0);

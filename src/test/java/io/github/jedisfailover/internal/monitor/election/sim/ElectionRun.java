@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import java.util.List;
 
-/** One seed: a group starts, suffers faults, and must work again once they have ended. */
+/** Runs one seed. It starts a group, injects faults and checks that the group recovers. */
 final class ElectionRun {
   /** A member is dropped after a minute. */
   private static final int LONG_ABSENCE_MILLIS = 62_000;

@@ -26,7 +26,7 @@ final class ElectionWorld {
 
   Trap trap = (connection, command) -> {};
 
-  /** Whether single messages are delayed for long, and replicas lag. */
+  /** Whether some messages have long delays and replicas lag. */
   boolean rough;
 
   /** The {@code copies} of the clients that start from now on. */
@@ -56,7 +56,7 @@ final class ElectionWorld {
   }
 
   /**
-   * @param story receives the events; {@code null} saves the time to describe them
+   * @param story receives the events, or is {@code null} to skip formatting them
    */
   ElectionWorld(SimClock clock, Setup setup, StringBuilder story) {
     this.clock = clock;
@@ -148,7 +148,7 @@ final class ElectionWorld {
     return installed().stream().map(node -> node.address).toList();
   }
 
-  /** What a complete list of nodes contains. */
+  /** The names of all installed nodes. */
   List<NodeAddress> names() {
     return installed().stream().map(node -> node.name).toList();
   }
@@ -173,7 +173,7 @@ final class ElectionWorld {
     clock.after(REPLICATION_MILLIS, this::replicate);
   }
 
-  /** How long a message travels. */
+  /** Returns a random network delay for one message. */
   long delay() {
     return clock.between(0, rough && clock.oneIn(100) ? 150 : setup.latency());
   }

@@ -14,13 +14,14 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Checks that a group without faults gets one leader and a writable master. It may wait for an
- * operator only within the documented limits, must say so, and must work after {@code settle}.
+ * Checks that a group without faults gets one leader and a writable master. The group may wait for
+ * an operator only within the documented limits. It must then report that, and must work after
+ * {@code settle}.
  */
 final class Ending {
   private static final int LIMIT_MILLIS = 30_000;
 
-  /** The operator leaves time for a failover that is repeated after its timeout. */
+  /** The operator leaves time for a failover that is retried after its timeout. */
   private static final int PATIENCE_MILLIS = 2 * Setup.FAILOVER_TIMEOUT + 1_000;
 
   private static final int LOOK_MILLIS = 50;
@@ -67,7 +68,7 @@ final class Ending {
     return false;
   }
 
-  /** Names the documented limit that the run has exceeded, judged by the faults themselves. */
+  /** Determines from the injected faults which documented limit the run has exceeded. */
   private Tally limit() {
     if (!world.guaranteed) {
       return Tally.OPERATOR_BEYOND_ASSUMPTION;
@@ -108,7 +109,7 @@ final class Ending {
 
   /**
    * Whether the record names enough running replicas that are known to have caught up. A replica
-   * that has since copied an empty master has no data, although it has not crashed.
+   * that has since resynchronized with an empty master has no data, although it has not crashed.
    */
   private boolean hasProvenReplicas() {
     PersistentState.Group group = world.records.committed.group();

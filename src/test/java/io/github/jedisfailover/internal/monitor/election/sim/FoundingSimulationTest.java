@@ -37,7 +37,7 @@ class FoundingSimulationTest {
   }
 
   @Test
-  void aCandidateThatLosesTheNodesWithElectionStateFoundsNoGroup() {
+  void aCandidatePartitionedFromTheNodesWithElectionStateCreatesNoGroup() {
     Scene.play(
         5,
         s -> {
@@ -83,7 +83,7 @@ class FoundingSimulationTest {
   }
 
   @Test
-  void aSurveyThatBeganDuringTheWaitDoesNotEndIt() {
+  void aSurveyThatBeganDuringTheWaitForReplicasCreatesNoGroup() {
     Scene.play(
         5,
         s -> {
@@ -98,7 +98,7 @@ class FoundingSimulationTest {
   }
 
   @Test
-  void aCandidateFoundsNoGroupOnAMasterThatItHasNotSurveyed() {
+  void aCandidateCreatesNoGroupIfTheMasterRestartedAfterItsSurvey() {
     Scene.play(
         3,
         s -> {
@@ -151,7 +151,7 @@ class FoundingSimulationTest {
         });
   }
 
-  /** This is a documented limit, because the listed nodes cannot be told from a new group. */
+  /** This is a documented limit, because the listed nodes look exactly like a new group. */
   @Test
   void aSecondGroupReportsTheMembersThatWereUnreachable() {
     Scene.play(

@@ -8,7 +8,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Checks that the group leaves strangers at former addresses alone, and forgets those addresses.
+ * Checks that the group does not use or change foreign servers at former addresses, and that it
+ * forgets those addresses.
  */
 final class IdentityCheck {
   private final ElectionWorld world;
@@ -47,7 +48,9 @@ final class IdentityCheck {
     world.count(Tally.MISTAKABLE_STRANGERS, before - strangers.size());
   }
 
-  /** Unless DNS shows that the name has left, a stranger looks like a restart from an AOF. */
+  /**
+   * Unless DNS shows that the name has moved, a foreign server looks like a restart from an AOF.
+   */
   private boolean mistakes(SimClient client, SimNode node) {
     return client.seeds.names().containsValue(node.address)
         || !resolved.contains(node.address)

@@ -12,7 +12,7 @@ final class Moves {
     clock = world.clock;
   }
 
-  /** The address of a stopped node may become silent, and its name may stop resolving. */
+  /** The address of a stopped node may become unreachable, and its name may stop resolving. */
   void delete(SimNode node) {
     node.silent = clock.oneIn(2);
     if (clock.oneIn(2)) {

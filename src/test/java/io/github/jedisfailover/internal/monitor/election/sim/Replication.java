@@ -5,7 +5,7 @@ import java.util.Objects;
 
 /**
  * A node's role and its link to its master. As in Redis, the link stays up while the master is
- * frozen or cut off, and a replica that was refused tries again after a second.
+ * paused or partitioned, and a replica that was refused retries after a second.
  */
 final class Replication {
   private static final long RETRY_MILLIS = 1_000;
@@ -17,7 +17,7 @@ final class Replication {
   boolean up;
   boolean knowsOffset;
 
-  /** Whether its data are those of a server outside the group. */
+  /** Whether the node's data came from a server outside the group. */
   boolean hasCopiedStranger;
 
   private final ElectionWorld world;

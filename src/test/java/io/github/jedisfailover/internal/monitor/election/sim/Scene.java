@@ -81,7 +81,7 @@ final class Scene {
         };
   }
 
-  /** The partition lasts until both sides are mended. */
+  /** Partitions the hosts until {@link Host#mend} is called on both sides. */
   void cut(Host one, Host... others) {
     for (Host other : others) {
       one.cut(other, FOR_EVER);

@@ -21,7 +21,7 @@ enum Tally {
   MOVES,
   /** Foreign servers that started at a former address. */
   STRANGERS,
-  /** Strangers that a client could take for a restarted node, because of its DNS answers. */
+  /** Foreign servers that a client could mistake for a restarted node, given its DNS answers. */
   MISTAKABLE_STRANGERS,
   /** Runs in which a majority of the members lacked a valid register at the same time. */
   BEYOND_ASSUMPTION,

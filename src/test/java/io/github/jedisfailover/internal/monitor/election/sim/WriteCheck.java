@@ -84,7 +84,7 @@ final class WriteCheck {
         acknowledged);
   }
 
-  /** A lease is harmless if its process has ended or is no master any more. */
+  /** A lease is harmless if its server process has exited or is no longer a master. */
   void checkLeases() {
     for (SimClient client : world.clients) {
       SimNode leased = client.master;
