@@ -22,10 +22,10 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * The JVM locks a class while it initializes it. Two classes that need each other for that work in
- * one thread, and hang for ever when two threads begin at different ends: once in hundreds of
- * starts, and no thread dump calls it a deadlock. Calls count as they are written; what overrides
- * them, and lambdas, are not followed.
+ * Checks that class initialization has no cycles. The JVM locks a class while it initializes it, so
+ * two classes that need each other deadlock if two threads each start with a different one. This
+ * happens once in hundreds of starts, and thread dumps do not report it as a deadlock. The analysis
+ * follows declared call targets, but not overriding methods or lambdas.
  */
 class ClassInitializationTest {
   private static final String OURS = "io.github.jedisfailover";
@@ -33,7 +33,7 @@ class ClassInitializationTest {
   private final Map<JavaClass, Set<JavaClass>> needs = new HashMap<>();
 
   @Test
-  void noClassesWaitForEachOther() {
+  void classInitializationHasNoCycles() {
     JavaClasses all =
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -43,7 +43,7 @@ class ClassInitializationTest {
   }
 
   @Test
-  void aConstantOfASubtypeIsFound() {
+  void aCycleThroughAConstantOfASubtypeIsDetected() {
     assertThat(inCycles(new ClassFileImporter().importClasses(Shape.class, Dot.class)))
         .containsExactly(Dot.class.getName(), Shape.class.getName());
   }
@@ -67,7 +67,7 @@ class ClassInitializationTest {
 
   private static Set<JavaClass> neededBy(JavaClass type) {
     Set<JavaClass> needed = new HashSet<>();
-    // Nobody begins at an anonymous class: only the code around it can name it.
+    // No thread starts with an anonymous class, because only its enclosing code can refer to it.
     if (!type.isInterface() && !type.isAnonymousClass()) {
       needed.addAll(type.getAllRawSuperclasses());
       type.getAllRawInterfaces().stream()

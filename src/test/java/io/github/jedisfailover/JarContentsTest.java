@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 /**
- * The library's jar is on everybody's class path: it carries nothing that only a program runs. The
- * Sentinel program's jar has rooms of its choice: all that it runs through.
+ * The library's jar is on every user's class path, so it contains no class that only the standalone
+ * programs need. The Sentinel program's jar contains selected packages, which must include every
+ * class that the program depends on.
  */
 class JarContentsTest {
   private static final Pattern PROGRAMS = Pattern.compile(".*\\.internal\\.program(\\..*)?");
@@ -34,7 +35,7 @@ class JarContentsTest {
     assertThat(left).as("classes in the library's jar that no API needs").isEmpty();
   }
 
-  /** The compiler copies them into whoever uses them, and leaves no trace. */
+  /** The compiler inlines constants, so their use leaves no dependency in the bytecode. */
   private static boolean onlyConstants(JavaClass c) {
     return c.getMethods().isEmpty()
         && !c.getFields().isEmpty()
@@ -46,15 +47,16 @@ class JarContentsTest {
   }
 
   @Test
-  void theSentinelProgramHasEachRoomThatItReaches() throws IOException {
+  void theSentinelJarIncludesEveryPackageThatItNeeds() throws IOException {
     String assembly = Files.readString(Path.of("src/sentinel/assembly.xml"));
     Set<String> missing = new TreeSet<>();
     for (JavaClass c : reachedFrom(c -> c.getName().endsWith(".sentinel.Main"), c -> true)) {
-      String room = c.getPackageName().replace('.', '/');
-      while (!assembly.contains("<include>" + room + "/**</include>") && room.contains("/")) {
-        room = room.substring(0, room.lastIndexOf('/'));
+      String packagePath = c.getPackageName().replace('.', '/');
+      while (!assembly.contains("<include>" + packagePath + "/**</include>")
+          && packagePath.contains("/")) {
+        packagePath = packagePath.substring(0, packagePath.lastIndexOf('/'));
       }
-      if (!room.contains("/")) {
+      if (!packagePath.contains("/")) {
         missing.add(c.getName());
       }
     }

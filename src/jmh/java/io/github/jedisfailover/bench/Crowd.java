@@ -11,9 +11,9 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
-/** Threads that repeat a call for one turn at a time, and sleep in between. */
+/** Threads that run a call in a loop during each measured turn, and sleep between turns. */
 final class Crowd implements AutoCloseable {
-  /** Of times: each is 9 % longer than the one before. */
+  /** The resolution of the latency histogram. Each bucket starts 9 % above the previous one. */
   private static final int STEPS_PER_DOUBLING = 8;
 
   private static final int TIMED_ONE_OF = 8;
@@ -22,12 +22,12 @@ final class Crowd implements AutoCloseable {
   private volatile Shift shift = new Shift(null, 0);
 
   /**
-   * @param cpuMicros of this JVM, per call
+   * @param cpuMicros the CPU time of this JVM per call
    */
   record Turn(double perSecond, double cpuMicros, double p99Millis) {}
 
   private static final class Shift {
-    final IntConsumer call; // null at the end
+    final IntConsumer call; // null makes the threads exit
     final CompletableFuture<Shift> next = new CompletableFuture<>();
     final CountDownLatch begun;
     final CountDownLatch ended;
@@ -81,7 +81,7 @@ final class Crowd implements AutoCloseable {
     }
   }
 
-  /** Measures from when all have begun. */
+  /** Waits up to {@code millis} for all threads to start, and then measures for that long. */
   Turn turn(IntConsumer call, long millis) throws InterruptedException {
     Shift now = new Shift(call, size);
     shift.next.complete(now);
@@ -95,7 +95,7 @@ final class Crowd implements AutoCloseable {
     double perSecond = calls * 1e9 / (System.nanoTime() - start);
     double cpuMicros = (cpuNanos() - cpu) / 1e3 / calls;
     now.over = true;
-    // The times of those that were still waiting count too.
+    // The latencies of calls that are still in flight are included.
     if (!now.ended.await(1, TimeUnit.MINUTES)) {
       throw new IllegalStateException(now.ended.getCount() + " callers hang");
     }

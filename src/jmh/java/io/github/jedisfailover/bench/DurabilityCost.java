@@ -16,8 +16,8 @@ import java.util.concurrent.atomic.LongAdder;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
- * What a promise costs: {@code SET} with each {@link Durability}, by clients that take turns in one
- * JVM, against a master with two replicas. The argument is the number of rounds, 20 unless given.
+ * Measures the throughput of {@code SET} with each {@link Durability}. The clients take turns in
+ * one JVM, against a master with two replicas. The argument is the number of rounds (default 20).
  */
 public final class DurabilityCost {
   private static final List<Integer> THREADS = List.of(1, 8, 64);

@@ -29,16 +29,17 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Pooled Jedis, Lettuce and this client under many callers: in one JVM, in turns, against one
- * server, each reply checked. Options:
+ * Compares pooled Jedis, Lettuce and this client under many callers. They take turns in one JVM
+ * against one server, and each reply is checked. Options:
  *
  * <ul>
- *   <li>{@code --callers 1,8,v1000}: numbers of threads, with a {@code v} of virtual ones
- *   <li>{@code --clients jedis,lettuce,off,on,auto}: the last three are ours, by {@code
- *       sharedConnections}
+ *   <li>{@code --callers 1,8,v1000}: thread counts, where {@code v} selects virtual threads
+ *   <li>{@code --clients jedis,lettuce,off,on,auto}: the last three are this client with that value
+ *       of {@code sharedConnections}
  *   <li>{@code --commands get,set}, {@code --rounds N} (default 8), {@code --turn MILLIS} (default
  *       300)
- *   <li>{@code --busy N}: so many threads compute meanwhile, by default beside 8 and 64 callers
+ *   <li>{@code --busy N}: the number of CPU-bound background threads, by default with 8 and 64
+ *       callers
  * </ul>
  *
  * <p>Without {@code --callers} and {@code --busy}, it measures idle processors and then {@code
@@ -195,7 +196,7 @@ public final class ManyCallers {
                 .clientConfig(patient)
                 .poolConfig(pool)
                 .build();
-        // While it grows, those who wait spin, and virtual threads starve the ones that connect.
+        // While the pool grows, waiting virtual threads spin and starve the connecting threads.
         client.getPool().addObjects(connections);
         yield Subject.of(client);
       }
@@ -243,7 +244,7 @@ public final class ManyCallers {
     return turns.stream().map(Crowd.Turn::perSecond).toList();
   }
 
-  /** Of neighbours in time. */
+  /** Returns the throughput ratio, comparing turns of the same round. */
   private static String ratio(List<Crowd.Turn> own, List<Crowd.Turn> other) {
     return other == null
         ? ""

@@ -22,7 +22,7 @@ final class Deployment implements AutoCloseable {
   private final Duration detection;
   private LocalMonitors monitors; // null without voters
   private RealSentinels sentinels; // null without Sentinels
-  private Partition partition; // null before a cut
+  private Partition partition; // null without a network partition
 
   Deployment(ClientOption client) {
     detection = client.detection();

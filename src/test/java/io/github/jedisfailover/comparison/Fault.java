@@ -5,20 +5,20 @@ import java.util.function.BiConsumer;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** What happens to the master. */
+/** A fault that is injected into the master. */
 enum Fault {
-  /** Nothing: what the machine itself does to the callers. */
+  /** No fault. This baseline shows the delays that the machine itself causes. */
   NONE((redis, master) -> {}),
-  /** Its process dies. */
+  /** The master's process is killed. */
   KILL((redis, master) -> master.kill()),
 
-  /** It stands still. */
+  /** The master is paused with SIGSTOP. */
   STOP((redis, master) -> master.freeze()),
 
-  /** It runs one command for {@link #SLOW_SECONDS}. */
+  /** The master runs one command for {@link #SLOW_SECONDS}. */
   SLOW((redis, master) -> runSlowCommand(master)),
 
-  /** It is cut off from everybody: replicas, monitors and clients. */
+  /** A network partition separates the master from the replicas, monitors and clients. */
   CUT(Deployment::isolate);
 
   static final int SLOW_SECONDS = 10;
@@ -39,7 +39,7 @@ enum Fault {
     strike.accept(redis, master);
   }
 
-  /** It comes back and believes to be the master; a killed one has lost its data. */
+  /** Ends the fault. The node returns in the master role, without its data if it was killed. */
   void end(Deployment redis, RedisNode master) {
     if (!master.isAlive()) {
       master.start();

@@ -6,18 +6,20 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one fault meant to the callers; times in milliseconds.
+ * The measured effect of one fault on the callers. Times are in milliseconds.
  *
- * @param firstWrite from the fault to the first acknowledged write at the next master: the one that
- *     ended the longest time without any
- * @param longestWrite longest call
- * @param longestRead longest call
- * @param failedWrites that threw
- * @param unknownWrites of these, with an unknown outcome, where the client tells that
- * @param failedReads that threw
- * @param readGap longest time without any answered read
- * @param staleReads that found nothing, or what had been overwritten more than a second before
- * @param backwardReads that found less than the same thread had seen
+ * @param firstWrite the time from the fault to the acknowledged write that ended the longest write
+ *     outage
+ * @param longestWrite the duration of the longest write
+ * @param longestRead the duration of the longest read
+ * @param failedWrites the number of writes that threw
+ * @param unknownWrites the number of failed writes whose outcome the client reported as unknown
+ * @param failedReads the number of reads that threw
+ * @param readGap the longest time without a successful read
+ * @param staleReads the number of reads that returned nil, or a value that had been overwritten
+ *     more than a second earlier
+ * @param backwardReads the number of reads that returned an older value than the same thread had
+ *     already read
  * @param replaced whether a replica was promoted before the fault ended
  */
 record Figures(
@@ -33,7 +35,7 @@ record Figures(
     boolean replaced) {
   private static final long STALE = 1_000_000_000;
 
-  /** Acknowledged so shortly before the fault, a write may be lost with the master. */
+  /** A write that is acknowledged within this many nanoseconds before the fault may be lost. */
   private static final long MAY_BE_LOST = 100_000_000;
 
   /**
@@ -79,7 +81,7 @@ record Figures(
     return millis(calls.stream().mapToLong(Call::nanos).max().orElse(0));
   }
 
-  /** A time without any answered call. */
+  /** An interval without a successful call. */
   private record Gap(long start, long end) {
     long nanos() {
       return end - start;
@@ -103,9 +105,9 @@ record Figures(
     if (read.number() < 0) {
       return true;
     }
-    // The next write of the key that must be there to be read.
+    // Find the next write of the key that must have survived the fault.
     return writes.stream()
-        .skip(read.number()) // the first one wrote 1
+        .skip(read.number()) // The first write stored 1.
         .filter(Call::done)
         .filter(w -> w.end() - fault < -MAY_BE_LOST || w.end() - silence.end() >= 0)
         .findFirst()

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Eight writers and eight readers of their keys, each at about 200 calls per second, and what
- * became of each call.
+ * Runs eight writers and eight readers of the written keys, each at about 200 calls per second, and
+ * records the outcome of each call.
  */
 final class Load implements AutoCloseable {
   static final int KEYS = 8;
@@ -14,10 +14,10 @@ final class Load implements AutoCloseable {
   private static final long END_MILLIS = 30_000;
 
   /**
-   * One call; times as {@link System#nanoTime}.
+   * One call, with times from {@link System#nanoTime}.
    *
-   * @param number written or read; -1 for nothing
-   * @param failure {@code null} if there was none
+   * @param number the value that was written or read, or -1 if there was none
+   * @param failure the exception, or {@code null} if the call succeeded
    */
   record Call(int key, long start, long end, long number, RuntimeException failure) {
     boolean done() {
@@ -106,12 +106,12 @@ final class Load implements AutoCloseable {
     }
   }
 
-  /** One list per key; complete once this is closed. */
+  /** Returns one list per key. The lists are complete after {@link #close}. */
   List<List<Call>> writes() {
     return writes;
   }
 
-  /** One list per thread. */
+  /** Returns one list per thread. */
   List<List<Call>> reads() {
     return reads;
   }

@@ -7,8 +7,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One run of {@link SideBySide}, in a JVM of its own: a real failover meets code that has never
- * run. Its last line is the {@link Figures} in JSON.
+ * One run of {@link SideBySide}. It uses a new JVM because a real failover executes code that is
+ * not warmed up. The last line of output contains the {@link Figures} as JSON.
  */
 public final class OneFault {
   private static final long WARM_SECONDS = 3;
@@ -16,7 +16,8 @@ public final class OneFault {
   private OneFault() {}
 
   /**
-   * @param args client, fault, its seconds, and who writes, as the options of {@link SideBySide}
+   * @param args the client, the fault, its duration in seconds and the writer, as in the options of
+   *     {@link SideBySide}
    */
   public static void main(String[] args) throws InterruptedException {
     ClientOption client = ClientOption.parse(args[0]);

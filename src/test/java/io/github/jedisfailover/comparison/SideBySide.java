@@ -13,20 +13,20 @@ import java.util.Map;
 import java.util.function.ToLongFunction;
 
 /**
- * Breaks the master under clients and prints what their callers notice: a table of medians, with
- * the range in brackets. Each run has fresh servers and a fresh JVM, and the clients take turns.
+ * Injects faults into the master and prints the effect on each client's callers as a table of
+ * medians, with the range in brackets. Each run has fresh servers and a fresh JVM, and the clients
+ * take turns.
  *
  * <ul>
  *   <li>{@code --runs N}, default 3
- *   <li>{@code --client ours,lettuce,..}, see {@link Subject}; {@code jedis+sentinels} follows
- *       Redis Sentinels instead of monitors of ours. A suffix such as {@code @30} sets {@code
- *       downAfter} in seconds (default 1), or {@code unreachableAfter} for {@code election}
- *       (default 3).
+ *   <li>{@code --client ours,lettuce,..}, see {@link Subject}; {@code jedis+sentinels} uses Redis
+ *       Sentinels instead of embedded monitors. A suffix such as {@code @30} sets {@code downAfter}
+ *       in seconds (default 1), or {@code unreachableAfter} for {@code election} (default 3).
  *   <li>{@code --fault none,kill,stop,slow,cut}. A cut drops the master's packets in a new network
  *       namespace, which needs root.
- *   <li>{@code --seconds N} that a fault lasts, by default 7 more than the client's suffix. The
- *       slow command always takes 10.
- *   <li>{@code --writer other}: the client only reads, what plain Jedis writes
+ *   <li>{@code --seconds N}: the duration of a fault, by default 7 more than the client's suffix.
+ *       The slow command always takes 10.
+ *   <li>{@code --writer other}: the client only reads, and plain Jedis writes
  *   <li>{@code --chart FILE} for the SVG chart, by default {@code target/outage.svg}
  * </ul>
  */

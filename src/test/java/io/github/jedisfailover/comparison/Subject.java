@@ -19,9 +19,9 @@ import org.redisson.config.Config;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisSentinelClient;
 
-/** A client with its defaults, but that each reads from replicas if it can. */
+/** A client under comparison. It has default settings, but reads from replicas if it can. */
 enum Subject {
-  /** This library in an application that only observes. */
+  /** This library as a non-voting client. */
   OURS {
     @Override
     Session connect(Deployment redis) {
@@ -29,7 +29,7 @@ enum Subject {
     }
   },
 
-  /** In one that has a voter. */
+  /** This library in an application that runs a voting monitor. */
   VOTER {
     @Override
     Session connect(Deployment redis) {
@@ -37,7 +37,7 @@ enum Subject {
     }
   },
 
-  /** The same, with writes that wait for a replica. */
+  /** Like {@link #VOTER}, but writes wait for a replica's acknowledgement. */
   REPLICATED {
     @Override
     Session connect(Deployment redis) {
@@ -45,7 +45,7 @@ enum Subject {
     }
   },
 
-  /** An observer whose reads never go back in time. */
+  /** This library as a non-voting client with monotonic reads. */
   MONOTONIC {
     @Override
     Session connect(Deployment redis) {

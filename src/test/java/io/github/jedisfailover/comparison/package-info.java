@@ -1,9 +1,9 @@
 /**
- * This client and others through the same faults: a program that prints figures, and no test.
+ * A program that runs this client and others through the same faults and prints measurements.
  *
  * <p>Uses public packages, the test kit and the other clients.
  *
- * <p><b>Why</b> no limits here: how long a switch takes depends on the machine. What must hold on
- * any is held by the acceptance tests.
+ * <p><b>Why</b> it asserts no limits: the duration of a failover depends on the machine. The
+ * acceptance tests check the guarantees that hold on every machine.
  */
 package io.github.jedisfailover.comparison;

@@ -30,8 +30,8 @@ import org.xml.sax.InputSource;
 import org.yaml.snakeyaml.Yaml;
 
 /**
- * Each code block of each page is what its fence says, and right; a new one is looked at without a
- * word here. Those that start something are started by {@code ExamplesIT}.
+ * Checks that each code block in the documentation is valid in the language that its fence names.
+ * New blocks are found automatically. {@code ExamplesIT} runs the blocks that start a client.
  */
 class BlocksTest {
   private static final Pattern URI = Pattern.compile("rediss?\\+failover://[^`\"\\s\\[<|]+");
@@ -51,7 +51,7 @@ class BlocksTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("blocks")
-  void isWhatItsNameSays(Block block) throws Exception {
+  void aBlockIsValidInItsDeclaredLanguage(Block block) throws Exception {
     switch (block.name()) {
       case "java" -> assertThat(java.errors().getOrDefault(block, "")).isEmpty();
       case "yaml" -> yaml(block.text());
@@ -59,7 +59,7 @@ class BlocksTest {
       case "xml" -> xml(block.text());
       case "",
           "conf",
-          "redis" -> { // commands and servers' settings: CommandsTest names who runs them
+          "redis" -> { // CommandsTest records which tests run these commands and server settings.
       }
       case "text", "mermaid" ->
           assertThat(block.text().lines())
@@ -74,7 +74,7 @@ class BlocksTest {
       Map<?, ?> map = (Map<?, ?>) document;
       if (!map.containsKey("kind")) {
         assertThat(accepted(BoundSettings.of(text, "yml"))).isNotEmpty();
-      } else if (map.get("kind").equals("ConfigMap")) { // the rest is for KubernetesIT
+      } else if (map.get("kind").equals("ConfigMap")) { // KubernetesIT covers the other kinds.
         for (Object file : ((Map<?, ?>) map.get("data")).values()) {
           yaml((String) file);
         }
@@ -82,7 +82,7 @@ class BlocksTest {
     }
   }
 
-  /** Each value and what they are together; nothing is started. */
+  /** Validates each setting and their combination without starting a client. */
   private static Map<String, ?> accepted(Map<String, ?> settings) {
     NamedSettings named = new NamedSettings(FailoverConfig.builder());
     named.add(SettingMap.flat(settings));

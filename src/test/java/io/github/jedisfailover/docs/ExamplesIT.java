@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The configurations of the first pages, started as they stand: on hosts that have the addresses
- * and ports in them, one machine or three. Then the master is killed.
+ * Starts the configurations of the introductory pages unchanged, on one or three hosts with the
+ * documented addresses and ports. If the example has replicas, the master is then killed.
  */
 class ExamplesIT {
   private static final List<Path> FIRST_PAGES =
@@ -39,7 +39,7 @@ class ExamplesIT {
           .map(Path::of)
           .toList();
 
-  /** What looks for a master by itself: a voter of this JVM, node election, or Sentinels. */
+  /** Matches examples that find the master through a local monitor, node election or Sentinels. */
   private static final Pattern STARTS =
       Pattern.compile(
           "listen(: auto|=auto|\\(\"auto\"\\))|sentinels\\(|JedisSentinelPool\\(|election[:(]");
@@ -152,7 +152,7 @@ class ExamplesIT {
     return last;
   }
 
-  /** By the commands that the page has for it; the first one is the master. */
+  /** Starts the servers with the documented commands, and returns the first one, the master. */
   private TinyProgram serversOfThePage(int count) throws IOException {
     for (DocumentedCommand command : DocumentedCommand.of(ExamplesIT.class).subList(0, count)) {
       TinyProgram server = run(APPLICATION.get(0), "server" + programs.size(), command.text());
@@ -202,7 +202,7 @@ class ExamplesIT {
     return Files.createDirectories(directory.resolve("classes"));
   }
 
-  /** With an empty {@code /var/lib} of its own. */
+  /** Starts the example on a host, with a private and empty {@code /var/lib}. */
   private TinyProgram application(Block block, String main, TinyHost host) throws IOException {
     Path home = Files.createDirectories(directory.resolve(host.address()));
     host.mount(Files.createDirectories(home.resolve("lib")), "/var/lib");

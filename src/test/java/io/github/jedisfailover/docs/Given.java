@@ -5,7 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.api.OpenTelemetry;
 import java.util.Properties;
 
-/** What the Java of the pages uses without saying where it comes from: a reader has his own. */
+/** Declares the variables that the documentation's Java examples expect the reader to provide. */
 public abstract class Given {
   protected RedisFailoverClient redis;
   protected RedisFailoverClient client;
@@ -19,7 +19,7 @@ public abstract class Given {
   protected String key;
   protected String v;
 
-  /** What a service sends back. */
+  /** The HTTP response of a service. */
   public interface HttpReply {
     void header(String name, String value);
   }

@@ -20,8 +20,8 @@ import java.util.concurrent.Callable;
 import org.junit.jupiter.api.Test;
 
 /**
- * The page about Kubernetes without Kubernetes: its containers' commands run on hosts that have the
- * pods' names, volumes and probes, and get another address with each start.
+ * Tests the Kubernetes page without a cluster. The containers' commands run on hosts that have the
+ * pods' names, volumes and probes. A host gets a new address at each start.
  */
 class KubernetesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
@@ -36,11 +36,11 @@ class KubernetesIT {
   private Path jar;
   private int addresses;
 
-  /** A pod with what runs in it. */
+  /** A pod and the program that runs in it. */
   private record Pod(TinyHost host, TinyProgram program) {}
 
   @Test
-  void votersAndServersComeBackWithOtherAddresses() throws Exception {
+  void monitorsAndServersRejoinWithNewAddresses() throws Exception {
     assumeTrue(SampleBuild.missing().isEmpty(), SampleBuild.missing());
     String missing = TinyNetwork.missing();
     assumeTrue(missing.isEmpty(), missing);
@@ -83,7 +83,7 @@ class KubernetesIT {
     return redis.program().printed().contains("MASTER MODE enabled");
   }
 
-  /** Whoever has a name gets a new address, and all others read it in the names of the cluster. */
+  /** Creates a host with a new address, and publishes its name in the shared hosts file. */
   private TinyHost host(String name, String service) throws IOException {
     String address = "10.244.0." + ++addresses;
     names.put(name + "." + service + DOMAIN + " " + name, address);
@@ -152,7 +152,7 @@ class KubernetesIT {
   private long votersUp(Pod pod) throws IOException {
     String report = ask(pod, "", HEALTH);
     if (!report.startsWith("{")) {
-      return 0; // it does not serve yet
+      return 0; // The application does not serve requests yet.
     }
     JsonObject details =
         JsonParser.parseString(report)
@@ -167,7 +167,7 @@ class KubernetesIT {
             .count();
   }
 
-  /** As the kubelet does: from outside of the container, by the pod's address. */
+  /** Sends an HTTP request to the pod's address, as the kubelet does. */
   private String ask(Pod pod, String options, String path) throws IOException {
     assertThat(pod.program().process().isAlive()).as(pod.program().printed()).isTrue();
     return pod.host()

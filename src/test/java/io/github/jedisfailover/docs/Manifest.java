@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.yaml.snakeyaml.Yaml;
 
-/** The resources of the page about Kubernetes, and what a pod gets from them. */
+/** The resources on the Kubernetes page, and the pod configuration that they define. */
 public record Manifest(List<Map<?, ?>> resources) {
   static Manifest ofThePage() {
     List<Map<?, ?>> resources = new ArrayList<>();
@@ -22,7 +22,7 @@ public record Manifest(List<Map<?, ?>> resources) {
     return resources.stream().filter(r -> r.get("kind").equals(kind)).findFirst().orElseThrow();
   }
 
-  /** What is found below, by names and by numbers in lists. */
+  /** Returns the value at a path of map keys and list indexes. */
   @SuppressWarnings("unchecked")
   public static <T> T at(Object from, Object... path) {
     Object found = from;
@@ -57,7 +57,7 @@ public record Manifest(List<Map<?, ?>> resources) {
     return at(container(), "workingDir");
   }
 
-  /** The container's environment variables. Each comes from a Secret, whose key is its value. */
+  /** Returns the container's environment variables, with each Secret's key as a stand-in value. */
   Map<String, String> secrets() {
     Map<String, String> values = new LinkedHashMap<>();
     List<Map<?, ?>> variables = at(container(), "env");
@@ -65,7 +65,7 @@ public record Manifest(List<Map<?, ?>> resources) {
     return values;
   }
 
-  /** The path that a probe asks. */
+  /** Returns the HTTP path that a probe requests. */
   String probe(String name) {
     return at(container(), name, "httpGet", "path");
   }
@@ -79,7 +79,7 @@ public record Manifest(List<Map<?, ?>> resources) {
         .orElseThrow();
   }
 
-  /** Where they are mounted, and the files that are in them from the start. */
+  /** Returns the initial files of each volume by mount path. */
   Map<String, Map<String, String>> volumes() {
     Map<String, Map<String, String>> files = new LinkedHashMap<>();
     List<Map<?, ?>> volumes = at(pod(), "volumes");

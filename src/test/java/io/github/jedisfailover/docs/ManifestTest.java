@@ -9,12 +9,12 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
-/** What Kubernetes would refuse or leave alone without a word: names that lead nowhere. */
+/** Checks the manifest for broken references, which Kubernetes would reject or silently ignore. */
 class ManifestTest {
   private final Manifest manifest = Manifest.ofThePage();
 
   @Test
-  void theResourcesFindEachOther() {
+  void selectorsServiceNameAndProbePortsMatch() {
     Map<?, ?> set = manifest.resource("StatefulSet");
     Map<String, String> labels = at(set, "spec", "template", "metadata", "labels");
     Object selected = at(set, "spec", "selector", "matchLabels");
@@ -38,7 +38,7 @@ class ManifestTest {
   }
 
   @Test
-  void theVotersAreItsPods() {
+  void theConfiguredMonitorsAreTheStatefulSetsPods() {
     String file = at(manifest.resource("ConfigMap"), "data", "application.yml");
     List<String> voters = at(new Yaml().load(file), "jedis-failover", "monitors");
     int pods = at(manifest.resource("StatefulSet"), "spec", "replicas");

@@ -21,11 +21,11 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * The Java of the pages, compiled as it stands. A block without imports gets those that an editor
- * adds; one that is no whole class becomes the members or statements of one.
+ * Compiles the documentation's Java blocks unchanged. A block without imports gets those that an
+ * IDE would add. A block that is not a complete class is wrapped in one.
  *
- * @param classes where the classes are
- * @param errors of each block that does not compile
+ * @param classes the directory of the compiled classes
+ * @param errors the compiler errors of each block that does not compile
  */
 record PageJava(Path classes, Map<Block, String> errors) {
   private static final Pattern WHOLE =
@@ -34,7 +34,7 @@ record PageJava(Path classes, Map<Block, String> errors) {
   private static final Pattern OWN_IMPORTS = Pattern.compile("\\A(?:import .*\n)+");
   private static final String SNIPPET = "Snippet";
 
-  /** On one line, so that the compiler's line is the page's. */
+  /** The imports are on one line, so that the compiler's line numbers map to those of the page. */
   private static final String IMPORTS =
       List.of(
               "io.github.jedisfailover.*",
@@ -66,9 +66,9 @@ record PageJava(Path classes, Map<Block, String> errors) {
           .collect(Collectors.joining());
 
   /**
-   * Compiles all of them at once.
+   * Compiles all blocks in one compiler run.
    *
-   * @param directory for sources and classes
+   * @param directory the directory for sources and classes
    */
   static PageJava compile(List<Block> blocks, Path directory) throws IOException {
     Map<Path, Block> sources = new LinkedHashMap<>();
@@ -81,10 +81,10 @@ record PageJava(Path classes, Map<Block, String> errors) {
   }
 
   /**
-   * A program that goes on with what the block has made.
+   * Compiles a program that runs the block and then further statements.
    *
-   * @param after statements that follow
-   * @return its class
+   * @param after the statements to append, which may use the block's variables
+   * @return the name of the main class
    */
   static String program(Block block, String after, Path directory) throws IOException {
     Path source = directory.resolve(packageOf(block)).resolve(SNIPPET + ".java");
@@ -123,12 +123,12 @@ record PageJava(Path classes, Map<Block, String> errors) {
     return errors;
   }
 
-  /** Each has its own: two pages may call a class alike. */
+  /** Each block has its own package, because two pages may use the same class name. */
   private static String packageOf(Block block) {
     return block.page().toString().replaceAll("\\W", "_") + "_" + block.line();
   }
 
-  /** With its package. */
+  /** Returns the fully qualified name of the block's class. */
   static String classOf(Block block) {
     return packageOf(block) + "." + className(block);
   }

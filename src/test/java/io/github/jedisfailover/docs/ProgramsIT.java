@@ -22,7 +22,7 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** Whole programs and tests of the pages, copied out and run as a reader does. */
+/** Compiles and runs the complete programs and tests in the documentation, as a reader would. */
 class ProgramsIT {
   private static final int LINES = 15;
   private static final Duration LONGEST = Duration.ofSeconds(15);
@@ -45,7 +45,7 @@ class ProgramsIT {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("programs")
-  void aProgramGoesOnAfterAKill(Block block) throws Exception {
+  void aProgramContinuesAfterTheMasterIsKilled(Block block) throws Exception {
     List<String> command =
         ChildJvm.commandWith(ChildJvm.classPath() + File.pathSeparator + directory);
     command.add(compiled(block));

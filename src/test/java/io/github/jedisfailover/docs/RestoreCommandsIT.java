@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The recipe for a backup, line by line as the page has it. */
+/** Runs the documented commands for restoring a backup, one by one. */
 class RestoreCommandsIT {
   private static final String SERVER = "redis-server ";
 
@@ -38,7 +38,7 @@ class RestoreCommandsIT {
 
   @ParameterizedTest
   @EnumSource(ElectionMode.class)
-  void theBackupWinsAndWhatWasNewerCanBeGivenBack(ElectionMode mode) throws Exception {
+  void theBackupIsRestoredAndNewerKeysCanBeRecovered(ElectionMode mode) throws Exception {
     String version = System.getProperty("build.version", "");
     assumeFalse(version.isEmpty(), "started outside of Maven: nothing tells the jars' version");
     SearchPath.assumeInstalled("redis-server");

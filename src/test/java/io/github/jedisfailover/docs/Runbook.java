@@ -9,19 +9,19 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The page for the person on call: under each heading commands, each with what it prints. */
+/** Parses the runbook into sections, each with its commands and their expected output. */
 final class Runbook {
   private static final Path PAGE = Path.of("src/site/markdown/runbook.md");
   private static final Path WITH_VOTERS = Path.of("src/test/resources/docs/runbook-with-voters.md");
   private static final Pattern SHOWN =
       Pattern.compile("```\\n([^\\n]+)\\n```\\s+```text\\n(.*?)```", Pattern.DOTALL);
 
-  /** As Java writes it: {@code Fri Dec 18 23:10:50 UTC 2026}. */
+  /** Matches a date in Java's format, such as {@code Fri Dec 18 23:10:50 UTC 2026}. */
   private static final Pattern DATE =
       Pattern.compile("[A-Z][a-z]{2} [A-Z][a-z]{2} \\d\\d [\\d:]{8} \\S+ \\d{4}");
 
-  /** One kind of trouble. */
-  record Night(String title, String text) {
+  /** A section of the runbook, which covers one kind of incident. */
+  record Incident(String title, String text) {
     List<Shown> shown() {
       return SHOWN.matcher(text).results().map(m -> new Shown(m.group(1), m.group(2))).toList();
     }
@@ -36,7 +36,7 @@ final class Runbook {
     }
   }
 
-  /** A command, and what it prints; a line {@code ...} stands for any others. */
+  /** A command and its expected output, in which a line {@code ...} matches any lines. */
   record Shown(String command, String output) {
     Pattern pattern(Map<String, String> places) {
       return Pattern.compile(
@@ -48,25 +48,24 @@ final class Runbook {
 
   private Runbook() {}
 
-  static List<Night> nights() {
-    return Stream.of(PAGE, WITH_VOTERS).flatMap(page -> nights(page).stream()).toList();
+  static List<Incident> incidents() {
+    return Stream.of(PAGE, WITH_VOTERS).flatMap(page -> incidents(page).stream()).toList();
   }
 
-  private static List<Night> nights(Path page) {
-    List<Night> nights = new ArrayList<>();
+  private static List<Incident> incidents(Path page) {
+    List<Incident> incidents = new ArrayList<>();
     String[] parts = PageCommands.read(page).split("(?m)^## ");
     for (String part : Arrays.copyOfRange(parts, 1, parts.length)) {
       int end = part.indexOf('\n');
-      nights.add(new Night(part.substring(0, end), part.substring(end)));
+      incidents.add(new Incident(part.substring(0, end), part.substring(end)));
     }
-    return nights;
+    return incidents;
   }
 
   /**
-   * The words alone, so that outputs can be compared: any number or date may stand for another, and
-   * lines may end elsewhere.
+   * Normalizes output so that a comparison ignores numbers, dates and line breaks.
    *
-   * @param places of the page, and what they are in the test
+   * @param places maps the addresses and paths on the page to those in the test
    */
   static String plain(String text, Map<String, String> places) {
     String plain = text;

@@ -38,16 +38,16 @@ import redis.clients.jedis.SslOptions;
 import redis.clients.jedis.SslVerifyMode;
 
 /**
- * Each trouble of the runbook is made on real servers and monitors; the commands of its section
- * then print what stands there.
+ * Reproduces each incident of the runbook on real servers and monitors, and checks that the
+ * commands of its section print the documented output.
  */
 class RunbookIT {
   private static final String JAR = "jedis-failover ";
   private static final Map<String, String> ENVIRONMENT =
       Map.of("JEDIS_FAILOVER_TRUST_STORE_PASSWORD", TlsAccess.STORE_PASSWORD);
 
-  /** A deployment in which the doctor finds nothing. */
-  private static final String[] WELL = {
+  /** Server options for which the {@code doctor} command reports no findings. */
+  private static final String[] HEALTHY_OPTIONS = {
     "--appendonly", "yes",
     "--maxmemory", "100mb",
     "--min-replicas-to-write", "1",
@@ -70,21 +70,21 @@ class RunbookIT {
     }
   }
 
-  static List<Runbook.Night> nights() {
-    return Runbook.nights();
+  static List<Runbook.Incident> nights() {
+    return Runbook.incidents();
   }
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("nights")
-  void theCommandsPrintWhatThePageShows(Runbook.Night night) throws Exception {
-    usesVoters = night.usesVoters();
-    Check check = bring(night);
-    assertThat(night.shown()).isNotEmpty();
-    for (Runbook.Shown shown : night.shown()) {
-      await(night.title())
+  void theCommandsPrintWhatThePageShows(Runbook.Incident incident) throws Exception {
+    usesVoters = incident.usesVoters();
+    Check check = reproduce(incident);
+    assertThat(incident.shown()).isNotEmpty();
+    for (Runbook.Shown shown : incident.shown()) {
+      await(incident.title())
           .untilAsserted(
               () -> {
-                check.beforeEachLook();
+                check.beforeEachAttempt();
                 Printed printed = run(shown.command());
                 assertThat(Runbook.plain(printed.out(), places))
                     .as("%s%n%s%s", shown.command(), printed.out(), printed.err())
@@ -97,14 +97,14 @@ class RunbookIT {
   }
 
   private interface Check {
-    void beforeEachLook() throws IOException;
+    void beforeEachAttempt() throws IOException;
   }
 
-  private Check bring(Runbook.Night night) throws Exception {
+  private Check reproduce(Runbook.Incident incident) throws Exception {
     Check again = () -> {};
-    switch (night.title()) {
+    switch (incident.title()) {
       case "Startup errors" -> start();
-      case "No master is elected" -> nobodyMayBePromoted();
+      case "No master is elected" -> killMasterWithoutCandidates();
       case "The master is frozen", "A write has an unknown outcome" -> {
         start();
         group.awaitMasterOtherThan(freeze());
@@ -125,8 +125,8 @@ class RunbookIT {
         elect();
         group.nodes().get(2).command("CONFIG", "SET", "ignore-warnings", "jedis-failover:1:x");
       }
-      case "The pool is full" -> fillThePool(night);
-      case "A login or certificate is refused" -> refuse();
+      case "The pool is full" -> fillThePool(incident);
+      case "A login or certificate is refused" -> startNodesThatRejectClients();
       case "A monitor's disk is full" -> again = fillTheDisk();
       case "The master came back without its data" -> {
         start();
@@ -148,7 +148,7 @@ class RunbookIT {
         start();
         group.nodes().forEach(n -> n.command("CONFIG", "SET", "repl-disable-tcp-nodelay", "yes"));
       }
-      default -> throw new AssertionError("nothing brings this about: " + night.title());
+      default -> throw new AssertionError("nothing brings this about: " + incident.title());
     }
     return again;
   }
@@ -184,7 +184,7 @@ class RunbookIT {
         : builder.election(ElectionMode.NODES).downAfter(Duration.ofSeconds(3));
   }
 
-  /** Three nodes and three monitors, each at a loopback address of its own as if it were a host. */
+  /** Starts three nodes and three monitors, each on its own loopback address to simulate a host. */
   private void startVoters() {
     RedisNode master = startNodes();
     monitors =
@@ -195,7 +195,7 @@ class RunbookIT {
     places.putAll(DocumentedCommand.places(group, monitors.addresses()));
   }
 
-  /** A client has led node election, and has exited. */
+  /** Starts a client that becomes the leader of node election, and then closes it. */
   private void elect() {
     startLeader();
     leader.close();
@@ -203,7 +203,7 @@ class RunbookIT {
 
   private RedisNode startNodes() {
     servers = opened(RedisServers.open());
-    group = new RedisGroup(hosts(21).map(a -> servers.start(a, WELL)).toList());
+    group = new RedisGroup(hosts(21).map(a -> servers.start(a, HEALTHY_OPTIONS)).toList());
     RedisNode master = group.nodes().get(0);
     group.nodes().stream().skip(1).forEach(n -> n.replicaOf(master));
     group.nodes().get(1).command("CONFIG", "SET", "replica-priority", "10"); // the next master
@@ -228,7 +228,7 @@ class RunbookIT {
     return master;
   }
 
-  private void nobodyMayBePromoted() {
+  private void killMasterWithoutCandidates() {
     start();
     places.put("/var/backups", servers.scratch("backups").toString());
     group.replicas().forEach(r -> r.command("CONFIG", "SET", "replica-priority", "0"));
@@ -246,14 +246,14 @@ class RunbookIT {
     group.master().kill();
   }
 
-  private void fillThePool(Runbook.Night night) {
+  private void fillThePool(Runbook.Incident incident) {
     start();
     RedisFailoverClient client =
         opened(client().settings(Map.of("pool.maxTotal", 1, "pool.maxWait", "100ms")).build());
     Thread consumer = new Thread(() -> client.blpop(0, "queue"), "consumer");
-    consumer.setUncaughtExceptionHandler((thread, closed) -> {}); // at the end of the test
+    consumer.setUncaughtExceptionHandler((thread, closed) -> {}); // BLPOP throws at teardown.
     consumer.start();
-    String page = Runbook.plain(night.text(), places);
+    String page = Runbook.plain(incident.text(), places);
     await("a full pool")
         .untilAsserted(
             () ->
@@ -263,8 +263,8 @@ class RunbookIT {
                     .satisfies(said -> assertThat(page).contains(said.toString())));
   }
 
-  /** The first node has another password now, the second one a certificate that has expired. */
-  private void refuse() throws IOException {
+  /** Starts one node with a changed password and another with an expired certificate. */
+  private void startNodesThatRejectClients() throws IOException {
     RedisServers guarded = opened(RedisServers.open(Access.password("new")));
     Path files = guarded.scratch("files");
     assumeTrue(TlsAccess.missing().isEmpty(), TlsAccess.missing());
@@ -291,7 +291,7 @@ class RunbookIT {
     };
   }
 
-  /** The file that a monitor writes now and then to see whether it could. */
+  /** Returns a step that links the file of the monitor's periodic write check to /dev/full. */
   private Check fillTheDisk() {
     start();
     NodeAddress monitor = monitors.addresses().get(0);

@@ -10,27 +10,27 @@ import java.util.Map;
 /**
  * A host of a {@link TinyNetwork}.
  *
- * @param pid of the process that holds what it has of its own
+ * @param pid the ID of the process that holds the host's namespaces
  */
 record TinyHost(long pid, String address) {
   private static final String[] ALL = {"net", "mount", "uts", "pid"};
 
-  /** Runs a script there, to its end; what it printed. */
+  /** Runs a script on this host, waits for it to exit and returns its output. */
   String sh(String script) throws IOException {
     return TinyNetwork.run(TinyNetwork.entering(pid, ALL), script);
   }
 
-  /** Shows a file or directory of ours in another place, to this host alone. */
+  /** Bind-mounts a file or directory of the test. Only this host sees the mount. */
   TinyHost mount(Path ours, String there) throws IOException {
     sh("mount --bind " + ours.toAbsolutePath() + " " + there);
     return this;
   }
 
   /**
-   * Starts a program there.
+   * Starts a program on this host.
    *
-   * @param log directory of ours for what it prints
-   * @param directory of the host in which it runs
+   * @param log the test's directory for the program's output
+   * @param directory the working directory on the host
    */
   TinyProgram start(
       Path log, String directory, Map<String, String> environment, List<String> command)

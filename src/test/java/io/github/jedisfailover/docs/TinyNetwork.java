@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A network with hosts of its own, so that examples with addresses, names and ports run as they
- * stand. Each {@link TinyHost} has its addresses, host name, {@code /etc/hosts} and {@code
- * /var/lib}; nothing leads out. Needs Linux, root, {@code unshare}, {@code nsenter} and {@code ip}.
+ * An isolated network in which examples with fixed addresses, names and ports run unchanged. Each
+ * {@link TinyHost} has its own addresses, host name, {@code /etc/hosts} and {@code /var/lib}. It
+ * needs Linux, root, {@code unshare}, {@code nsenter} and {@code ip}.
  *
- * <p>Whatever runs in it ends with it, also when this JVM is killed: the first process is the init
- * of all others, and ends with the pipe to us.
+ * <p>All its processes exit when the network is closed or this JVM is killed. The first process is
+ * the init process of the others, and exits when its pipe to this JVM closes.
  */
 final class TinyNetwork implements AutoCloseable {
   private static final String READY = "ready";
@@ -36,7 +36,7 @@ final class TinyNetwork implements AutoCloseable {
     return new TinyNetwork(outer, innermost(outer));
   }
 
-  /** Why there can be none here; empty if there can. */
+  /** Returns why this machine cannot create a network, or an empty string if it can. */
   static String missing() {
     try (TinyNetwork probe = open()) {
       probe.host("probe", "10.0.0.1");
@@ -47,9 +47,9 @@ final class TinyNetwork implements AutoCloseable {
   }
 
   /**
-   * A host that reaches the others.
+   * Adds a host that can reach the other hosts.
    *
-   * @param address in 10.0.0.0/8
+   * @param address an address in 10.0.0.0/8
    */
   TinyHost host(String name, String address) throws IOException {
     List<String> command = new ArrayList<>(entering(init, "net", "mount", "pid"));
@@ -72,7 +72,7 @@ final class TinyNetwork implements AutoCloseable {
     return host;
   }
 
-  /** A process that does nothing but keep what it has made, until its input ends. */
+  /** Starts an idle process that keeps its namespaces alive until its standard input is closed. */
   private static Process holder(List<String> prefix, String preparation) throws IOException {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of("sh", "-c", preparation + " && echo " + READY + " && exec cat"));
@@ -85,7 +85,7 @@ final class TinyNetwork implements AutoCloseable {
     return process;
   }
 
-  /** The holder itself: {@code unshare} and {@code nsenter} may stay in front of it. */
+  /** Returns the ID of the holder, which may be a child of {@code unshare} or {@code nsenter}. */
   private static long innermost(Process process) {
     return Stream.iterate(
             process.toHandle(), p -> p != null, p -> p.children().findFirst().orElse(null))
@@ -102,7 +102,7 @@ final class TinyNetwork implements AutoCloseable {
     return command;
   }
 
-  /** Returns what it printed. */
+  /** Runs a script and returns its output. */
   static String run(List<String> prefix, String script) throws IOException {
     List<String> command = new ArrayList<>(prefix);
     command.addAll(List.of("sh", "-c", script));

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A program that runs on a {@link TinyHost}, and what it printed so far. */
+/** A program that runs on a {@link TinyHost}, and the file that collects its output. */
 record TinyProgram(Process process, Path output) {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
 
@@ -22,7 +22,7 @@ record TinyProgram(Process process, Path output) {
     }
   }
 
-  /** Waits until it has printed a match; fails at once if it has ended. */
+  /** Waits until the output contains a match. Fails at once if the program exits without one. */
   void awaitPrinted(String pattern) {
     Pattern wanted = Pattern.compile(pattern);
     await("'" + pattern + "' printed")
@@ -41,7 +41,7 @@ record TinyProgram(Process process, Path output) {
             });
   }
 
-  /** SIGKILL, as a power cut. */
+  /** Kills the program and its descendants with SIGKILL. */
   void kill() {
     List<ProcessHandle> all = process.descendants().toList();
     all.forEach(ProcessHandle::destroyForcibly);

@@ -14,8 +14,9 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.Pool;
 
 /**
- * What an example's client is used for until the program is killed: it writes, and prints {@code
- * wrote 17}, with {@code by 3 voters} once it sees that many vote. Or {@code failed}, and why.
+ * Writes through an example's client until the program is killed. After each write it prints a line
+ * such as {@code wrote 17 by 3 voters}, with the number of healthy voting monitors, or {@code
+ * failed} and the exception.
  */
 public final class Writing {
   private static final String KEY = "example";
@@ -23,7 +24,7 @@ public final class Writing {
 
   private Writing() {}
 
-  /** An application of Spring Boot, with the {@code application.yml} of its directory. */
+  /** Runs a Spring Boot application with the {@code application.yml} of the working directory. */
   public static void main(String[] arguments) throws InterruptedException {
     on(SpringApplication.run(Application.class, arguments).getBean(RedisFailoverClient.class));
   }

@@ -5,9 +5,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** What happens at one point at a time, to one in three that pass it on a client's threads. */
+/** A fault at one injection point. It affects one in three calls on the client's threads. */
 public final class Fault {
-  /** What can happen. */
+  /** The kinds of fault that can be injected. */
   public enum Kind {
     EXCEPTION,
     ERROR,
@@ -15,15 +15,15 @@ public final class Fault {
     DELAY
   }
 
-  /** Begins the names of all threads on which faults may happen. */
+  /** The name prefix of the threads on which faults are injected. */
   static final String THREADS = "ha-" + InjectedFaults.CLIENT;
 
-  /** Starts the threads of all clients in the JVM. */
+  /** The name of the thread that starts the threads of all clients in the JVM. */
   private static final String STARTER = "ha-starter";
 
   private static final int DELAY_MILLIS = 20;
   private static final AtomicLong HITS = new AtomicLong();
-  private static volatile Fault armed; // null for none
+  private static volatile Fault armed; // null if no fault is armed
 
   private final String point;
   private final Kind kind;
@@ -41,13 +41,13 @@ public final class Fault {
     armed = new Fault(point, kind, exception);
   }
 
-  /** How often it has happened. */
+  /** Disarms the fault and returns how often it was injected. */
   static long disarm() {
     armed = null;
     return HITS.get();
   }
 
-  /** Called at each point. */
+  /** Each injection point calls this method. */
   public static void at(String point) {
     Fault fault = armed;
     if (fault != null
@@ -59,7 +59,10 @@ public final class Fault {
     }
   }
 
-  /** The first, then one in three by chance: what is tried again must not fail at the same step. */
+  /**
+   * Selects the first call and then one in three at random, so that retries do not always fail at
+   * the same step.
+   */
   private boolean isNext() {
     return passed.getAndIncrement() == 0 || ThreadLocalRandom.current().nextInt(3) == 0;
   }
@@ -75,7 +78,7 @@ public final class Fault {
       case INTERRUPT -> Thread.currentThread().interrupt();
       default -> {
         try {
-          TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS); // this is the fault
+          TimeUnit.MILLISECONDS.sleep(DELAY_MILLIS); // The delay is the injected fault.
         } catch (InterruptedException e) {
           Thread.currentThread().interrupt();
         }

@@ -39,8 +39,8 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * A client under load, through one planned switch for each fault at each point. Runs in a {@link
- * WeavingLoader}.
+ * Runs a client under load through one switchover for each selected fault at each injection point.
+ * A {@link WeavingLoader} must load this class.
  */
 public final class InjectedFaults {
   static final String CLIENT = "tested";
@@ -49,10 +49,10 @@ public final class InjectedFaults {
       () -> new JedisConnectionException(new SocketException("injected"));
   private static final Supplier<RuntimeException> ANY = () -> new IllegalStateException("injected");
 
-  /** Where the client calls the system and its libraries, and what they throw there. */
+  /** The methods through which the client calls the system and libraries, with their exceptions. */
   static final Map<String, Supplier<RuntimeException>> WOVEN = new LinkedHashMap<>();
 
-  /** The application's own code. */
+  /** The injection points in application code. */
   private static final List<String> OWN =
       List.of("listener", "meter", "observer", "mapper", "transaction");
 
@@ -72,7 +72,7 @@ public final class InjectedFaults {
   }
 
   private final List<String> findings = new ArrayList<>();
-  private final Map<String, String> acknowledged = new ConcurrentHashMap<>(); // and when
+  private final Map<String, String> acknowledged = new ConcurrentHashMap<>(); // ID to fault
   private final AtomicLong turns = new AtomicLong();
   private final RedisFailoverClient client;
   private final RedisFailoverClient operator;
@@ -92,7 +92,7 @@ public final class InjectedFaults {
     this.master = group.master();
   }
 
-  /** Returns what was wrong. */
+  /** Runs the faults and returns the problems that were found. */
   public static List<String> run() throws InterruptedException {
     Awaitility.setDefaultTimeout(Waits.DEFAULT); // This class loader has its own Awaitility.
 
@@ -136,7 +136,10 @@ public final class InjectedFaults {
     };
   }
 
-  /** What it makes fails in the same way; what watches calls is a point of its own. */
+  /**
+   * Returns a proxy that injects faults, as do the objects that it returns. Call observers have a
+   * separate injection point.
+   */
   private static <T> T failing(Class<T> port) {
     String point = port.getName().contains("Call") ? "observer" : "meter";
     InvocationHandler handler =
@@ -157,7 +160,7 @@ public final class InjectedFaults {
     for (Map.Entry<String, Supplier<RuntimeException>> point : points.entrySet()) {
       for (Fault.Kind kind : kinds(combinations)) {
         Fault.arm(point.getKey(), kind, point.getValue());
-        long count = throughASwitch(point.getKey() + " " + kind);
+        long count = switchOverUnderLoad(point.getKey() + " " + kind);
         if (count == 0) {
           findings.add(point.getKey() + " " + kind + ": never happened");
         }
@@ -181,14 +184,14 @@ public final class InjectedFaults {
         TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin));
   }
 
-  /** One for each point in a normal run, and each for each with {@code -Dfaults=all}. */
+  /** Returns one kind of fault per point by default, or all kinds with {@code -Dfaults=all}. */
   private static List<Fault.Kind> kinds(int turn) {
     List<Fault.Kind> all = List.of(Fault.Kind.values());
     boolean each = "all".equals(System.getProperty("faults"));
     return each ? all : List.of(all.get(turn % all.size()));
   }
 
-  private long throughASwitch(String what) throws InterruptedException {
+  private long switchOverUnderLoad(String what) throws InterruptedException {
     List<Thread> callers = new ArrayList<>();
     AtomicLong stop = new AtomicLong();
     for (int i = 0; i < CALLERS; i++) {
@@ -224,7 +227,7 @@ public final class InjectedFaults {
     return hits;
   }
 
-  /** Voters that had no time for it are asked again. */
+  /** Requests a switchover, and retries if it fails, for example because the monitors are busy. */
   private void switchOver() {
     await("a switch")
         .ignoreExceptionsInstanceOf(SwitchoverFailedException.class)
@@ -283,7 +286,7 @@ public final class InjectedFaults {
         });
   }
 
-  /** The pool has its full size: nothing has kept a connection, or a place in the line. */
+  /** Borrows every connection to check that no connection or place in the pool's queue leaked. */
   private void borrowAll(String what) {
     List<AbstractTransaction> held = new ArrayList<>();
     try {

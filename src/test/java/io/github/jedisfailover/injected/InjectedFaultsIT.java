@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whatever fails at the rim of a client, and in whatever way: afterwards it works as before. */
+/** A client recovers from faults in the sockets, libraries and application code that it calls. */
 class InjectedFaultsIT {
   @Test
-  void aClientOutlivesEachFaultAtEachPoint() throws Exception {
+  void aClientRecoversFromAFaultAtEachInjectionPoint() throws Exception {
     Thread thread = Thread.currentThread();
     ClassLoader usual = thread.getContextClassLoader();
     try (WeavingLoader loader = new WeavingLoader(InjectedFaults.WOVEN.keySet())) {

@@ -17,14 +17,14 @@ import net.bytebuddy.dynamic.ClassFileLocator;
 import net.bytebuddy.pool.TypePool;
 
 /**
- * Loads the whole class path anew, and lets {@link Fault#at} be called where the given methods
- * begin.
+ * Reloads the whole class path, and inserts a call to {@link Fault#at} at the start of the given
+ * methods.
  */
 final class WeavingLoader extends URLClassLoader {
   private final Collection<String> points;
 
   /**
-   * @param points class and method, as {@code a.package.Type.method}
+   * @param points the methods to instrument, in the form {@code a.package.Type.method}
    */
   WeavingLoader(Collection<String> points) {
     super(classPath(), getPlatformClassLoader());
@@ -69,7 +69,7 @@ final class WeavingLoader extends URLClassLoader {
     return visited.make().getBytes();
   }
 
-  /** Written into the methods. */
+  /** The advice that is inlined into the instrumented methods. */
   static final class Point {
     private Point() {}
 

@@ -1,8 +1,7 @@
 /**
- * Faults at each point where a client calls out: to sockets, pools, threads, the clock, and to code
- * of the application.
+ * Injects faults where a client calls sockets, pools, threads, the clock and application code.
  *
- * <p><b>Why</b> apart from the other tests: the points are woven into the classes as they are
- * loaded, so all runs in a class loader of its own.
+ * <p><b>Why</b> this is separate from the other tests: the injection points are woven into the
+ * classes as they are loaded, so everything runs in a separate class loader.
  */
 package io.github.jedisfailover.injected;

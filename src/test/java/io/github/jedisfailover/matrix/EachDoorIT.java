@@ -21,22 +21,22 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Uses a group through each door that the Jedis on the class path has: at first, after a planned
- * switch and after the death of a master.
+ * Uses each client type that the Jedis release on the class path supports: at startup, after a
+ * switchover and after the master is killed.
  */
 class EachDoorIT {
-  private static final List<String> GENUINE =
+  private static final List<String> JEDIS_CLIENT_TYPES =
       List.of("redis.clients.jedis.RedisClient", "redis.clients.jedis.JedisPooled");
 
   private static final String CACHED = "&cache.enabled=true";
 
   @Test
-  void worksThroughASwitchAndADeath() throws Exception {
+  void eachClientTypeWorksAfterASwitchoverAndAFailover() throws Exception {
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
       List<UnifiedJedis> clients = new ArrayList<>();
       clients.add(redis.client());
       clients.add(RedisFailoverClient.builder().uri(redis.uri() + CACHED).build());
-      for (String name : GENUINE) {
+      for (String name : JEDIS_CLIENT_TYPES) {
         if (isThere(name)) {
           Class<? extends UnifiedJedis> type = Class.forName(name).asSubclass(UnifiedJedis.class);
           clients.add(RedisFailover.builder().uri(redis.uri()).build().as(type));
@@ -104,7 +104,7 @@ class EachDoorIT {
                 value.equals(client.get(key)) && client.getCache().getStats().getHitCount() > hits);
   }
 
-  /** Its type was another one up to Jedis 7.0, so that a direct call would not be linked there. */
+  /** Uses reflection because {@code pipelined()} had a different return type up to Jedis 7.0. */
   private static void inPipeline(UnifiedJedis client, String key) throws Exception {
     client.del(key + ":count");
     try (AbstractPipeline pipeline =

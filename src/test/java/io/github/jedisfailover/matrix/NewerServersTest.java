@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code .ci/newer-servers} says what is wrong where it cannot get them. */
+/** {@code .ci/newer-servers} reports the cause when it cannot download the servers. */
 @Tag("slow") // It needs bash and apt.
 class NewerServersTest {
   private static final Path BASH = Path.of("/bin/bash");
@@ -25,7 +25,7 @@ class NewerServersTest {
   }
 
   @Test
-  void withoutAptAndMicromamba() throws Exception {
+  void reportsThatAptAndMicromambaAreMissing() throws Exception {
     assertThat(run("/nowhere"))
         .isEqualTo(
             """
@@ -36,9 +36,9 @@ class NewerServersTest {
     assertThat(directory).isEmptyDirectory();
   }
 
-  /** Its words are passed on, and what it had put anywhere is gone. */
+  /** The script includes each package manager's error message in its output. */
   @Test
-  void whereAptAndMicromambaRefuse() throws Exception {
+  void reportsTheErrorsOfAptAndMicromamba() throws Exception {
     assumeTrue(
         Files.exists(Path.of("/usr/share/keyrings/debian-archive-keyring.gpg")),
         "skipped: this is no Debian");

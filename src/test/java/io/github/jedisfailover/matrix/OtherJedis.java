@@ -6,14 +6,14 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The releases of Jedis that Spring Boot 3.5, 4.0 and 4.1 bring; the build copies them. */
+/** The Jedis releases that Spring Boot 3.5, 4.0 and 4.1 use. The build copies their jars. */
 final class OtherJedis {
   private static final List<String> RELEASES = List.of("6.0.0", "7.0.0", "7.4.1");
   private static final Path JARS = Path.of("target", "jedis-releases").toAbsolutePath();
 
   private OtherJedis() {}
 
-  /** The present one with another Jedis each. */
+  /** Returns the current class path once for each release, with the Jedis jar replaced. */
   static Stream<String> classPaths() {
     return RELEASES.stream().map(release -> with(JARS.resolve("jedis-" + release + ".jar")));
   }

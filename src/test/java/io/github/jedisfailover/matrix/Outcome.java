@@ -10,13 +10,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What came of a row.
+ * The result of a {@link Row}.
  *
- * @param server as it named itself
- * @param jedis the version that talked to it
- * @param ran what was run
- * @param result for people
- * @param failures what failed, with the cause; empty if all is well
+ * @param server the name and version that the server reported
+ * @param jedis the Jedis version
+ * @param ran a description of the tests that ran
+ * @param result a human-readable summary
+ * @param failures the failures and their causes, or an empty string if there were none
  */
 record Outcome(String server, String jedis, String ran, String result, String failures) {
   private static final Pattern JEDIS = Pattern.compile("[/\\\\]jedis-(\\d[\\w.-]*)\\.jar");
@@ -25,7 +25,7 @@ record Outcome(String server, String jedis, String ran, String result, String fa
     return new Outcome(server.name(), "", "nothing", "not run: " + server.missing(), "");
   }
 
-  /** The version on this class path. */
+  /** Returns the Jedis version on the given class path. */
   static String jedis(String classPath) {
     Matcher jar = JEDIS.matcher(classPath);
     if (!jar.find()) {

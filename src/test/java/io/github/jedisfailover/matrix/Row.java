@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Tests on one server with one class path. A JVM of its own: the test kit starts the one server
- * that is named to it, and there is one Jedis on a class path.
+ * Runs tests against one server with one class path. Each row needs its own JVM, because the test
+ * kit uses one server executable per JVM and a class path has one Jedis release.
  *
- * @param classPath of the tests; with another Jedis for a row with that
+ * @param classPath the class path of the tests, which determines the Jedis release
  */
 record Row(Server server, String classPath) {
   private static final Path REPORTS = Path.of("target", "matrix").toAbsolutePath();
   private static final Duration LONGEST = Duration.ofMinutes(20);
 
   /**
-   * Runs them, one after the other.
+   * Runs the tests sequentially.
    *
-   * @param tests classes, and methods as in {@code package.Class#method(types)}
+   * @param tests class names, or methods in the form {@code package.Class#method(types)}
    */
   Outcome run(List<String> tests) throws IOException, InterruptedException {
     Files.createDirectories(REPORTS);
@@ -44,7 +44,7 @@ record Row(Server server, String classPath) {
       }
       return Outcome.read(facts);
     } finally {
-      jvm.destroy(); // in order, so that its servers end too
+      jvm.destroy(); // A graceful shutdown also stops the JVM's servers.
     }
   }
 

@@ -17,13 +17,13 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** The JVM of a {@link Row}. Arguments: where to write its {@link Outcome}, and the tests. */
+/** The main class of a {@link Row}. Its arguments are the {@link Outcome} file and the tests. */
 public final class RowMain {
   private static final int MOST_LINES = 20;
 
   private RowMain() {}
 
-  /** Ends with 0 also if tests fail: the outcome says so. */
+  /** Exits with status 0 even if tests fail, because the outcome file reports the failures. */
   public static void main(String[] arguments) throws IOException {
     Path scratch = TempDirs.create();
     RedisBinary server = RedisBinary.find(scratch);
@@ -36,7 +36,7 @@ public final class RowMain {
             .build();
     LauncherFactory.create().execute(tests, listener);
     outcome(server, listener.getSummary()).write(Path.of(arguments[0]));
-    System.exit(0); // whatever threads a failed test has left
+    System.exit(0); // A failed test may have left threads running.
   }
 
   private static DiscoverySelector selector(String test) {

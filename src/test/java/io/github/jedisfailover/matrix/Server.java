@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A server of the table.
+ * A server in the compatibility matrix.
  *
- * @param name with the release that is expected there
- * @param program empty if it is not to be had here
- * @param missing why it then is not
+ * @param name the product and its expected release
+ * @param program the executable, or empty if it is unavailable on this machine
+ * @param missing the reason to report if the executable is unavailable
  */
 public record Server(String name, Optional<Path> program, String missing) {
-  /** Where {@code .ci/newer-servers} puts them. */
+  /** The directory into which {@code .ci/newer-servers} unpacks the servers. */
   private static final Path UNPACKED = Path.of("target", "servers").toAbsolutePath();
 
-  /** From the oldest on. */
+  /** Returns all servers, oldest first. */
   public static List<Server> all(Path scratch) {
     return List.of(
         carried(scratch),

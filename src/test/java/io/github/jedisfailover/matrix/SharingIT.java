@@ -27,7 +27,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.authentication.AuthXManager;
 
-/** What a shared connection takes from Jedis, whichever release that is. */
+/** Checks that multiplexed connections support the TLS, RESP3 and tokens of each Jedis release. */
 class SharingIT {
   private final SharedCounts counts = new SharedCounts();
 
@@ -64,7 +64,7 @@ class SharingIT {
   }
 
   @Test
-  void overTlsInResp2(@TempDir Path directory) {
+  void eachCallerGetsItsOwnReplyOverTlsWithResp2(@TempDir Path directory) {
     assumeTrue(TlsAccess.missing().isEmpty(), TlsAccess.missing());
     try (RedisServers servers = RedisServers.open(TlsAccess.create(directory, "ip:127.0.0.1"));
         RedisFailoverClient client =
@@ -74,7 +74,7 @@ class SharingIT {
   }
 
   @Test
-  void inResp3WithPushesBetweenTheReplies() {
+  void eachCallerGetsItsOwnReplyBetweenResp3Pushes() {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode node = servers.start();
       try (RedisFailoverClient client =
@@ -96,9 +96,9 @@ class SharingIT {
     }
   }
 
-  /** Each token is that of another user, so the server shows which one a connection has. */
+  /** The renewed token has a different user, so CLIENT LIST shows which token a connection uses. */
   @Test
-  void withTokensThatAreRenewed() {
+  void aSharedConnectionUsesTheRenewedToken() {
     AtomicReference<String> user = new AtomicReference<>("first");
     AuthXManager tokens =
         new AuthXManager(

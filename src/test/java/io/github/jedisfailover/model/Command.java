@@ -28,7 +28,7 @@ record Command(Verb verb, Family family, String key, String token, int size) {
     return family == Family.LIST ? 1 : 1000 + Math.floorMod(key.hashCode(), 9000);
   }
 
-  /** Returns the error with which a failing script ends. */
+  /** Returns the error message that a failing script produces. */
   String errorText() {
     List<String> words = Scripts.ERROR_WORDS;
     return words.get(Math.floorMod(token.hashCode(), words.size())) + RAISED_BY + token + ".";

@@ -18,7 +18,7 @@ interface Deployment extends AutoCloseable {
   /** Waits until there is one master, which is not the given node, and the monitors know it. */
   void awaitMasterOtherThan(RedisNode old);
 
-  /** Gives the lead to the client that a phase needs as the leader. Voters have no such role. */
+  /** Makes the client that a phase needs the leader. This applies only to node election. */
   default void chooseLeader(LeaderFault fault, Application application) {}
 
   /** Runs an action while the chosen leader fails. */

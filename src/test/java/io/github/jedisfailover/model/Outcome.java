@@ -18,7 +18,7 @@ record Outcome(Kind kind, String text) {
   /** The classes of outcomes that a caller can distinguish. */
   enum Kind {
     REPLY,
-    /** The command ran and ended with the error that it was written to produce. */
+    /** The command ran and returned the error that it was written to produce. */
     OWN_ERROR,
     NOT_APPLIED,
     UNKNOWN
@@ -50,8 +50,8 @@ record Outcome(Kind kind, String text) {
   }
 
   /**
-   * Whether the exception tells the caller that the command had no effect. A plain {@code
-   * JedisException} reports an interrupt or an exhausted pool, and so says the same.
+   * Whether the exception reports that the command had no effect. This includes a plain {@code
+   * JedisException}, which reports an interrupt or an exhausted pool.
    */
   static boolean saysNotApplied(RuntimeException failure) {
     return failure instanceof NotAppliedException

@@ -25,7 +25,8 @@ final class Scripts {
 
   /**
    * Keeps the server busy for longer than the 100 ms for which a read waits for the master. In
-   * Redis 8, {@code TIME} stands still during a script, and {@code os.clock} is available instead.
+   * Redis 8, {@code TIME} does not advance during a script, and {@code os.clock} is available
+   * instead.
    */
   private static final String SPIN =
       "local hasClock, clock = pcall(function() return os.clock end) "

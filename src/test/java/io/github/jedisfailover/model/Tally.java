@@ -77,7 +77,7 @@ final class Tally implements KeyModel {
   private void take(Observation observation, boolean mayRepeat) {
     boolean isEmpty = observation.hasReply() && observation.reply().equals(Replies.NIL);
     if (isEmpty && !mayRepeat) {
-      // A blocking command also returns nil if its time ends while there is no master.
+      // A blocking command also returns nil if it times out while there is no master.
       boolean mayTimeOut = observation.command().verb().blocks() && !guarantees.isCalm();
       if (lowest > 0 && !mayTimeOut) {
         trail.report(Violation.Kind.ACKNOWLEDGED_WRITE_LOST, "was empty, but must hold " + lowest);

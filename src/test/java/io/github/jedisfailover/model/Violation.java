@@ -6,7 +6,7 @@ record Violation(Kind kind, String detail) {
   /** The guarantee that was broken. */
   enum Kind {
     APPLIED_TWICE,
-    /** A command took effect although its exception or error reply said that it had not. */
+    /** A command took effect although its exception or error reply reported that it had not. */
     APPLIED_DESPITE_REFUSAL,
     ACKNOWLEDGED_WRITE_LOST,
     STALE_READ,

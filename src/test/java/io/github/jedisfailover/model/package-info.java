@@ -5,7 +5,7 @@
  * one {@code Fault} each, and a random {@code Program} for each thread. Every reply is checked
  * against a model of the keys that it concerns. After each phase the deployment is repaired and its
  * data are checked against the same models. A scenario without faults is also replayed with plain
- * Jedis on a single server. {@code Guarantees} states what the manual promises in each case.
+ * Jedis on a single server. {@code Guarantees} states what the manual guarantees in each case.
  *
  * <p>With a client-side cache, each thread also rereads the keys that it uses. A read that the
  * cache serves is checked strictly even during faults, and {@code CacheAudit} checks what remains

@@ -12,16 +12,16 @@ class FreePortsTest {
   private final FreePorts ports = new FreePorts();
 
   @Test
-  void aPortIsGivenOnceAlsoWhileNothingListensThere() {
+  void anUnusedPortStaysReservedUntilItIsReleased() {
     int port = ports.any(HOST);
     assertThat(new FreePorts().preferably(HOST, port)).isNotEqualTo(port);
     ports.giveBack();
     assertThat(new FreePorts().preferably(HOST, port)).isEqualTo(port);
   }
 
-  /** As another JVM claims it. */
+  /** The test claims the port with a UDP socket, as another JVM would. */
   @Test
-  void aPortThatAnotherProcessClaimedIsNotGiven() throws Exception {
+  void aPortThatIsClaimedElsewhereIsNotAllocated() throws Exception {
     try (DatagramSocket other = new DatagramSocket(new InetSocketAddress(HOST, 0))) {
       assertThat(ports.preferably(HOST, other.getLocalPort())).isNotEqualTo(other.getLocalPort());
     }

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.testsupport;
 
-/** One way for a program to use Redis, as far as {@link Programs} need it. */
+/** An adapter that provides the Redis operations of {@link Programs} through one client type. */
 public interface Door {
   void set(String key, String value);
 
@@ -9,19 +9,19 @@ public interface Door {
   void push(String queue, String job);
 
   /**
-   * @return {@code null} if there is none
+   * @return the next job, or {@code null} if the queue is empty
    */
   String pop(String queue);
 
-  /** {@code SET key value NX}. */
+  /** Tries to acquire a lock with {@code SET key value NX}. */
   boolean take(String lock);
 
   void delete(String key);
 
   /**
-   * With {@code WATCH}.
+   * Decrements a counter in a transaction that uses {@code WATCH}.
    *
-   * @return whether one was taken off the number under the key
+   * @return whether the transaction was executed
    */
   boolean countDown(String key);
 }

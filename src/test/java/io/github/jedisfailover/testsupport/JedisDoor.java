@@ -7,10 +7,10 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.params.SetParams;
 
 /**
- * Jedis' interface, whoever implements it.
+ * The adapter for any {@link UnifiedJedis}.
  *
  * @param redis the client
- * @param piped whether single commands travel in pipelines
+ * @param piped whether {@code GET} and {@code SET} are sent in pipelines
  */
 public record JedisDoor(UnifiedJedis redis, boolean piped) implements Door {
   @Override
@@ -60,7 +60,7 @@ public record JedisDoor(UnifiedJedis redis, boolean piped) implements Door {
   public boolean countDown(String key) {
     try (AbstractTransaction transaction = redis.transaction(false)) {
       transaction.watch(key);
-      int now = Integer.parseInt(get(key)); // as the documents of Jedis have it
+      int now = Integer.parseInt(get(key)); // Jedis' documentation also reads through the client.
       transaction.multi();
       transaction.set(key, "" + (now - 1));
       return transaction.exec() != null;

@@ -8,7 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import java.util.List;
 import org.slf4j.LoggerFactory;
 
-/** What the library writes into the log until this is closed. For one test at a time. */
+/** Captures the library's log messages until it is closed. Only one test may use it at a time. */
 public final class LogLines implements AutoCloseable {
   private static final long PATIENCE_MILLIS = 10_000;
 
@@ -23,12 +23,12 @@ public final class LogLines implements AutoCloseable {
     log.setAdditive(false);
   }
 
-  /** At this level and above. */
+  /** Starts to capture messages at the given level and above. */
   public static LogLines from(Level level) {
     return new LogLines(level);
   }
 
-  /** Those that have this text, whole and in order. */
+  /** Returns the messages that contain the text, in the order in which they were logged. */
   public List<String> with(String text) {
     Log.flush(PATIENCE_MILLIS);
     return List.copyOf(lines.list).stream()

@@ -12,11 +12,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 /**
- * Programs that are right on one server. Each does so many operations and returns how many of them
- * went wrong, which is what a read has done that knew too little.
+ * Programs that are correct on a single server. Each runs a given number of operations and returns
+ * how many of them had a wrong result because of a stale read.
  */
 public enum Programs {
-  /** Goods are sold by {@code WATCH}, {@code GET}, {@code MULTI}, {@code SET}, {@code EXEC}. */
+  /**
+   * Decrements a stock with {@code WATCH}, {@code GET}, {@code MULTI}, {@code SET} and {@code
+   * EXEC}.
+   */
   WATCH {
     @Override
     public int wrong(Door one, Door other, String prefix, int operations) throws Exception {
@@ -25,7 +28,7 @@ public enum Programs {
     }
   },
 
-  /** The same under a lock. */
+  /** Decrements a stock with {@code GET} and {@code SET} under a lock. */
   LOCK {
     @Override
     public int wrong(Door one, Door other, String prefix, int operations) throws Exception {
@@ -34,7 +37,7 @@ public enum Programs {
     }
   },
 
-  /** Whoever takes a job from a queue reads what it is about. */
+  /** A consumer takes a job from a queue and reads the job's data. */
   QUEUE {
     @Override
     public int wrong(Door one, Door other, String prefix, int operations) throws Exception {
@@ -42,7 +45,7 @@ public enum Programs {
     }
   },
 
-  /** Whoever takes it has another thread read that. */
+  /** A consumer takes a job from a queue, and a worker thread reads the job's data. */
   QUEUE_WITH_WORKERS {
     @Override
     public int wrong(Door one, Door other, String prefix, int operations) throws Exception {
@@ -55,7 +58,7 @@ public enum Programs {
     }
   },
 
-  /** One thread writes, and the next one reads: a form is saved, and shown again. */
+  /** One thread writes and another then reads, as when a form is saved and displayed again. */
   OTHER_THREAD {
     @Override
     public int wrong(Door one, Door other, String prefix, int operations) throws Exception {
@@ -71,7 +74,7 @@ public enum Programs {
           () -> {
             for (int i = 0; i < operations; i++) {
               int expected = saved.take();
-              // The next one may be there already.
+              // The writer may already have stored the next value.
               wrong.addAndGet(Integer.parseInt(other.get(prefix + "form")) < expected ? 1 : 0);
             }
           });
@@ -93,15 +96,16 @@ public enum Programs {
     boolean by(Door door);
   }
 
-  /** Runs a job, here or on another thread, to its end. */
+  /** Runs a job to completion, on the calling thread or another one. */
   @FunctionalInterface
   private interface Worker {
     void does(Runnable job);
   }
 
   /**
-   * @param one and {@code other}: of the same JVM; the same, or two clients
-   * @param prefix of all keys
+   * @param one a client
+   * @param other the same client, or another one in the same JVM
+   * @param prefix the prefix of all keys
    */
   public abstract int wrong(Door one, Door other, String prefix, int operations) throws Exception;
 
@@ -168,7 +172,7 @@ public enum Programs {
     }
   }
 
-  /** Each on a thread of its own; what one throws is thrown here. */
+  /** Runs each step on its own thread, waits for them and propagates a failure. */
   private static void together(Step... steps) throws Exception {
     ExecutorService threads = Executors.newFixedThreadPool(steps.length);
     try {

@@ -21,9 +21,9 @@ public final class RealSentinels implements AutoCloseable {
   private RealSentinels() {}
 
   /**
-   * Returns when they know each other and the replicas.
+   * Starts the Sentinels, and waits until they have discovered each other and the replicas.
    *
-   * @param line one more of their configuration
+   * @param line an additional line for their configuration files
    */
   public static RealSentinels start(RedisServers servers, RedisGroup group, String line) {
     return start(servers, group, line, Duration.ofSeconds(1));

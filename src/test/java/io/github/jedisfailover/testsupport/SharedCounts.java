@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
 
-/** What the meters of a client say of its shared connections. */
+/** Records a client's metrics for shared (multiplexed) connections. */
 public final class SharedCounts implements FailoverMetrics {
   private final LongAdder shared = new LongAdder();
   private final LongAdder bypassed = new LongAdder();
@@ -43,7 +43,10 @@ public final class SharedCounts implements FailoverMetrics {
     await(calls + " calls in the queue").until(() -> queue.getAsDouble() == calls);
   }
 
-  /** Runs it once; nobody else may call meanwhile. */
+  /**
+   * Runs the call once and returns whether it used a shared connection. No other thread may use the
+   * client meanwhile.
+   */
   public boolean shares(Runnable call) {
     long before = shared();
     call.run();

@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A port of this JVM. Each connection has a thread, and all end with the server. */
+/** A TCP server with one thread per connection. Closing the server closes all connections. */
 public final class TcpServer implements AutoCloseable {
   private static final int BACKLOG = 1_000;
 
@@ -22,23 +22,23 @@ public final class TcpServer implements AutoCloseable {
   private final AtomicInteger accepted = new AtomicInteger();
   private volatile boolean closed;
 
-  /** What is done on a thread of its own, until a connection ends. */
+  /** A task that runs on its own thread until a connection is closed. */
   public interface Work {
     void run() throws IOException, InterruptedException;
   }
 
-  /** What is done with a connection. It stays open until this closes it, or the server ends. */
+  /** Serves a connection, which stays open until the handler closes it or the server is closed. */
   public interface Handler {
     void serve(Socket client) throws IOException;
   }
 
-  /** On a free port of the loopback address. */
+  /** Listens on a free port of the loopback address. */
   public TcpServer(Handler handler) {
     this(RedisServers.LOOPBACK, 0, handler);
   }
 
   /**
-   * @param port 0 for a free one
+   * @param port the port to listen on, or 0 for any free port
    */
   public TcpServer(String host, int port, Handler handler) {
     try {
@@ -62,12 +62,12 @@ public final class TcpServer implements AutoCloseable {
     return address;
   }
 
-  /** Connections so far, also those that have ended. */
+  /** Returns the number of accepted connections, including closed ones. */
   public int accepted() {
     return accepted.get();
   }
 
-  /** Another connection that ends with the server. */
+  /** Opens an outgoing connection that is closed together with the server. */
   public Socket connect(NodeAddress to) throws IOException {
     return own(new Socket(to.host(), to.port()));
   }
@@ -87,7 +87,7 @@ public final class TcpServer implements AutoCloseable {
               try {
                 work.run();
               } catch (IOException | InterruptedException e) {
-                // one side has ended
+                // One side has closed the connection.
               }
             },
             "test-server-" + address.port());
@@ -96,7 +96,7 @@ public final class TcpServer implements AutoCloseable {
     return thread;
   }
 
-  /** Afterwards the port refuses. */
+  /** Closes all connections. When this method returns, the port refuses new ones. */
   @Override
   public void close() {
     closed = true;
@@ -105,7 +105,7 @@ public final class TcpServer implements AutoCloseable {
       for (Socket socket : sockets) {
         socket.close();
       }
-      acceptor.join(); // the system listens on until this thread has left accept()
+      acceptor.join(); // The port stays open until the acceptor has returned from accept().
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (InterruptedException e) {

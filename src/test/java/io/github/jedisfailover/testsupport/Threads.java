@@ -4,7 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 
-/** Threads of a later Java than the one that the tests are compiled for. */
+/** Provides virtual threads, which the Java release that the tests are compiled for lacks. */
 public final class Threads {
   private Threads() {}
 

@@ -15,7 +15,7 @@ class NodeAddressTest {
   }
 
   @Test
-  void anIpv6AddressHasOneText() {
+  void anIpv6AddressIsNormalized() {
     Map<String, List<String>> forms =
         Map.of(
             "::1", List.of("0:0:0:0:0:0:0:1", "0000::0001", "::0.0.0.1"),
@@ -34,12 +34,12 @@ class NodeAddressTest {
   }
 
   @Test
-  void javasTextOfAnAddressIsTheSameAsThatOfRedis() throws UnknownHostException {
+  void theJavaAndRedisFormsOfIpv6LoopbackAreEqual() throws UnknownHostException {
     assertThat(at(InetAddress.getByName("::1").getHostAddress())).isEqualTo(at("::1"));
   }
 
   @Test
-  void whatIsNoIpv6AddressStaysAsItIs() {
+  void aHostThatIsNotAValidIpv6AddressIsUnchanged() {
     List<String> hosts =
         List.of(
             "redis1",
@@ -56,7 +56,7 @@ class NodeAddressTest {
   }
 
   @Test
-  void aUrlIsRefusedWithoutTellingItsPassword() {
+  void aUrlIsRejectedWithoutRevealingItsPassword() {
     for (String url : List.of("redis://10.0.0.1:7000", "rediss://user:secret@10.0.0.1:7000/0")) {
       assertThatThrownBy(() -> NodeAddress.parse(url))
           .isInstanceOf(IllegalArgumentException.class)

@@ -15,9 +15,10 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Idle clients that use node election, each in the place of one JVM. The application's client takes
+ * Idle clients that use node election, each representing one JVM. The application's client takes
  * part as well, as every client does in this mode. The first monitor leads at the beginning, so the
- * scenarios that stop it cause a change of the leader. No client is told of nodes that are added.
+ * scenarios that stop it cause a change of the leader. No client is configured with nodes that are
+ * added.
  */
 final class ElectedMonitors extends Monitors {
   private final Setup setup;

@@ -33,7 +33,7 @@ record Inspection(Group group, Monitors monitors, Application application, Ledge
     }
   }
 
-  /** Waits until the group stays healthy. Returns the last defect if that does not happen. */
+  /** Waits until the group stays healthy. Returns the last problem if that does not happen. */
   Optional<String> awaitStability() {
     long deadline = System.nanoTime() + Waiting.PATIENCE.toNanos();
     long healthySince = System.nanoTime();

@@ -10,14 +10,14 @@ import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
 
 /**
- * One of the rules that users copy into their Prometheus.
+ * One of the alert rules that users copy into their Prometheus configuration.
  *
- * @param runbook a page of the site and the place in it
+ * @param runbook a link to a section of the documentation
  */
 record AlertRule(String alert, String expr, String severity, String summary, String runbook) {
   private static final Path FILE = Path.of("samples/grafana/alerts.yml");
 
-  /** Fails if the file has another form. */
+  /** Reads all rules, and throws if the file has an unexpected structure. */
   static List<AlertRule> all() throws IOException {
     Map<?, ?> file =
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(FILE));

@@ -8,13 +8,13 @@ import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** A row of the table needs no code here to be registered and recorded. */
+/** A {@link FailoverMeter} is registered and recorded without adapter code specific to it. */
 class AnyMeterTest {
   private final SimpleMeterRegistry registry = new SimpleMeterRegistry();
   private final FailoverMetrics metrics = new MicrometerFailoverMetrics(registry).ofMonitor("m");
 
   @Test
-  void itsKindSaysWhatIsDone() {
+  void theMeterKindSelectsCounterTimerOrGauge() {
     metrics.measured(FailoverMeter.RETRIED, 2, "read", "refused");
     metrics.measured(FailoverMeter.SUBSCRIPTION_GAP, 3_000_000);
     metrics.gauge(FailoverMeter.LAG, () -> 0.5, "h:1");
@@ -37,7 +37,7 @@ class AnyMeterTest {
   }
 
   @Test
-  void allGoWithWhoeverToldThem() {
+  void detachingRemovesMetersAndIgnoresLaterMeasurements() {
     metrics.measured(FailoverMeter.STALE_READS, 1);
     metrics.detached();
     metrics.measured(FailoverMeter.STALE_READS, 1);

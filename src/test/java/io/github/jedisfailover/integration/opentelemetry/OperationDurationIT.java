@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Calls as OpenTelemetry's conventions have them measured. */
+/** Call durations are recorded according to OpenTelemetry's semantic conventions. */
 class OperationDurationIT {
   private static final AttributeKey<String> NAME = AttributeKey.stringKey("db.operation.name");
   private static final AttributeKey<String> ERROR = AttributeKey.stringKey("error.type");
@@ -28,7 +28,7 @@ class OperationDurationIT {
       AttributeKey.stringKey("db.response.status_code");
 
   @Test
-  void onlyFailuresHaveATypeAndOneCommandIsNoBatch() {
+  void onlyFailuresHaveAnErrorTypeAndASingleCommandIsNotABatch() {
     InMemoryMetricReader reader = InMemoryMetricReader.create();
     try (RedisServers servers = RedisServers.open();
         SdkMeterProvider meters = SdkMeterProvider.builder().registerMetricReader(reader).build()) {

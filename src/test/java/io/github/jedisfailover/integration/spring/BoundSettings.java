@@ -16,7 +16,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.io.ByteArrayResource;
 
-/** What Spring Boot makes of a configuration file, without a start. */
+/** Binds a configuration file as Spring Boot does, without starting an application. */
 public final class BoundSettings {
   private static final List<PropertySourceLoader> LOADERS =
       List.of(new YamlPropertySourceLoader(), new PropertiesPropertySourceLoader());
@@ -24,9 +24,9 @@ public final class BoundSettings {
   private BoundSettings() {}
 
   /**
-   * @param extension of the file's name
-   * @return the library's settings by their own names, as many as the text has
-   * @throws IllegalStateException if one got lost
+   * @param extension the extension of the file name
+   * @return all of the library's settings in the text, under the library's names
+   * @throws IllegalStateException if a setting in the text was not bound
    */
   public static Map<String, Object> of(String text, String extension) throws IOException {
     PropertySourceLoader loader =
@@ -41,13 +41,13 @@ public final class BoundSettings {
       environment.getPropertySources().addLast(source);
       Arrays.stream(((EnumerablePropertySource<?>) source).getPropertyNames())
           .filter(name -> name.startsWith(JedisFailoverProperties.PREFIX))
-          .map(name -> name.replaceAll("\\[\\d+]$", "")) // a list is one setting
+          .map(name -> name.replaceAll("\\[\\d+]$", "")) // A list counts as one setting.
           .forEach(written::add);
     }
     Map<String, Object> bound = new JedisFailoverProperties(Binder.get(environment)).values().all();
     if (bound.size() != written.size()) {
       throw new IllegalStateException(written + " are written, bound are " + bound);
     }
-    return JedisFailoverProperties.of(environment).values().all(); // with the parts of a URI
+    return JedisFailoverProperties.of(environment).values().all(); // This also expands a URI.
   }
 }

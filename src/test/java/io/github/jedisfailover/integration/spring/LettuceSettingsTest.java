@@ -7,7 +7,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 class LettuceSettingsTest {
   @Test
-  void eachIsNamed() {
+  void onlyTheConfiguredLettucePropertiesAreListed() {
     MockEnvironment environment =
         new MockEnvironment()
             .withProperty("spring.data.redis.lettuce.pool.max-active", "64")

@@ -21,12 +21,12 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.UnifiedJedis;
 
-/** A template opens and closes a connection for each call. */
+/** Covers the factory and the closing of its connections, which a template does after each call. */
 class QuietClosingIT {
   @TempDir Path directory;
 
   @Test
-  void noCallOfATemplateCostsAnException() throws Exception {
+  void aTemplateDoesNotThrowInternallyOnEveryCall() throws Exception {
     try (ReplicatedRedis redis = ReplicatedRedis.builder().replicas(0).start()) {
       FailoverConnectionFactory factory = new FailoverConnectionFactory(redis.client());
       factory.start();
@@ -51,7 +51,7 @@ class QuietClosingIT {
   }
 
   @Test
-  void whatItHoldsIsGivenBack() {
+  void closingAfterWatchOrMultiReleasesTheConnectionWithoutExecuting() {
     ConnectionPoolConfig single = new ConnectionPoolConfig();
     single.setMaxTotal(1);
     byte[] key = "key".getBytes(StandardCharsets.UTF_8);
@@ -72,9 +72,9 @@ class QuietClosingIT {
     }
   }
 
-  /** Whoever makes a second client from them must not end at another server. */
+  /** A second client that is built from the factory's host and port must reach the same server. */
   @Test
-  void hostAndPortAreTheMasters() {
+  void theFactoryReportsTheHostAndPortOfTheMaster() {
     try (ReplicatedRedis redis = ReplicatedRedis.builder().replicas(0).start()) {
       for (UnifiedJedis client : List.of(redis.client(), redis.client().reading(ReadFrom.MASTER))) {
         FailoverConnectionFactory factory = new FailoverConnectionFactory(client);

@@ -24,9 +24,11 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
-/** A factory that is made by hand gets a client that speaks RESP3, as Jedis does by default. */
+/**
+ * Covers raw replies from a manually created factory, whose client defaults to RESP3 like Jedis.
+ */
 class RawRepliesIT {
-  /** Nothing here changes what another one reads. */
+  /** None of these commands changes data that another one reads. */
   private static final List<String> COMMANDS =
       Stream.of(
               "HGETALL h",
@@ -55,7 +57,7 @@ class RawRepliesIT {
   private static RedisServers servers;
   private static RedisNode node;
 
-  /** What may be given to the factory. */
+  /** The client types that the factory accepts. */
   enum Given {
     CLIENT(RedisFailover::failoverClient),
     VIEW(failover -> failover.failoverClient().reading(ReadFrom.MASTER)),
@@ -98,7 +100,7 @@ class RawRepliesIT {
 
   @ParameterizedTest
   @EnumSource(Given.class)
-  void haveTheFormOfResp2(Given given) {
+  void rawResp3RepliesAreConvertedToResp2(Given given) {
     try (RedisFailover two = speaking(RedisProtocol.RESP2);
         RedisFailover three = speaking(RedisProtocol.RESP3)) {
       List<String> expected = replies(given.of.apply(two));
@@ -146,9 +148,9 @@ class RawRepliesIT {
         : String.valueOf(reply);
   }
 
-  /** Repositories and sessions ask for it when they start. */
+  /** Spring's repositories and sessions read the server configuration at startup. */
   @Test
-  void theConfigurationIsRead() {
+  void configGetAndDbSizeWorkOverResp3() {
     try (RedisFailover failover = speaking(RedisProtocol.RESP3)) {
       RedisConnection connection = connection(failover.failoverClient());
       assertThat(connection.serverCommands().getConfig("maxmemory-p*"))

@@ -26,7 +26,10 @@ import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Where Boot's cache reads: the master has to see what is used. */
+/**
+ * Spring Boot's cache reads from the master by default, so that the master sees which keys are in
+ * use.
+ */
 class SpringCacheIT {
   private static final int READS = 20;
 
@@ -66,12 +69,12 @@ class SpringCacheIT {
     return addresses.stream().map(Object::toString).collect(Collectors.joining(","));
   }
 
-  /** How many of the reads of a cached value the replica served. */
-  private static long ofReplica(CacheManager manager) {
+  /** Reads a cached value repeatedly, and returns how many of the reads the replica served. */
+  private static long replicaReads(CacheManager manager) {
     Cache cache = manager.getCache("prices");
     cache.put("apple", "1");
     redis.group().awaitReplicated();
-    cache.get("apple"); // tells how far the master is
+    cache.get("apple"); // The client learns the master's replication offset.
     RedisNode replica = redis.replicas().get(0);
     long before = replica.calls("get");
     for (int i = 0; i < READS; i++) {
@@ -81,11 +84,11 @@ class SpringCacheIT {
   }
 
   @Test
-  void theMasterServesItAndReplicasTheRest() {
+  void theCacheReadsFromTheMasterAndTemplatesFromReplicas() {
     application()
         .run(
             context -> {
-              assertThat(ofReplica(context.getBean(CacheManager.class))).isZero();
+              assertThat(replicaReads(context.getBean(CacheManager.class))).isZero();
               StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
               long before = redis.replicas().get(0).calls("get");
               await()
@@ -128,20 +131,20 @@ class SpringCacheIT {
   }
 
   @Test
-  void whatIsChosenCounts() {
+  void anExplicitReadPolicyOrCacheWriterTakesPrecedence() {
     application()
         .withPropertyValues("jedis-failover.read-from=replica-preferred")
-        .run(context -> assertThat(ofReplica(context.getBean(CacheManager.class))).isPositive());
+        .run(context -> assertThat(replicaReads(context.getBean(CacheManager.class))).isPositive());
     application()
         .withBean(
             JedisFailoverBuilderCustomizer.class, () -> builder -> builder.readFrom(ReadFrom.ANY))
-        .run(context -> assertThat(ofReplica(context.getBean(CacheManager.class))).isPositive());
+        .run(context -> assertThat(replicaReads(context.getBean(CacheManager.class))).isPositive());
     application()
         .withBean(OwnWriter.class)
-        .run(context -> assertThat(ofReplica(context.getBean(CacheManager.class))).isPositive());
+        .run(context -> assertThat(replicaReads(context.getBean(CacheManager.class))).isPositive());
   }
 
-  /** Of the application. */
+  /** A customizer with which the application sets its own cache writer. */
   static final class OwnWriter implements RedisCacheManagerBuilderCustomizer {
     private final RedisConnectionFactory connections;
 

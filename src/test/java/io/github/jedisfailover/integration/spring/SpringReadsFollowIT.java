@@ -20,7 +20,7 @@ import org.springframework.data.redis.core.RedisOperations;
 import org.springframework.data.redis.core.SessionCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
-/** Programs that are right on one server are right through Spring's templates and cache too. */
+/** Programs that are correct on a single server stay correct with Spring's templates and cache. */
 class SpringReadsFollowIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 300);
 
@@ -79,7 +79,7 @@ class SpringReadsFollowIT {
   }
 
   @Test
-  void templatesAndCacheSeeWhatTheProgramHasDone() {
+  void templatesAndCacheAreReadYourWritesConsistent() {
     try (ReplicatedRedis redis =
         ReplicatedRedis.builder().serverArguments("--repl-disable-tcp-nodelay", "yes").start()) {
       new ApplicationContextRunner()
@@ -108,7 +108,7 @@ class SpringReadsFollowIT {
     }
   }
 
-  /** How many of four workers put themselves down for it first. */
+  /** Returns for how many of four parallel workers {@code putIfAbsent} found no entry. */
   private static long firsts(Cache jobs, String job) {
     return IntStream.range(0, 4)
         .parallel()

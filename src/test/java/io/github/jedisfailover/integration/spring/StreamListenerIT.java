@@ -89,7 +89,7 @@ class StreamListenerIT {
   }
 
   @Test
-  void closingTheClientAnnouncesNoRetry() {
+  void closingTheClientLogsNoRetry() {
     try (LogLines log = LogLines.from(Level.WARN)) {
       Subscription subscription = container.receive(CONSUMER, NEW, this::receive);
       awaitBlocked(1);
@@ -100,7 +100,7 @@ class StreamListenerIT {
   }
 
   @Test
-  void aNoackListenerIsToldOfThePossibleLoss() {
+  void aNoackListenerStopsWithAnUnknownOutcome() {
     Subscription subscription = container.receiveAutoAck(CONSUMER, NEW, this::receive);
     breakTheBlockedCall();
     await().until(() -> !subscription.isActive());
@@ -135,7 +135,7 @@ class StreamListenerIT {
     "XREADGROUP, GROUP g STREAMS BLOCK 0 noack STREAMS s >, false",
     "BLPOP, list 0, false"
   })
-  void rawCommandsFollowTheSameRule(String name, String arguments, boolean retried)
+  void aRawXreadgroupIsRetriedButNoackAndBlpopAreNot(String name, String arguments, boolean retried)
       throws Exception {
     client.settings().socketTimeout(Waits.DEFAULT);
     byte[][] raw = SafeEncoder.encodeMany(arguments.split(" "));

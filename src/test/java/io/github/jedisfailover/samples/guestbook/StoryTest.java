@@ -10,12 +10,12 @@ class StoryTest {
   private final Story story = new Story(false);
 
   @Test
-  void linesStandInTheOrderInWhichTheyHappenedHoweverTheyAreHeard() {
+  void eventsAreSortedByTimeRegardlessOfArrivalOrder() {
     story.order("killed 7000");
-    hear("26379", 30, "+elected-leader");
-    hear("26379", 20, "+odown");
-    hear("26379", 25, "+sdown");
-    hear("26380", 10, "+sdown");
+    deliver("26379", 30, "+elected-leader");
+    deliver("26379", 20, "+odown");
+    deliver("26379", 25, "+sdown");
+    deliver("26380", 10, "+sdown");
 
     assertThat(story.moments())
         .extracting(moment -> moment.since() + " " + moment.text() + " " + moment.monitors())
@@ -26,7 +26,7 @@ class StoryTest {
             "30 A failover leader is elected [26379]");
   }
 
-  private void hear(String monitor, int millis, String event) {
+  private void deliver(String monitor, int millis, String event) {
     Instant at = Instant.ofEpochMilli(story.moments().get(0).at() + millis);
     new FailoverEvent.MonitorReported("monitor-" + monitor, at, event, "master m 127.0.0.1 7000")
         .deliverTo(story.monitors());
