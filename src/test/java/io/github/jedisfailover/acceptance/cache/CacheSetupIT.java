@@ -38,7 +38,7 @@ import redis.clients.jedis.csc.DefaultCache;
 import redis.clients.jedis.csc.LRUEviction;
 import redis.clients.jedis.exceptions.JedisCacheException;
 
-/** Checks how the cache is enabled, what is refused, and what it reports. */
+/** Checks how the cache is enabled, which settings are rejected, and what the cache reports. */
 class CacheSetupIT {
   @RegisterExtension static final SharedGroup GROUP = new SharedGroup(2);
 
@@ -56,7 +56,7 @@ class CacheSetupIT {
   }
 
   @Test
-  void itIsOffByDefault() {
+  void theCacheIsOffByDefault() {
     try (RedisFailoverClient client = builder().build()) {
       assertThat(client.getCache()).isNull();
       assertThat(client.as(RedisClient.class).getCache()).isNull();
@@ -82,7 +82,7 @@ class CacheSetupIT {
   }
 
   @Test
-  void settingsByNameOverrideThoseInCode() {
+  void propertiesOverrideSettingsInCode() {
     CacheConfig onlyGet =
         CacheConfig.builder().cacheable((command, keys) -> command == Protocol.Command.GET).build();
     Map<String, String> settings =
@@ -127,14 +127,14 @@ class CacheSetupIT {
           cache.maxBytes     | 1kb     | cache.maxBytes must be at least 65536, was 1024
           cache.maxStaleness | 1ms     | cache.maxStaleness must be 10 ms..
           """)
-  void aWrongSettingIsNamed(String name, String value, String message) {
+  void theErrorNamesTheInvalidSetting(String name, String value, String message) {
     assertThatThrownBy(() -> builder().settings(Map.of(name, value)).build())
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageStartingWith(message);
   }
 
   @Test
-  void whatCannotBeSupportedIsRefused() {
+  void unsupportedSettingsAndOperationsAreRejected() {
     assertThatThrownBy(
             () ->
                 builder()
@@ -164,7 +164,7 @@ class CacheSetupIT {
   }
 
   @Test
-  void aUserWithoutThePermissionsIsToldWhichOnesToAdd() {
+  void missingAclPermissionsAreReported() {
     assertThatThrownBy(() -> as("plain", "+@read", "+@write", "+info", "+role", "+ping").build())
         .isInstanceOf(JedisCacheException.class)
         .hasMessageContainingAll("NOPERM", "+client|id +client|tracking +pttl");
@@ -219,7 +219,7 @@ class CacheSetupIT {
   }
 
   @Test
-  void withoutCaffeineOnlyTheCacheIsRefused() throws Exception {
+  void onlyTheCacheRequiresCaffeine() throws Exception {
     String classPath =
         Stream.of(ChildJvm.classPath().split(File.pathSeparator))
             .filter(entry -> !entry.contains("caffeine"))

@@ -23,7 +23,7 @@ import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
-/** Code of the application that runs inside of a call, and fails. All nodes are well. */
+/** Application code throws inside a call while all nodes are healthy. */
 class CallersCodeIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
 
@@ -50,11 +50,11 @@ class CallersCodeIT {
   }
 
   @Test
-  void aReplyThatCannotBeReadIsNoReasonAgainstAReplica() {
+  void aFailingDecoderDoesNotMoveReadsToTheMaster() {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("key", "1");
       stage.syncReplicas();
-      redis.get("key"); // after this one replicas are known to have it
+      redis.get("key"); // After this read, the replicas are known to have caught up.
       long before = stage.master.calls("get");
       RuntimeException unreadable = new IllegalStateException("not the document we expected");
       for (int i = 0; i < 50; i++) {
@@ -67,9 +67,9 @@ class CallersCodeIT {
     }
   }
 
-  /** As of a call to another server, inside the code that reads the reply. */
+  /** The exception simulates a reply decoder whose own call to another server fails. */
   @Test
-  void aWriteWhoseReplyCannotBeReadRunsOnce() {
+  void aWriteWhoseDecoderFailsRunsOnce() {
     RetryPolicy eager = RetryPolicy.DEFAULT.repeatingIdempotentWrites();
     try (RedisFailoverClient redis = stage.client(b -> b.retry(eager))) {
       RuntimeException nested = new JedisConnectionException("another server has gone");
@@ -81,7 +81,7 @@ class CallersCodeIT {
   }
 
   @Test
-  void anErrorWhileAReplyIsReadLeavesNothingForTheNextCaller() {
+  void anErrorInADecoderDoesNotAffectTheNextCall() {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("key", "1");
       for (int i = 0; i < 20; i++) {
@@ -99,9 +99,9 @@ class CallersCodeIT {
     }
   }
 
-  /** The inner one has given up; the outer one has been executed. */
+  /** The exception simulates an inner transaction that fails after the outer one has executed. */
   @Test
-  void aTransactionIsNotRepeatedForOneInsideOfIt() {
+  void aTransactionIsNotRetriedWhenANestedTransactionFails() {
     try (RedisFailoverClient redis = stage.client()) {
       NotAppliedException inner =
           new NotAppliedException("somebody keeps changing the price", null);
@@ -119,7 +119,7 @@ class CallersCodeIT {
   }
 
   @Test
-  void aListenerWhoseLibraryIsMissingLeavesTheOthersTheirEvents() {
+  void aListenerWithAMissingClassDoesNotAffectOtherListeners() {
     AtomicInteger heard = new AtomicInteger();
     FailoverListener broken =
         new FailoverListener() {

@@ -22,11 +22,11 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** A call ends at its deadline while the master is frozen and nobody replaces it. */
+/** A call fails at its deadline if the master is frozen and no failover occurs. */
 class DeadlineIT {
   private static final Duration CALL_TIMEOUT = Duration.ofSeconds(5);
 
-  /** Less than a second socket timeout would add, and much more than scheduling does. */
+  /** The margin is shorter than another socket timeout and much longer than scheduling delays. */
   private static final Duration LIMIT = CALL_TIMEOUT.plusSeconds(2);
 
   @ParameterizedTest(name = "{0} commands")

@@ -17,7 +17,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Pipelines of a RedisClient of Jedis' own keep to one connection. */
+/** A pipeline of Jedis' {@code RedisClient} uses one connection, whose master is demoted here. */
 class GenuinePipelineIT {
   private final FaultStage stage = new FaultStage();
 
@@ -27,7 +27,7 @@ class GenuinePipelineIT {
   }
 
   @Test
-  void whatADemotedMasterRefusesIsRunByTheNextOne() throws Exception {
+  void commandsThatADemotedMasterRejectsAreRetriedOnTheNewMaster() throws Exception {
     try (RedisFailover parts =
             RedisFailover.builder()
                 .nodes("" + stage.master.address(), "" + stage.one.address())
@@ -56,9 +56,9 @@ class GenuinePipelineIT {
     }
   }
 
-  /** Nothing more arrives on that connection, and its socket timeout outlasts the wait. */
+  /** No more replies arrive on the connection, and its socket timeout outlasts the test's wait. */
   @Test
-  void withoutANextMasterItClosesAtOnce() {
+  void withoutANewMasterSyncAndCloseFailBeforeTheSocketTimeout() {
     try (RedisFailover parts =
             RedisFailover.builder()
                 .nodes("" + stage.master.address(), "" + stage.one.address())

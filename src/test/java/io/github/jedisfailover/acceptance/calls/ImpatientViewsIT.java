@@ -23,7 +23,7 @@ import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Callers who would rather do without than wait. */
+/** Checks views that have a short call timeout or fail fast. */
 class ImpatientViewsIT {
   private static final Duration SHORT = Duration.ofMillis(500);
 
@@ -35,7 +35,7 @@ class ImpatientViewsIT {
   }
 
   @Test
-  void aCallEndsWithItsLimitWhateverItWaitsFor() {
+  void readsWritesAndPipelinesTimeOutOnFrozenNodes() {
     try (RedisFailoverClient redis = stage.client()) {
       FailoverView brief = redis.within(SHORT);
       assertThat(brief.set("key", "value")).isEqualTo("OK");
@@ -66,7 +66,7 @@ class ImpatientViewsIT {
 
   @Test
   @Tag("alone") // It measures how long the calls take.
-  void whoFailsFastDoesNotWaitForAMaster() {
+  void aFailFastViewDoesNotWaitForAMaster() {
     try (RedisFailoverClient redis = stage.client()) {
       FailoverView eager = redis.failingFast();
       assertThat(eager.incr("n")).isEqualTo(1);
@@ -86,7 +86,7 @@ class ImpatientViewsIT {
   }
 
   @Test
-  void aLimitThatCannotBeIsRefusedAtOnce() {
+  void aZeroTimeoutIsRejected() {
     try (RedisFailoverClient redis = stage.client()) {
       assertThatThrownBy(() -> redis.within(Duration.ZERO))
           .isInstanceOf(IllegalArgumentException.class)
@@ -95,7 +95,7 @@ class ImpatientViewsIT {
   }
 
   @Test
-  void aShortLimitDoesNotMakeOthersLeaveTheMaster() {
+  void timeoutsOfAViewDoNotMarkTheMasterUnhealthy() {
     int master = stage.master.address().port();
     try (SlowLink far = SlowLink.to(stage.master, Duration.ZERO);
         RedisFailoverClient redis =

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
-/** A request was cancelled, and its thread goes on with the flag set. */
+/** A thread continues to make calls with its interrupt flag set, as after a cancelled request. */
 class InterruptedCallersIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
 
@@ -42,15 +42,18 @@ class InterruptedCallersIT {
   }
 
   @Test
-  void aPlatformThreadGoesOn() throws Exception {
+  void callsSucceedOnAnInterruptedPlatformThread() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
       assertThat(answered(Thread::new, redis)).isEqualTo(100);
     }
   }
 
-  /** Its sockets would be closed under it. Only by name: Java 17 has none. */
+  /**
+   * The JDK closes a socket on which an interrupted virtual thread blocks. The test uses reflection
+   * because Java 17 has no virtual threads.
+   */
   @Test
-  void aVirtualThreadGoesOnAsWell() throws Exception {
+  void callsSucceedOnAnInterruptedVirtualThread() throws Exception {
     assumeTrue(Runtime.version().feature() >= 21, "virtual threads");
     Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
     Class<?> type = Class.forName("java.lang.Thread$Builder");

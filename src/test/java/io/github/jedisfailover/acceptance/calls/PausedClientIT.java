@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
-/** A reply that arrives while the application's JVM is paused counts, as it does in Jedis. */
+/** A reply that arrives while the application's JVM is paused is accepted, as it is in Jedis. */
 class PausedClientIT {
   private static final int THREADS = 8;
   private static final int SOCKET_TIMEOUT_MILLIS = 1_500;
@@ -33,7 +33,7 @@ class PausedClientIT {
       Process application = start(master, shared);
       try (BufferedReader output = application.inputReader()) {
         for (int pause = 0; pause < 2; pause++) {
-          pauseWithWritesUnderWay(application, master);
+          pauseWithWritesInFlight(application, master);
         }
         application.getOutputStream().close();
 
@@ -44,7 +44,7 @@ class PausedClientIT {
     }
   }
 
-  private static void pauseWithWritesUnderWay(Process application, RedisNode master) {
+  private static void pauseWithWritesInFlight(Process application, RedisNode master) {
     long before = master.calls("incr");
     await().atMost(Waits.DEFAULT).until(() -> master.calls("incr") > before + 2_000);
     master.command("CLIENT", "PAUSE", "100", "WRITE");

@@ -16,16 +16,16 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * A client that is cut off together with the old master goes on to reach it, and confirms nothing
- * once another one leads. {@code -Drounds=100} for more.
+ * A client that is partitioned together with the old master can still reach it, but acknowledges no
+ * write after a new master is promoted. Use {@code -Drounds=100} for a longer run.
  */
 class CutOffClientIT {
   private static final int ROUNDS = Integer.getInteger("rounds", 2);
-  private static final int OUR_GROUP_ID = 0; // partitions need root
+  private static final int OUR_GROUP_ID = 0; // Partitions require root.
   private static final int WRITER_GROUP_ID = 41_301;
 
   @Test
-  void nothingIsConfirmedOnceAnotherMasterLeads() throws InterruptedException {
+  void noWriteIsAcknowledgedAfterANewMasterIsPromoted() throws InterruptedException {
     String missing = Partition.missingForGroups();
     assumeTrue(missing.isEmpty(), missing);
     try (DurableStage stage = new DurableStage(1);
@@ -64,12 +64,12 @@ class CutOffClientIT {
       }
       cut.between(OUR_GROUP_ID, old.address());
       long leads = awaitAnother(replicas);
-      TimeUnit.SECONDS.sleep(1); // the client had the time to confirm more
+      TimeUnit.SECONDS.sleep(1); // The client gets time to acknowledge more writes.
       return writer.confirmed().stream().filter(c -> c.nanos() > leads).toList();
     }
   }
 
-  /** Returns the moment when it was seen. */
+  /** Waits for a promotion and returns the time at which it was observed. */
   private static long awaitAnother(List<RedisNode> replicas) {
     long limit = System.nanoTime() + Waits.DEFAULT.toNanos();
     while (replicas.stream().noneMatch(r -> "master".equals(r.role()))) {

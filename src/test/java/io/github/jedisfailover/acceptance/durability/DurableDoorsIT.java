@@ -38,13 +38,13 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.Transaction;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Through no door is anything confirmed that could be lost. */
+/** No entry point acknowledges a durable write that could be lost. */
 class DurableDoorsIT {
   private final FaultStage stage = new FaultStage();
   private final Map<String, Supplier<Object>> doors = new LinkedHashMap<>();
 
   @BeforeEach
-  void promise() {
+  void requireOneReplica() {
     stage.source.promise = new WritePromise(1, "");
   }
 
@@ -75,7 +75,7 @@ class DurableDoorsIT {
     stage.two.thaw();
   }
 
-  /** The last write changes nothing, so that its reply is about what others have done. */
+  /** The last write changes nothing, so its reply depends on earlier writes of other callers. */
   private static Object piped(AbstractPipeline pipeline) {
     try (pipeline) {
       pipeline.incr("n");
@@ -142,7 +142,7 @@ class DurableDoorsIT {
     }
 
     @Override
-    @SuppressWarnings("unchecked") // a template of strings
+    @SuppressWarnings("unchecked") // The template's keys and values are strings.
     public <K, V> Object execute(RedisOperations<K, V> redis) {
       if (inMulti) {
         redis.multi();
@@ -153,22 +153,22 @@ class DurableDoorsIT {
   }
 
   @Test
-  void aMigrationToolDoesNotReplaceAReplica() throws IOException {
+  void aMigrationToolDoesNotCountAsAReplica() throws IOException {
     MigrationTool tool = new MigrationTool(stage.master, 0, true);
     try (tool) {
-      nothingIsConfirmedWithoutCopies();
+      noEntryPointAcknowledgesAnUnreplicatedWrite();
     }
   }
 
   @Test
-  void nothingIsConfirmedWithoutCopies() {
+  void noEntryPointAcknowledgesAnUnreplicatedWrite() {
     try (RedisFailoverClient redis = client();
         JedisFailoverPool pool = pool()) {
       redis.sadd("set", "x");
       openAll(redis, pool);
       doors.forEach((name, door) -> assertThat(door.get()).as(name).isNotNull());
       freezeReplicas();
-      stage.master.command("INCR", "n"); // is on the master alone
+      stage.master.command("INCR", "n"); // Only the master has this write.
       doors.forEach(
           (name, door) ->
               assertThatThrownBy(door::get)
@@ -199,7 +199,7 @@ class DurableDoorsIT {
   }
 
   @Test
-  void nothingIsSentWithoutThePromise() {
+  void noEntryPointSendsAWriteWithoutTheDurabilityGuarantee() {
     try (RedisFailoverClient redis =
             stage.client(
                 b -> b.durability(Durability.REPLICATED).callTimeout(Duration.ofMillis(200)));
@@ -242,7 +242,7 @@ class DurableDoorsIT {
   }
 
   @Test
-  void whatATransactionWasAnsweredIsNotLost() {
+  void theExceptionCarriesTheRepliesOfAnUnreplicatedTransaction() {
     try (RedisFailoverClient redis = client()) {
       redis.rpush("jobs", "a", "b");
       freezeReplicas();
@@ -263,7 +263,7 @@ class DurableDoorsIT {
   }
 
   @Test
-  void whatAPooledObjectHasPoppedIsNotLost() {
+  void theExceptionCarriesTheElementThatAPooledJedisPopped() {
     try (JedisFailoverPool pool = pool();
         Jedis jedis = pool.getResource()) {
       jedis.rpush("jobs", "a", "b", "c");

@@ -41,7 +41,7 @@ class DurableWithoutMonitorsIT {
   }
 
   @Test
-  void theLeaseIsNeededWhereVotersMayPromoteWithoutWitnesses() {
+  void theLeaseIsRequiredIfMonitorsMayPromoteWhenUncertain() {
     try (DurableStage stage = new DurableStage(1, WhenUncertain.PROMOTE, FailoverMetrics.NONE);
         RedisFailoverClient redis = observer(stage)) {
       redis.incr("n");
@@ -57,7 +57,7 @@ class DurableWithoutMonitorsIT {
     }
   }
 
-  /** The client cannot tell this state from a failover that it has not heard of. */
+  /** The client cannot distinguish this state from a failover of which it was not notified. */
   @Test
   void withoutTheLeaseAWriteNeedsEveryReplica() {
     try (DurableStage stage = new DurableStage(1);

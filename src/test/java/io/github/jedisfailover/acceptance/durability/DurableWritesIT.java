@@ -36,7 +36,10 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.params.SetParams;
 
-/** Replicas are frozen, or the source knows no more: nothing is confirmed that could be lost. */
+/**
+ * No durable write is acknowledged while the replicas are frozen, or while the topology source
+ * lacks the required guarantee or lease.
+ */
 class DurableWritesIT {
   private static final WritePromise ONE_COPY = new WritePromise(1, "");
 
@@ -44,7 +47,7 @@ class DurableWritesIT {
   private int timeoutSeconds = 20;
 
   @BeforeEach
-  void promise() {
+  void requireOneReplica() {
     stage.source.promise = ONE_COPY;
   }
 
@@ -73,7 +76,7 @@ class DurableWritesIT {
     stage.two.thaw();
   }
 
-  /** What changes something, and what only tells what others have done. */
+  /** Some of these writes change data. The others only return the effect of earlier writes. */
   private static final Map<String, Function<UnifiedJedis, Object>> WRITES =
       Map.ofEntries(
           Map.entry("SET", r -> r.set("k", "v")),
@@ -94,7 +97,7 @@ class DurableWritesIT {
     redis.rpush("jobs", "a", "b", "c");
   }
 
-  /** One that has written nothing has nothing that WAIT could look at. */
+  /** Forces new connections, which have no earlier write that {@code WAIT} could cover. */
   private void renewConnections(RedisFailoverClient redis) {
     redis.settings().change("socketTimeout", ++timeoutSeconds + "s");
   }
@@ -106,7 +109,7 @@ class DurableWritesIT {
       fill(redis);
       freezeReplicasOf(redis);
       try (RedisFailoverClient other = stage.client()) {
-        other.set("lock", "somebody else"); // is on the master alone, as what is said of it
+        other.set("lock", "somebody else"); // A reply below depends on this unreplicated write.
         WRITES.forEach(
             (name, write) -> {
               renewConnections(redis);
@@ -128,7 +131,7 @@ class DurableWritesIT {
 
   @Test
   @Tag("quick")
-  void whatWasPoppedIsNotLostWithTheException() {
+  void theExceptionCarriesThePoppedElement() {
     try (RedisFailoverClient redis = client(Durability.REPLICATED)) {
       fill(redis);
       freezeReplicasOf(redis);
@@ -142,10 +145,10 @@ class DurableWritesIT {
     }
   }
 
-  /** The reply of one is late because of its copies, and nobody else's is. */
+  /** Only the caller of the durable write waits for the replicas. */
   @Test
   @Tag("quick")
-  void aDurableWriteHoldsUpNobody() throws Exception {
+  void aDurableWriteDoesNotBlockOtherCallers() throws Exception {
     try (RedisFailoverClient redis =
         stage.client(b -> b.copyTimeout(Waits.DEFAULT).callTimeout(Waits.NEVER_EXPIRES))) {
       redis.durable().set("k", "1");
@@ -160,7 +163,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void whatIsChangedCountsForTheNextWrite() {
+  void aDurabilityChangeAppliesToTheNextWrite() {
     try (RedisFailoverClient redis = client(Durability.ASYNC)) {
       redis.set("k", "1");
       freezeReplicasOf(redis);
@@ -172,9 +175,9 @@ class DurableWritesIT {
     }
   }
 
-  /** A value may be large, and connections are idle for long. */
+  /** A value may be large, and a connection may stay idle for a long time. */
   @Test
-  void anIdleConnectionKeepsNothingOfAWrite() {
+  void anIdleConnectionDoesNotRetainTheArgumentsOfAWrite() {
     try (RedisFailoverClient redis = client(Durability.REPLICATED);
         JedisFailoverPool pool = stage.pool(b -> b.durability(Durability.REPLICATED))) {
       WeakReference<CommandArguments> written = new WeakReference<>(setBy(redis));
@@ -204,7 +207,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void itWaitsNoLongerThanTheCallMay() {
+  void theCallTimeoutLimitsTheWaitForReplicas() {
     try (RedisFailoverClient redis = stage.client(b -> b.copyTimeout(Waits.DEFAULT))) {
       redis.durable().set("k", "1");
       freezeReplicas();
@@ -215,7 +218,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void withoutThePromiseNothingIsSent() throws Exception {
+  void aWriteIsNotSentWithoutTheDurabilityGuarantee() throws Exception {
     try (RedisFailoverClient redis =
         stage.client(
             b -> b.durability(Durability.REPLICATED).callTimeout(Duration.ofMillis(500)))) {
@@ -236,7 +239,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void aMasterThatMayBeReplacedConfirmsNothing() {
+  void aFencedWriteIsRejectedAfterTheLeaseExpires() {
     stage.source.leaseNanos = Long.MAX_VALUE;
     try (RedisFailoverClient redis =
         stage.client(b -> b.durability(Durability.FENCED).callTimeout(Duration.ofMillis(500)))) {
@@ -250,7 +253,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void aLeaseThatEndsOnTheWayLeavesTheOutcomeUnknown() throws Exception {
+  void aLeaseThatExpiresDuringAWriteLeavesTheOutcomeUnknown() throws Exception {
     stage.source.leaseNanos = Long.MAX_VALUE;
     try (RedisFailoverClient redis = stage.client(b -> b.durability(Durability.FENCED))) {
       Future<?> pop = stage.callers.submit(() -> redis.blpop(20, "jobs"));
@@ -266,7 +269,7 @@ class DurableWritesIT {
     }
   }
 
-  /** The voters are no longer asked for the lease while a pop waits for long. */
+  /** The client stops renewing the lease while a pop blocks for a long time. */
   @Test
   void aPopThatOutlastsItsCallTimeoutWaitsForTheLease() throws Exception {
     stage.source.leaseNanos = 1;
@@ -289,7 +292,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void whereNobodyTellsOfTheMasterNothingIsFenced() {
+  void fencedDurabilityIsRejectedIfTheSourceOffersNoLease() {
     try (RedisFailoverClient redis = stage.client()) {
       assertThatThrownBy(() -> redis.durable(Durability.FENCED).set("k", "v"))
           .isInstanceOf(IllegalStateException.class)
@@ -302,7 +305,7 @@ class DurableWritesIT {
   }
 
   @Test
-  void aUserWhoMayNotCountCopiesIsToldBeforeAnythingIsSent() {
+  void aWriteIsNotAppliedIfTheUserMayNotRunWait() {
     stage.master.command(
         "ACL", "SETUSER", "shop", "on", ">secret", "~*", "+@all", "-@dangerous", "-wait");
     try (RedisFailoverClient redis =

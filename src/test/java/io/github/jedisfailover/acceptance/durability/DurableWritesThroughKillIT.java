@@ -26,11 +26,14 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 
-/** What was confirmed is there after the death of the master, once; little is left in doubt. */
+/**
+ * After the master is killed, each acknowledged write exists exactly once. The client resolves the
+ * outcome of in-flight writes where it can.
+ */
 class DurableWritesThroughKillIT {
   private static final int WRITERS = 8;
 
-  /** Long, so that nothing that a master tells by itself could hide an increment. */
+  /** The name is long so that the master's own replication traffic cannot hide an increment. */
   private static final String COUNTER = "a counter with a name of more than 40 letters";
 
   private final FaultStage stage = new FaultStage();
@@ -42,7 +45,7 @@ class DurableWritesThroughKillIT {
     stage.close();
   }
 
-  /** What one writer knows of its pushes. */
+  /** The outcomes of one writer's pushes. */
   private record Known(String list, List<String> confirmed, List<String> unknown) {}
 
   private Known write(RedisFailoverClient redis, int writer) {
@@ -60,7 +63,7 @@ class DurableWritesThroughKillIT {
     return known;
   }
 
-  /** One in four by a transaction, and one in four by a pipeline. */
+  /** A quarter of the writers use a transaction, and another quarter use a pipeline. */
   private static void push(RedisFailoverClient redis, int writer, String list, String value) {
     if (writer % 4 == 0) {
       redis.transact(t -> t.rpush(list, value));
@@ -79,7 +82,7 @@ class DurableWritesThroughKillIT {
     await().until(() -> written.get() >= until);
   }
 
-  /** As the monitors do: the replicas leave the master first, and the one with more is promoted. */
+  /** Detaches the replicas and promotes the one with the highest offset, as the monitors do. */
   private void replaceMaster() {
     List<RedisNode> replicas = List.of(stage.one, stage.two);
     replicas.forEach(r -> r.command("REPLICAOF", "127.0.0.1", "1"));
@@ -97,7 +100,7 @@ class DurableWritesThroughKillIT {
 
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
-  void whatWasConfirmedIsThereOnce(SharedConnections sharing) throws Exception {
+  void everyAcknowledgedWriteExistsExactlyOnce(SharedConnections sharing) throws Exception {
     stage.source.promise = new WritePromise(1, "");
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(WRITERS);
@@ -146,10 +149,10 @@ class DurableWritesThroughKillIT {
   }
 
   @Test
-  void aReplyThatTheNextMasterKnowsOfIsGiven() throws Exception {
+  void theReplyIsReturnedIfTheNewMasterHasTheWrite() throws Exception {
     try (RedisFailoverClient redis = counting()) {
       stage.source.promise = new WritePromise(2, "");
-      stage.two.freeze(); // the other one has it
+      stage.two.freeze(); // Only the other replica acknowledges the write.
       Future<Long> increment = cutIncrement(redis);
       stage.two.thaw();
       stage.source.promise = new WritePromise(1, "");
@@ -160,11 +163,12 @@ class DurableWritesThroughKillIT {
   }
 
   @Test
-  void aReplyThatWasLostWithItsMasterIsForgottenAndTheCommandRunAgain() throws Exception {
+  void aWriteThatWasLostWithTheMasterIsRetried() throws Exception {
     try (RedisFailoverClient redis = counting()) {
       stage.one.command("REPLICAOF", "127.0.0.1", "1");
       stage.two.command("REPLICAOF", "127.0.0.1", "1");
-      assertThat(redis.durable(Durability.ASYNC).incr(COUNTER)).isEqualTo(2); // is lost
+      assertThat(redis.durable(Durability.ASYNC).incr(COUNTER))
+          .isEqualTo(2); // This write will be lost.
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();
       assertThat(Waits.resultOf(increment)).isEqualTo(2);
@@ -173,7 +177,7 @@ class DurableWritesThroughKillIT {
   }
 
   @Test
-  void whatNobodyHasReadIsRunAgain() throws Exception {
+  void aWriteThatTheMasterNeverReadIsRetried() throws Exception {
     try (RedisFailoverClient redis = counting()) {
       stage.master.freeze();
       Future<Long> increment = cutIncrement(redis);
@@ -183,13 +187,13 @@ class DurableWritesThroughKillIT {
     }
   }
 
-  /** The next master has more than this client knows of, and it may be this very increment. */
+  /** The new master is ahead of the offset that the client knows, so it may have the increment. */
   @Test
-  void whatSomebodyElseMayHaveHiddenStaysUnknown() throws Exception {
+  void theOutcomeStaysUnknownIfAnotherClientAdvancedTheOffset() throws Exception {
     try (RedisFailoverClient redis = counting()) {
       stage.master.command("SET", "another client", "has written " + "more ".repeat(20));
       stage.syncReplicas();
-      redis.ping(); // a connection that was idle for long would be asked before it is used
+      redis.ping(); // A connection that was idle for a long time would be validated first.
       stage.master.freeze();
       Future<Long> increment = cutIncrement(redis);
       stage.switchToOne();

@@ -16,8 +16,8 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A client that hears of no failover and sits on the same side of each cut as its master: it goes
- * on to write there, and counts what a replica confirms.
+ * A client that ignores failovers and stays on its master's side of every partition. It keeps
+ * writing to that master and records the writes that a replica acknowledges.
  */
 final class PinnedWriter {
   private static final long PACE_NANOS = 2_000_000;
@@ -44,7 +44,7 @@ final class PinnedWriter {
           LockSupport.parkNanos(PACE_NANOS);
         }
       } catch (JedisException e) {
-        LockSupport.parkNanos(PACE_NANOS); // killed, a replica by now, or it will answer again
+        LockSupport.parkNanos(PACE_NANOS); // The node was killed or demoted, or is unreachable.
       }
     }
   }

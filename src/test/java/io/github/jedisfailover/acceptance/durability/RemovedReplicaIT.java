@@ -12,12 +12,12 @@ import io.github.jedisfailover.testing.RedisNode;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A replica of a group that counts copies is taken away for good. */
+/** A replica is removed permanently from a group that requires replica acknowledgements. */
 class RemovedReplicaIT {
   private static final String WARNING = "is not replaced automatically";
 
   @Test
-  void theNextFailoverDoesNotWaitForIt() {
+  void aFailoverAfterAResetDoesNotWaitForTheRemovedReplica() {
     try (DurableStage stage = new DurableStage(1);
         RedisFailoverClient client = stage.client("shop", Durability.REPLICATED)) {
       stage.awaitWhole();

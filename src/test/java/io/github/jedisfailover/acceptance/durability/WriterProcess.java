@@ -20,8 +20,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
 /**
- * An application that is no voter, in a JVM of its own that can be cut off by its group id. It
- * writes with each durability that promises something, and tells when a write was confirmed.
+ * A non-voting client in a separate JVM, which can be partitioned by its group ID. It sends fenced
+ * and replicated writes and prints the time of each acknowledgement.
  */
 final class WriterProcess implements AutoCloseable {
   static final List<Durability> PROMISES = List.of(Durability.FENCED, Durability.REPLICATED);
@@ -37,9 +37,9 @@ final class WriterProcess implements AutoCloseable {
   }
 
   /**
-   * A write that was confirmed.
+   * An acknowledged write.
    *
-   * @param nanos by {@link System#nanoTime()}, which on Linux all processes share
+   * @param nanos from {@link System#nanoTime()}, which all processes share on Linux
    */
   record Confirmed(Durability durability, long nanos) {
     static Confirmed parse(String line) {
@@ -72,11 +72,11 @@ final class WriterProcess implements AutoCloseable {
           .map(Confirmed::parse)
           .forEach(confirmed::add);
     } catch (IOException | UncheckedIOException e) {
-      confirmed.clear(); // it has ended
+      confirmed.clear(); // The process has exited.
     }
   }
 
-  /** Since the last {@link #forget}. */
+  /** Returns the writes that were acknowledged since the last {@link #forget}. */
   List<Confirmed> confirmed() {
     return List.copyOf(confirmed);
   }
@@ -91,7 +91,7 @@ final class WriterProcess implements AutoCloseable {
   }
 
   /**
-   * @param args voters, nodes: lists with commas
+   * @param args the monitors and the nodes, each as a comma-separated list
    */
   public static void main(String... args) throws InterruptedException {
     List<Thread> writers = new ArrayList<>();

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
- * How many of 64 writers a kill leaves in doubt, and that no write which was taken for not applied,
- * and repeated, is there twice; {@code -Dkills=20} for more.
+ * Kills the master under 64 writers, checks that no retry applies a write twice, and prints the
+ * number of unknown outcomes. Use {@code -Dkills=20} for a longer run.
  */
 class WritesInDoubtIT {
   private static final int KILLS = Integer.getInteger("kills", 1);
@@ -23,7 +23,7 @@ class WritesInDoubtIT {
 
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
-  void noneIsSettledWrongly(SharedConnections sharing) {
+  void noWriteIsAppliedTwiceWhenTheMasterIsKilled(SharedConnections sharing) {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(WRITERS);
     pool.setMaxIdle(WRITERS);

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.HostAndPort;
 
-/** Node election works with the servers' security settings, or says why it cannot. */
+/** Node election works with the servers' security settings, or reports why it cannot. */
 class ElectionSetupIT {
   private static final String OPERATORS_WORD = "ARM64-COW-BUG";
 
@@ -50,7 +50,7 @@ class ElectionSetupIT {
         });
   }
 
-  private static void survivesAKill(ElectionStage stage, RedisFailoverClient client) {
+  private static void assertSurvivesAKill(ElectionStage stage, RedisFailoverClient client) {
     stage.awaitHealthy(client);
     RedisNode master = stage.group().master();
     client.set("before", "kept");
@@ -107,13 +107,13 @@ class ElectionSetupIT {
         stage.awaitHealthy(client);
         assertThat(record(stage.group().master()).members().all()).hasSize(3);
         assertThat(record(stage.group().master()).term()).isEqualTo(1);
-        survivesAKill(stage, client);
+        assertSurvivesAKill(stage, client);
       }
     }
   }
 
   @Test
-  void theMonitorNeedsItsPermissionsAndTheApplicationNone() {
+  void onlyTheMonitorUserNeedsElectionPermissions() {
     try (ElectionStage stage = new ElectionStage(2)) {
       assumeFalse(stage.servers().binary().version().toString().startsWith("6."), "needs Redis 7");
       acl(stage, "app on >secret ~* +@read +@write +ping +info +role +client|info");
@@ -147,7 +147,7 @@ class ElectionSetupIT {
       stage.awaitHealthy(client);
       client.switchover();
       stage.group().awaitInSync(stage.group().master());
-      survivesAKill(stage, client);
+      assertSurvivesAKill(stage, client);
     }
   }
 
@@ -172,7 +172,7 @@ class ElectionSetupIT {
     try (ElectionStage stage =
         new ElectionStage(
             TlsAccess.create(directory, "ip:127.0.0.1"), servers -> servers.group(2))) {
-      survivesAKill(stage, stage.client(Map.of("downAfter", "10s")));
+      assertSurvivesAKill(stage, stage.client(Map.of("downAfter", "10s")));
     }
   }
 

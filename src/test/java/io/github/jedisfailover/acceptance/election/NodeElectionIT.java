@@ -94,7 +94,7 @@ class NodeElectionIT {
       write(first);
     }
     master.kill();
-    // Replicas that lost their master earlier than this are no evidence of a crash for voters.
+    // Voting monitors do not treat a link that has been down this long as evidence of a crash.
     eventually().until(() -> group.replicas().stream().allMatch(r -> linkDownSeconds(r) >= 3));
 
     assertFailedOver(stage.client(settings));
@@ -155,7 +155,7 @@ class NodeElectionIT {
   }
 
   @Test
-  void theLeaderAppliesTheCopiesThatAnotherClientNeeds() {
+  void theLeaderAppliesTheCopiesSettingOfAnotherClient() {
     RedisFailoverClient leader = stage.client();
     stage.awaitHealthy(leader);
     assertThatThrownBy(() -> leader.durable().set("k", "v"))
@@ -222,7 +222,7 @@ class NodeElectionIT {
   }
 
   @Test
-  void aSwitchoverToAReplicaThatIsNoMemberIsSavedToo() {
+  void aSwitchoverToANonMemberReplicaIsSaved() {
     RedisNode target = stage.servers().start();
     target.replicaOf(master);
     eventually().until(() -> target.isInSyncWith(master.address()));

@@ -17,14 +17,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Sentinels tell who was elected long before they tell whom that one has promoted. */
+/** Sentinels announce their votes for a leader long before they announce the promoted replica. */
 class ElectedMasterIT {
-  /** Longer than a client waits before it asks all voters. */
+  /** This exceeds the interval after which a client queries all monitors. */
   private static final Duration ROUND = Duration.ofSeconds(4);
 
   private static final String LEADER = "ab".repeat(20);
 
-  /** Three voters that go on naming the old master, and a client that follows them. */
+  /** Three monitors that keep reporting the old master, and a client that uses them. */
   private static final class Scene implements AutoCloseable {
     private final RedisServers servers = RedisServers.open();
     private final RedisGroup group = servers.group(2);
@@ -59,7 +59,7 @@ class ElectedMasterIT {
   }
 
   @Test
-  void aReplicaIsUsedAsSoonAsItLeadsAfterAnElection() {
+  void aReplicaPromotedAfterAnElectionIsUsedBeforeItIsAnnounced() {
     try (Scene scene = new Scene()) {
       scene.old.kill();
       RedisNode next = scene.group.replicas().get(0);
@@ -74,7 +74,7 @@ class ElectedMasterIT {
       assertThat(next.command("GET", "k")).isEqualTo("after");
       assertThat(scene.client.topology().current().version().configEpoch()).isEqualTo(5);
 
-      scene.old.start(); // as a master, and all voters still name it
+      scene.old.start(); // It restarts as a master, and all monitors still report it.
       boolean stays =
           Stage.holds(
               ROUND,
@@ -87,7 +87,7 @@ class ElectedMasterIT {
   }
 
   @Test
-  void oneVoterAloneElectsNobody() {
+  void aSingleVoteDoesNotRedirectTheClient() {
     try (Scene scene = new Scene()) {
       scene.old.kill();
       RedisNode claimant = scene.group.replicas().get(0);

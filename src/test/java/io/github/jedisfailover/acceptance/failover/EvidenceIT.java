@@ -24,15 +24,15 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Voters with much more patience than this test has: a master that is replaced here was not waited
- * for. {@code -Dtries=50} repeats each false alarm.
+ * {@code downAfter} is much longer than these tests, so only crash detection can cause a failover.
+ * Use {@code -Dtries=50} to repeat each false alarm more often.
  */
 class EvidenceIT {
   private static final Duration DOWN_AFTER = Duration.ofMinutes(10);
   private static final Duration WATCHED = Duration.ofSeconds(3);
   private static final int TRIES = Integer.getInteger("tries", 2);
 
-  /** Several times what evidence takes. */
+  /** This is several times as long as crash detection takes. */
   private static final Duration ALARM = Duration.ofMillis(600);
 
   private RedisServers servers;
@@ -68,20 +68,20 @@ class EvidenceIT {
     servers.close();
   }
 
-  private void assertKilledOneIsReplaced() {
+  private void assertKilledMasterIsReplaced() {
     RedisNode old = group.master();
     old.kill();
     await("another master\n" + voters.transcript()).until(() -> !group.masters().isEmpty());
     assertThat(group.master()).isNotSameAs(old);
   }
 
-  private void assertNobodyCallsItDown(Duration watched) {
+  private void assertMasterIsNotMarkedDown(Duration watched) {
     assertThat(Stage.holds(watched, () -> !voters.anyReported("+sdown")))
         .as(voters.transcript())
         .isTrue();
   }
 
-  /** What each voter says of the master. */
+  /** Waits until every monitor reports these flags for the master. */
   private void awaitFlags(String flags) {
     await(flags).until(() -> voters.all().stream().allMatch(v -> flags.equals(flags(v.address()))));
   }
@@ -94,32 +94,32 @@ class EvidenceIT {
 
   @Test
   void aMasterThatWasKilledIsReplacedWithoutWaiting() {
-    assertKilledOneIsReplaced();
+    assertKilledMasterIsReplaced();
   }
 
   @Test
-  void aFrozenOneIsWaitedFor() {
+  void aFrozenMasterIsNotTreatedAsCrashed() {
     RedisNode master = group.master();
     master.freeze();
-    assertNobodyCallsItDown(WATCHED);
+    assertMasterIsNotMarkedDown(WATCHED);
     master.thaw();
     assertThat(group.master()).isSameAs(master);
   }
 
   @Test
-  void aFirewallThatRefusesAllVotersIsNoDeath() {
+  void aFirewallThatRejectsAllMonitorsIsNotTreatedAsACrash() {
     assertFalseAlarm(
         master -> {
           try (Partition firewall = Partition.open()) {
             voters.all().forEach(v -> firewall.refusing(v.groupId(), master.address()));
             awaitFlags("master,disconnected");
-            assertNobodyCallsItDown(ALARM);
+            assertMasterIsNotMarkedDown(ALARM);
           }
         });
   }
 
   @Test
-  void aMasterThatTakesNoMoreClientsIsNotDead() {
+  void aMasterAtItsClientLimitIsNotTreatedAsCrashed() {
     assertFalseAlarm(
         master -> {
           try (Jedis last = patient(master)) {
@@ -127,25 +127,25 @@ class EvidenceIT {
             last.configSet("maxclients", "1");
             last.sendCommand(Protocol.Command.CLIENT, "KILL", "TYPE", "normal");
             await().until(() -> !last.info("stats").contains("rejected_connections:0"));
-            assertNobodyCallsItDown(ALARM);
+            assertMasterIsNotMarkedDown(ALARM);
             last.configSet("maxclients", "1000");
           }
         });
   }
 
-  /** Its replicas lose it in the same moment, as they would if it died. */
+  /** The replicas lose their connections at the same moment, as they would in a crash. */
   @Test
-  void oneThatEndsAllItsConnectionsIsNotDead() {
+  void aMasterThatClosesAllConnectionsIsNotTreatedAsCrashed() {
     assertFalseAlarm(
         master -> {
           assertThat((Long) master.command("CLIENT", "KILL", "LADDR", master.toString()))
               .isGreaterThan(3);
-          assertNobodyCallsItDown(ALARM);
+          assertMasterIsNotMarkedDown(ALARM);
         });
   }
 
   @Test
-  void oneThatIsBusyWithACommandIsNotDead() {
+  void aMasterThatRunsASlowCommandIsNotTreatedAsCrashed() {
     assertFalseAlarm(
         master -> {
           try (Jedis caller = patient(master)) {
@@ -154,14 +154,14 @@ class EvidenceIT {
         });
   }
 
-  /** It finds its connection ended when it goes on. */
+  /** The monitor finds its connection closed when it resumes. */
   @Test
-  void aVoterThatStoodStillAccusesNobody() {
+  void aMonitorThatWasPausedDoesNotMarkTheMasterDown() {
     assertFalseAlarm(
         master -> {
           voters.get(0).freeze();
           master.command("CLIENT", "KILL", "TYPE", "normal");
-          assertNobodyCallsItDown(ALARM.multipliedBy(2));
+          assertMasterIsNotMarkedDown(ALARM.multipliedBy(2));
           voters.get(0).thaw();
         });
   }
@@ -170,7 +170,7 @@ class EvidenceIT {
     return new Jedis(node.address().host(), node.port(), (int) Waits.DEFAULT.toMillis());
   }
 
-  /** Ends with a true one: these voters would have noticed. */
+  /** Finishes with a real crash to show that these monitors can detect one. */
   private void assertFalseAlarm(Consumer<RedisNode> alarm) {
     RedisNode master = group.master();
     for (int i = 0; i < TRIES; i++) {
@@ -179,8 +179,8 @@ class EvidenceIT {
       group.awaitInSync(master);
     }
     awaitFlags("master");
-    assertNobodyCallsItDown(ALARM);
+    assertMasterIsNotMarkedDown(ALARM);
     assertThat(group.master()).isSameAs(master);
-    assertKilledOneIsReplaced();
+    assertKilledMasterIsReplaced();
   }
 }

@@ -22,12 +22,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Servers that cannot save their data refuse writes, and {@code PING}. */
+/** Servers that cannot save their data reject writes and {@code PING}. */
 class FullDiskIT {
   private static final Duration LIMIT = Duration.ofSeconds(20);
   private static final String OBSTACLE = "in the way";
 
-  /** A directory where the snapshot should be cannot be written over, by root neither. */
+  /** Returns the snapshot's path. A directory at this path makes saving fail, even for root. */
   private static Path snapshot(RedisNode node) {
     List<?> answer = (List<?>) node.command("CONFIG", "GET", "dir");
     return Path.of(String.valueOf(answer.get(1))).resolve("dump.rdb");
@@ -151,7 +151,7 @@ class FullDiskIT {
   }
 
   @Test
-  void aMasterWithoutADiskIsReplacedOnlyIfAReplicaTakesItsWrites() throws IOException {
+  void aMasterThatCannotSaveIsReplacedOnlyIfAReplicaCanSave() throws IOException {
     try (Stage stage = Stage.withShortDownAfter(2)) {
       stage.client().set("order", "paid");
       stage.group().awaitReplicated();

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
-/** What is the application's own hangs, in the JVM of all voters: no failover waits for it. */
+/** Application code that hangs in the JVM of all monitors does not block a failover. */
 class HangingApplicationIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final long HANGS_SECONDS = 20;
@@ -44,7 +44,10 @@ class HangingApplicationIT {
     TEST_OF_NODES
   }
 
-  /** Ours, and what Jedis says in the same threads unless somebody debugs it. */
+  /**
+   * The loggers of this library and of Jedis, which logs on the same threads. Jedis' debug output
+   * is excluded.
+   */
   private static final Map<String, Level> LOGS =
       Map.of("io.github.jedisfailover", Level.DEBUG, "redis.clients", Level.INFO);
 
@@ -55,7 +58,7 @@ class HangingApplicationIT {
   private volatile Part hanging;
   private volatile boolean inVain;
 
-  private void passes(Part part) {
+  private void hangIfSelected(Part part) {
     try {
       if (part == hanging && !letGo.await(HANGS_SECONDS, TimeUnit.SECONDS)) {
         inVain = true;
@@ -69,7 +72,7 @@ class HangingApplicationIT {
   private final class Appender extends UnsynchronizedAppenderBase<ILoggingEvent> {
     @Override
     protected void append(ILoggingEvent event) {
-      passes(Part.APPENDER);
+      hangIfSelected(Part.APPENDER);
       lines.add(event.getFormattedMessage());
     }
   }
@@ -77,24 +80,24 @@ class HangingApplicationIT {
   private final class Listener implements FailoverListener {
     @Override
     public void onMonitorReported(FailoverEvent.MonitorReported event) {
-      passes(Part.LISTENER);
+      hangIfSelected(Part.LISTENER);
     }
 
     @Override
     public void onTopologyChanged(FailoverEvent.TopologyChanged event) {
-      passes(Part.LISTENER);
+      hangIfSelected(Part.LISTENER);
     }
   }
 
   private final class Metrics implements FailoverMetrics {
     @Override
     public void monitorDelay(long millis) {
-      passes(Part.METRICS);
+      hangIfSelected(Part.METRICS);
     }
 
     @Override
     public void connectionsCut(NodeAddress node, int count) {
-      passes(Part.METRICS);
+      hangIfSelected(Part.METRICS);
     }
   }
 
@@ -129,7 +132,7 @@ class HangingApplicationIT {
 
   @ParameterizedTest
   @EnumSource
-  void theFirstWriteAfterAKillDoesNotWaitForIt(Part part) {
+  void theFirstWriteAfterAKillDoesNotWaitForHangingApplicationCode(Part part) {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors =
@@ -163,7 +166,7 @@ class HangingApplicationIT {
             .asString()
             .contains("+odown");
       } finally {
-        letGo.countDown(); // before the servers close
+        letGo.countDown(); // This must happen before the servers close.
       }
     }
   }
@@ -182,7 +185,7 @@ class HangingApplicationIT {
   }
 
   private boolean isNear(NodeAddress node) {
-    passes(Part.TEST_OF_NODES);
+    hangIfSelected(Part.TEST_OF_NODES);
     return !node.host().isEmpty();
   }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A master that was restarted, and loads its data for longer than its callers can wait. */
+/** A restarted master takes longer to load its data than its callers can wait. */
 @NeedsRedis7("loading-process-events-interval-bytes")
 class LoadingMasterIT {
   private static final int KEYS = 300;
@@ -58,7 +58,7 @@ class LoadingMasterIT {
         .callTimeout(LIMIT);
   }
 
-  private static void restartWithMuchToLoad(RedisGroup group, RedisFailoverClient client) {
+  private static void restartWithSlowLoading(RedisGroup group, RedisFailoverClient client) {
     for (int i = 0; i < KEYS; i++) {
       client.set("order:" + i, "paid".repeat(300));
     }
@@ -74,26 +74,26 @@ class LoadingMasterIT {
     try {
       return "1".equals(node.info("persistence").get("loading"));
     } catch (RuntimeException e) {
-      return false; // not there yet
+      return false; // The server is not listening yet.
     }
   }
 
   @ParameterizedTest(name = "restartGrace: {0}")
   @ValueSource(strings = {"PT0S", "PT1H"})
-  void isReplacedAfterItsPeriod(Duration grace) {
+  void theMasterIsReplacedWhileItIsStillLoading(Duration grace) {
     RedisGroup group = group();
     RedisNode old = group.master();
     try (servers;
         LocalMonitors monitors = monitors(group, config -> config.restartGrace(grace));
         RedisFailoverClient client = client(group).monitor(monitors.observer()).build()) {
-      restartWithMuchToLoad(group, client);
+      restartWithSlowLoading(group, client);
       assertThat(client.set("order:1", "sent")).isEqualTo("OK");
       assertThat(loads(old)).isTrue();
     }
   }
 
   @Test
-  void replicasServeReadsForAsLongAsItMayTake() {
+  void replicasServeReadsWhileTheMasterIsLoading() {
     RedisGroup group = group();
     try (servers;
         LocalMonitors monitors =
@@ -102,17 +102,19 @@ class LoadingMasterIT {
                 config -> config.masterRebootDownAfterPeriod(Duration.ZERO).restartGrace(LIMIT));
         RedisFailoverClient observer = client(group).monitor(monitors.observer()).build();
         RedisFailoverClient voter = client(group).monitor(monitors.first()).build()) {
-      restartWithMuchToLoad(group, observer);
+      restartWithSlowLoading(group, observer);
       await()
-          .during(Duration.ofSeconds(7)) // observers ask every 4 to 6 s
+          .during(Duration.ofSeconds(7)) // Observers poll every 4 to 6 s.
           .untilAsserted(
-              () -> assertThat(List.of(observer, voter)).allSatisfy(LoadingMasterIT::hasReplicas));
+              () ->
+                  assertThat(List.of(observer, voter))
+                      .allSatisfy(LoadingMasterIT::assertTwoHealthyReplicas));
       assertThat(observer.get("order:1")).startsWith("paid");
       assertThat(loads(group.master())).isTrue();
     }
   }
 
-  private static void hasReplicas(RedisFailoverClient client) {
+  private static void assertTwoHealthyReplicas(RedisFailoverClient client) {
     assertThat(client.topology().current().replicas())
         .as(client::dump)
         .filteredOn(NodeView::fitForReads)

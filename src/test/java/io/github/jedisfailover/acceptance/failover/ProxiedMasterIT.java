@@ -18,17 +18,18 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * A proxy accepts connections for a dead server: that is no evidence. {@code -Dtries=50} for more.
+ * A proxy accepts connections for a crashed server, so the monitors have no evidence of the crash.
+ * Use {@code -Dtries=50} for a longer run.
  */
 class ProxiedMasterIT {
   private static final int TRIES = Integer.getInteger("tries", 1);
   private static final Duration DOWN_AFTER = Duration.ofSeconds(2);
 
-  /** Silence counts from the last answer, which is up to one ping older than the kill. */
+  /** {@code downAfter} starts at the last reply, which is up to one ping period before the kill. */
   private static final Duration PING_PERIOD = Duration.ofMillis(500);
 
   @Test
-  void itIsReplacedAfterItsSilenceAndNotBefore() {
+  void aMasterBehindAProxyIsReplacedOnlyWhenDownAfterHasElapsed() {
     LongSummaryStatistics millis =
         IntStream.range(0, TRIES).mapToLong(i -> killToPromotion().toMillis()).summaryStatistics();
     System.out.println("behind a proxy, ms from the kill to the promotion: " + millis);

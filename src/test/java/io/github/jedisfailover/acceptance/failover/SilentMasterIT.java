@@ -14,7 +14,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 
-/** A master that says nothing, while replicas have everything. */
+/** The master stops responding while the replicas have all of its data. */
 class SilentMasterIT {
   private final FaultStage stage = new FaultStage();
 
@@ -24,9 +24,9 @@ class SilentMasterIT {
     stage.close();
   }
 
-  /** Nothing is known yet of how long it takes to answer; its socket would wait for minutes. */
+  /** The client has not measured the master's latency yet, and the socket timeout is minutes. */
   @Test
-  void theFirstReadThatWantsItIsServedByAReplica() {
+  void theFirstReadFallsBackFromAFrozenMasterToAReplica() {
     try (RedisFailoverClient redis = stage.client(b -> b.callTimeout(Duration.ofSeconds(10)))) {
       redis.set("key", "written");
       stage.syncReplicas();
@@ -35,9 +35,9 @@ class SilentMasterIT {
     }
   }
 
-  /** The only connection is held by a write, which hangs for as long as its socket waits. */
+  /** A write holds the only connection and hangs until its socket timeout. */
   @Test
-  void aReadDoesNotStandInLineBehindAWriteThatHangs() {
+  void aReadDoesNotQueueBehindAHangingWrite() {
     try (RedisFailoverClient redis =
         stage.client(b -> b.callTimeout(Duration.ofMinutes(5)).poolConfig(oneConnection()))) {
       redis.set("key", "written");
@@ -55,9 +55,9 @@ class SilentMasterIT {
     return pool;
   }
 
-  /** It is replaced: another one answers. */
+  /** Reads at the master resume after a failover, so the two log lines name different nodes. */
   @Test
-  void theLogNamesTheMasterThatIsSilentAndTheOneThatAnswers() {
+  void theLogNamesTheUnresponsiveMasterAndItsSuccessor() {
     try (LogLines lines = LogLines.from(Level.INFO);
         RedisFailoverClient redis = stage.client(b -> b.callTimeout(Duration.ofSeconds(10)))) {
       redis.set("key", "written");
@@ -70,7 +70,7 @@ class SilentMasterIT {
           stage.one + " answers reads. ",
           () -> {
             redis.set("key", "again");
-            redis.get("key"); // has to see it
+            redis.get("key"); // This read must observe the write.
           });
     }
   }

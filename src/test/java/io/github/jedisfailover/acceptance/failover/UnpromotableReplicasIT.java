@@ -28,7 +28,7 @@ class UnpromotableReplicasIT {
   }
 
   @Test
-  void areToldWhileAllIsWellAndPromotedAsSoonAsTheyMay() {
+  void healthWarnsInAdvanceAndAReplicaIsPromotedOnceItsPriorityAllowsIt() {
     RedisServers servers = RedisServers.open();
     RedisGroup group = servers.group(2);
     group.replicas().forEach(r -> priority(r, 0));
@@ -41,7 +41,7 @@ class UnpromotableReplicasIT {
                 .masterName(LocalMonitors.NAME)
                 .nodes(group.addresses())
                 .monitor(monitors.observer())
-                .callTimeout(LIMIT) // less than twice the failover time-out
+                .callTimeout(LIMIT) // This is less than twice the failover timeout.
                 .build()) {
       awaitReason(client, "No replica may be promoted", "CONFIG SET replica-priority 100");
       RedisNode replica = group.replicas().get(0);

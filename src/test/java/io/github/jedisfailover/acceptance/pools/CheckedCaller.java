@@ -16,13 +16,13 @@ import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /**
- * Reads and writes whose replies fit no other call, some with next to no time. Each write adds one
- * to a counter of its own, so the data tell in the end how often it was applied.
+ * Sends reads and writes whose replies identify the call, some with very short timeouts. Each write
+ * increments its own counter, so the final data shows how often it was applied.
  */
 final class CheckedCaller implements Runnable {
   static final int CONSTANTS = 1_000;
 
-  /** Counters of two bits; the place before them is for a number that comes back in the reply. */
+  /** Each counter has two bits. The bits before the first hold a number that the reply echoes. */
   private static final int FIRST_COUNTER = 32;
 
   private final RedisFailoverClient client;
@@ -34,7 +34,7 @@ final class CheckedCaller implements Runnable {
   private volatile boolean stopping;
 
   /**
-   * @param sums how often what has happened, to all callers
+   * @param sums the count of each outcome, shared by all callers
    */
   CheckedCaller(RedisFailoverClient client, int number, Map<String, LongAdder> sums) {
     this.client = client;
@@ -109,7 +109,7 @@ final class CheckedCaller implements Runnable {
     }
   }
 
-  /** After its thread has ended. */
+  /** Compares the outcomes with the stored counters. Call it after the thread has exited. */
   void compareWithData() {
     byte[] stored = client.reading(ReadFrom.MASTER).get(SafeEncoder.encode(key));
     for (int i = 0; i < outcomes.size(); i++) {

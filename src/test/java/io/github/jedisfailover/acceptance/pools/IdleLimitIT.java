@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 
-/** {@code maxIdle} below {@code maxTotal}, and more threads than either replica needs at once. */
+/** {@code maxIdle} is below {@code maxTotal}, and many more than {@code maxIdle} threads read. */
 class IdleLimitIT {
   private static final int MOST_IDLE = 2;
 
@@ -42,7 +42,7 @@ class IdleLimitIT {
   }
 
   @Test
-  void connectionsAreNotClosedThatAreNeededAgainAtOnce() throws Exception {
+  void connectionsAboveMaxIdleAreReusedUnderLoadAndClosedAfterwards() throws Exception {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(100);
     pool.setMaxIdle(MOST_IDLE);

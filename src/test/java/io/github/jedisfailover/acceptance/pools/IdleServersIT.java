@@ -8,10 +8,10 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import org.junit.jupiter.api.Test;
 
-/** Servers that close what is idle ({@code timeout}), as firewalls do too. */
+/** The server closes idle connections ({@code timeout}), as firewalls also do. */
 class IdleServersIT {
   @Test
-  void noWriteGoesIntoAConnectionThatTheServerHasClosed() {
+  void writesSucceedAfterTheServerClosesIdleConnections() {
     try (ReplicatedRedis redis =
             ReplicatedRedis.builder().replicas(0).serverArguments("--timeout", "1").start();
         RedisFailoverClient client = redis.clientBuilder().clientName("shop").build()) {

@@ -30,7 +30,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
-/** What one borrower did to a connection, the next one must not find. */
+/** The state that one borrower leaves on a connection must not affect the next borrower. */
 class LeftConnectionsIT {
   private static final int ROUNDS = 10;
 
@@ -55,7 +55,7 @@ class LeftConnectionsIT {
   }
 
   /**
-   * The listener ends, and somebody unsubscribes it once more while others use the connections.
+   * Ends a subscription, then unsubscribes again while other threads use the connections.
    *
    * @param subscribe blocks until the listener has unsubscribed
    */
@@ -81,7 +81,7 @@ class LeftConnectionsIT {
 
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
-  void aLateUnsubscribeDisturbsNoBorrowerOfThePool(RedisProtocol protocol) throws Exception {
+  void aLateUnsubscribeDoesNotAffectOtherBorrowers(RedisProtocol protocol) throws Exception {
     try (JedisFailoverPool pool =
         stage.pool(
             b -> b.clientConfig(DefaultJedisClientConfig.builder().protocol(protocol).build()))) {
@@ -93,7 +93,8 @@ class LeftConnectionsIT {
 
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
-  void norOneOfAGenuineRedisClient(RedisProtocol protocol) throws Exception {
+  void aLateUnsubscribeDoesNotAffectOtherCallsOfARedisClient(RedisProtocol protocol)
+      throws Exception {
     try (RedisFailover failover = failover(protocol)) {
       RedisClient redis = failover.redisClient();
       unsubscribeTooLate(listener -> redis.subscribe(listener, "a"), () -> redis.get("k"));
@@ -108,7 +109,7 @@ class LeftConnectionsIT {
   }
 
   @Test
-  void norOneOfSpringsConnections() throws Exception {
+  void closingASpringSubscriptionDoesNotAffectLaterCalls() throws Exception {
     try (RedisFailover failover = failover(RedisProtocol.RESP2)) {
       RedisClient redis = failover.redisClient();
       FailoverConnectionFactory factory = new FailoverConnectionFactory(redis);
@@ -134,10 +135,10 @@ class LeftConnectionsIT {
     return (Long) ((List<?>) stage.master.command("PUBSUB", "NUMSUB", "a")).get(1);
   }
 
-  /** Each is sent on a connection of the pool, and answered. */
+  /** Each state-changing command is sent on a pooled connection and succeeds. */
   @Test
-  @SuppressWarnings("deprecation") // what may be said all the same
-  void noDatabaseTransactionOrUserIsLeftToTheNextCaller() {
+  @SuppressWarnings("deprecation") // Applications can still call the deprecated methods.
+  void selectMultiAuthAndHelloDoNotAffectTheNextCall() {
     stage.master.command("SET", "k", "v");
     stage.master.command("ZADD", "z", "1", "a");
     stage.master.command("ACL", "SETUSER", "guest", "on", ">secret", "+ping");
@@ -156,7 +157,7 @@ class LeftConnectionsIT {
   }
 
   @Test
-  void aDatabaseThatWasChosenByHandIsLeftAgain() {
+  void aDatabaseSelectedByARawCommandIsResetForTheNextBorrower() {
     try (JedisFailoverPool pool = stage.pool()) {
       Jedis first = pool.getResource();
       first.sendCommand(Command.SELECT, "3");
@@ -170,7 +171,7 @@ class LeftConnectionsIT {
   }
 
   @Test
-  void whatComesBackInGoodOrderIsLentAgain() {
+  void aConnectionThatIsReturnedCleanIsReused() {
     try (JedisFailoverPool pool = stage.pool()) {
       Jedis first = pool.getResource();
       first.watch("k");

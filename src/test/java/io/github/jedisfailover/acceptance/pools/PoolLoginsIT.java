@@ -19,13 +19,13 @@ import redis.clients.jedis.JedisPoolConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
-/** Programs that borrow an object and log in there, as a {@code JedisPool} lets them. */
+/** Applications authenticate on a borrowed connection, as {@code JedisPool} allows. */
 class PoolLoginsIT {
   private static final String PASSWORD = "secret";
 
   @Test
-  @SuppressWarnings("deprecation") // JedisPoolConfig, as such programs have it
-  void eachBorrowerLogsInForHimself() {
+  @SuppressWarnings("deprecation") // Such applications use JedisPoolConfig.
+  void eachBorrowerMustAuthenticate() {
     try (RedisServers servers = RedisServers.open(Access.password(PASSWORD))) {
       RedisNode only = servers.start();
       JedisPoolConfig tested = new JedisPoolConfig();
@@ -55,9 +55,9 @@ class PoolLoginsIT {
     }
   }
 
-  /** The monitors have a login; the pool follows them without one. */
+  /** The monitors have credentials. The pool has none and gets the topology from the monitors. */
   @Test
-  void theMonitorsTellTheMasterThroughAFailoverToo() {
+  void aPoolWithoutCredentialsFindsTheNewMasterAfterAFailover() {
     try (ReplicatedRedis redis = ReplicatedRedis.builder().password(PASSWORD).start();
         JedisFailoverPool pool =
             JedisFailoverPool.builder()
@@ -81,7 +81,7 @@ class PoolLoginsIT {
 
   @ParameterizedTest
   @EnumSource(RedisProtocol.class)
-  void theNextBorrowerIsTheUserOfThePool(RedisProtocol protocol) {
+  void theNextBorrowerIsAuthenticatedAsTheConfiguredUser(RedisProtocol protocol) {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode only = servers.start();
       only.command("ACL", "SETUSER", "shop", "on", ">" + PASSWORD, "~*", "+@all");

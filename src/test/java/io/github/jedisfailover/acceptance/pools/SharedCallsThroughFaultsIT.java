@@ -25,10 +25,11 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /**
- * Through time-outs, interrupts, stalls, killed connections and three failovers each reply is its
- * caller's own, nothing is applied twice, and nobody hangs. {@code -Dcalls=10000000} for more.
+ * During timeouts, interrupts, stalls, killed connections and three failovers, each caller receives
+ * its own reply, no write is applied twice, and no caller hangs. Use {@code -Dcalls=10000000} for a
+ * longer run.
  */
-@Tag("alone") // its load would disturb the others
+@Tag("alone") // Its load would disturb other tests.
 class SharedCallsThroughFaultsIT {
   private static final long CALLS = Long.getLong("calls", 600_000);
   private static final int THREADS = 64;
@@ -40,7 +41,7 @@ class SharedCallsThroughFaultsIT {
   private final Random dice = new Random(1);
 
   @Test
-  void eachReplyIsItsCallersOwn() throws InterruptedException {
+  void eachCallerReceivesItsOwnReply() throws InterruptedException {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(THREADS / 2);
     try (ReplicatedRedis redis =
@@ -68,10 +69,10 @@ class SharedCallsThroughFaultsIT {
       threads.forEach(Thread::start);
       try {
         for (int part = 1; part <= 3; part++) {
-          troubleUntil(CALLS * part / 4, redis);
+          injectFaultsUntil(CALLS * part / 4, redis);
           failOver(redis, part == 2);
         }
-        troubleUntil(CALLS, redis);
+        injectFaultsUntil(CALLS, redis);
       } finally {
         callers.forEach(CheckedCaller::stop);
       }
@@ -86,7 +87,7 @@ class SharedCallsThroughFaultsIT {
     assertThat(share).isGreaterThan(0.9);
   }
 
-  private void troubleUntil(long calls, ReplicatedRedis redis) throws InterruptedException {
+  private void injectFaultsUntil(long calls, ReplicatedRedis redis) throws InterruptedException {
     do {
       RedisNode node = redis.nodes().get(dice.nextInt(redis.nodes().size()));
       node.freeze();
@@ -101,7 +102,7 @@ class SharedCallsThroughFaultsIT {
   private void interruptFor(int millis) throws InterruptedException {
     for (int passed = 0; passed < millis; passed += 5) {
       threads.get(dice.nextInt(THREADS)).interrupt();
-      TimeUnit.MILLISECONDS.sleep(5); // the pace of the faults
+      TimeUnit.MILLISECONDS.sleep(5); // This paces the interrupts.
     }
   }
 

@@ -43,7 +43,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** The promises of a call hold when it shares its connection. */
+/** The guarantees of a call also hold on a shared connection. */
 class SharedConnectionsIT {
   private static final int POOL = 4;
   private static final int CALLERS = 20;
@@ -82,9 +82,10 @@ class SharedConnectionsIT {
   }
 
   /**
-   * In its first second a pool trusts no connection that was idle, and a busy machine makes pauses.
+   * Waits until calls are shared consistently. In its first second a pool validates every
+   * connection that was idle, and pauses on a busy machine leave connections idle.
    */
-  private void shareForGood() {
+  private void awaitStableSharing() {
     await()
         .pollInterval(Duration.ofMillis(20))
         .during(Duration.ofSeconds(2))
@@ -92,11 +93,11 @@ class SharedConnectionsIT {
   }
 
   private void freezeMaster() {
-    shareForGood();
+    awaitStableSharing();
     stage.master.freeze();
   }
 
-  /** The first one is sent; the others wait, since its reply is late. */
+  /** The first increment is sent. The others are queued because its reply is late. */
   private List<Future<Long>> incrementsAtAFrozenMaster() {
     freezeMaster();
     List<Future<Long>> calls =
@@ -121,7 +122,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void atASwitchOnlyWhatWasSentIsInDoubtAndTheRestGoesOn() throws Exception {
+  void aFailoverLeavesTheSentWriteUnknownAndCompletesQueuedWrites() throws Exception {
     start();
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
     assertThat(redis.dump())
@@ -136,7 +137,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void aWriteThatAKilledMasterNeverReadGoesOn() throws Exception {
+  void aWriteThatAKilledMasterNeverReadIsRetried() throws Exception {
     start();
     freezeMaster();
     Future<Long> call = stage.callers.submit(() -> redis.incr("n"));
@@ -149,11 +150,11 @@ class SharedConnectionsIT {
     assertThat(Waits.resultOf(call)).isEqualTo(1);
   }
 
-  /** The reset is for the later request alone. */
+  /** The connection reset proves only that the later request was not read. */
   @Test
-  void oneThatItHadReadStaysInDoubt() throws Exception {
+  void aWriteThatAKilledMasterHadReadHasAnUnknownOutcome() throws Exception {
     start();
-    shareForGood();
+    awaitStableSharing();
     stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
     Future<Long> write = stage.callers.submit(() -> redis.incr("n"));
     await().until(() -> stage.master.info("clients").get("blocked_clients").equals("1"));
@@ -168,7 +169,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void closingEndsAllCallersAndTheThread() throws Exception {
+  void closingFailsAllPendingCallsAndStopsTheThread() throws Exception {
     start(b -> b.clientName("closing"));
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
 
@@ -182,7 +183,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void whoGivesUpInTheQueueHasWrittenNothing() throws Exception {
+  void aQueuedWriteThatTimesOutOrIsInterruptedIsNotApplied() throws Exception {
     start();
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
 
@@ -207,7 +208,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void theReplyOfACallerThatHasLeftGoesToNobody() throws Exception {
+  void theReplyToATimedOutCallIsDiscarded() throws Exception {
     start();
     freezeMaster();
     assertThatThrownBy(() -> redis.within(SHORT).incr("n"))
@@ -222,7 +223,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void anInterruptOfAVirtualThreadEndsItsOwnCallAlone() throws Exception {
+  void interruptingAVirtualThreadFailsOnlyItsOwnCall() throws Exception {
     start();
     assumeTrue(Threads.virtual().isPresent(), "no virtual threads");
     freezeMaster();
@@ -243,12 +244,12 @@ class SharedConnectionsIT {
     assertThat(stage.master.calls("strlen")).as("not repeated").isEqualTo(1);
   }
 
-  /** The server runs the write only after its caller has gone, and answers other connections. */
+  /** The server runs the write after its caller gave up, and serves other connections meanwhile. */
   @Test
   void aSessionSeesItsWriteThatIsAppliedLate() throws Exception {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED));
     assumeTrue(Threads.virtual().isPresent(), "no virtual threads");
-    shareForGood();
+    awaitStableSharing();
     FailoverSession session = redis.session();
     stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
     FutureTask<Long> write = new FutureTask<>(() -> session.rpush("list", "late"));
@@ -270,7 +271,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void aSilentServerEndsTheConnectionAfterTheTimeOutOfTheSocket() {
+  void aWriteToAFrozenServerFailsWithASocketTimeoutAndSharingResumes() {
     start(
         b -> b.clientConfig(DefaultJedisClientConfig.builder().socketTimeoutMillis(1_500).build()));
     freezeMaster();
@@ -285,9 +286,9 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void anErrorOrAMapperThatThrowsConcernsItsCallerAlone() {
+  void anErrorReplyOrAFailingDecoderAffectsOnlyItsCaller() {
     start();
-    shareForGood();
+    awaitStableSharing();
     long bypassed = counts.bypassed();
     IllegalStateException own = new IllegalStateException("mine");
     CommandObject<Object> unreadable =
@@ -310,7 +311,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void whatIsLongOrPreparesItsConnectionBorrowsOne() {
+  void slowCommandsLargeValuesAndCommandsWithHooksUseThePool() {
     start();
     AtomicInteger prepared = new AtomicInteger();
     CommandObject<String> hooked =
@@ -332,7 +333,7 @@ class SharedConnectionsIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void readsDoNotWaitBehindALargeValueAndNoWriteIsCutForIt(boolean withWrite) throws Exception {
+  void readsBehindALargeValueAreRetriedAndNoWriteIsAborted(boolean withWrite) throws Exception {
     start();
     String large = "x".repeat(4 << 20);
     stage.master.command("SET", "large", large);
@@ -357,7 +358,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void readsFollowWritesAndComeBackToTheReplicas() {
+  void readsObserveWritesAndReturnToTheReplicas() {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED));
     for (int i = 0; i < 2_000; i++) {
       redis.set("k", "v" + i);
@@ -370,7 +371,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void aReadDoesNotWaitForASilentMaster() throws Exception {
+  void aReadOnASharedConnectionDoesNotWaitForAFrozenMaster() throws Exception {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED));
     freezeMaster();
 
@@ -398,7 +399,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void replicatedWritesShareTheirQuestionForCopies() throws Exception {
+  void replicatedWritesShareWaitCommands() throws Exception {
     startReplicated(Duration.ofSeconds(10));
     List<Future<Long>> calls = incrementsAtAFrozenMaster();
 
@@ -413,7 +414,7 @@ class SharedConnectionsIT {
   @Test
   void withoutCopiesNoneOfABatchIsConfirmed() throws Exception {
     startReplicated(Duration.ofSeconds(1));
-    shareForGood();
+    awaitStableSharing();
     stage.one.freeze();
     stage.two.freeze();
     long before = counts.shared();

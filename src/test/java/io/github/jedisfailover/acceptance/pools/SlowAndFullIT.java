@@ -21,7 +21,7 @@ import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** Nodes that are well, but have no time, or to which all connections are in use. */
+/** Checks calls to nodes that are slow or whose connection pools are exhausted. */
 class SlowAndFullIT {
   private static final String HALF_A_SECOND =
       """
@@ -49,7 +49,7 @@ class SlowAndFullIT {
             });
     redis.set("key", "value");
     stage.syncReplicas();
-    redis.get("key"); // replicas are known to have it from here on
+    redis.get("key"); // After this read, the replicas are known to have caught up.
     return redis;
   }
 
@@ -59,22 +59,22 @@ class SlowAndFullIT {
 
   @Test
   @NeedsRedis7("EVAL_RO")
-  void aLongReadRunsAtTwoNodesAtMostAndSparesTheMaster() {
+  void aSlowReadRunsAtMostTwiceAndNeverOnTheMaster() {
     try (RedisFailoverClient redis = impatient(b -> {})) {
       assertThatThrownBy(() -> redis.evalReadonly(HALF_A_SECOND, List.of("key"), List.of()))
           .isInstanceOf(JedisException.class)
           .hasMessageContaining("the read timed out");
-      await().ignoreExceptions().until(() -> runs() > 0); // it is counted when it ends
+      await().ignoreExceptions().until(() -> runs() > 0); // Redis counts a script when it finishes.
       redis.set("other", "value");
       assertThat(runs()).isLessThanOrEqualTo(2);
       assertThat(stage.master.calls("eval_ro")).isZero();
     }
   }
 
-  /** More than there are connections to the replicas. */
+  /** There are more reads than connections to the replicas. */
   @Test
   @NeedsRedis7("EVAL_RO")
-  void manyLongReadsLeaveTheMasterFree() throws Exception {
+  void manySlowReadsDoNotFallBackToTheMaster() throws Exception {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(2);
     Duration limit = Duration.ofSeconds(1);
@@ -97,12 +97,12 @@ class SlowAndFullIT {
       }
       assertThat(stage.master.calls("eval_ro")).isZero();
     }
-    await().ignoreExceptions().until(() -> runs() > 0); // those that were left behind have ended
+    await().ignoreExceptions().until(() -> runs() > 0); // This waits for the abandoned scripts.
   }
 
-  /** It cannot be what keeps them busy. */
+  /** A cheap read cannot be the reason why the replicas are busy. */
   @Test
-  void aQuickReadGoesOnToTheMaster() {
+  void aCheapReadFallsBackToTheMaster() {
     try (RedisFailoverClient redis = impatient(b -> {})) {
       stage.one.freeze();
       stage.two.freeze();
@@ -122,7 +122,7 @@ class SlowAndFullIT {
   }
 
   @Test
-  void aFullPoolOfAMasterThatIsWellIsToldAsThat() {
+  void aFullPoolOfAHealthyMasterIsReportedAsExhausted() {
     try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
       try (AbstractTransaction open = redis.transaction(false)) {
         open.get("key");
@@ -138,9 +138,9 @@ class SlowAndFullIT {
     }
   }
 
-  /** Its only connection hangs there. */
+  /** The pool's only connection hangs on the frozen master. */
   @Test
-  void theShortWaitForAConnectionIsNoneForANewMaster() throws Exception {
+  void maxWaitDoesNotLimitTheWaitForANewMaster() throws Exception {
     try (RedisFailoverClient redis = stage.client(b -> b.poolConfig(single()))) {
       redis.set("key", "value");
       stage.syncReplicas();

@@ -34,15 +34,15 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * Programs that are right on one server are right on a master with replicas, through each door:
- * {@code -Dfollowing.operations=10000} for more of each.
+ * Programs that are correct on one server are also correct on a master with replicas, through each
+ * entry point. Use {@code -Dfollowing.operations=10000} for a longer run.
  */
 class FollowingReadsIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 400);
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
 
-  /** Redis' own setting lets replicas be 40 ms behind. */
+  /** With {@code repl-disable-tcp-nodelay}, replicas lag by up to 40 ms. */
   private static ReplicatedRedis redis(boolean behind) {
     return ReplicatedRedis.builder()
         .serverArguments("--repl-disable-tcp-nodelay", behind ? "yes" : "no")
@@ -51,7 +51,7 @@ class FollowingReadsIT {
 
   @ParameterizedTest(name = "replicas behind: {0}")
   @ValueSource(booleans = {false, true})
-  void readsSeeWhatTheProgramHasDoneAndWasTold(boolean behind) throws Exception {
+  void readsObserveOwnAndCausallyPrecedingWrites(boolean behind) throws Exception {
     try (ReplicatedRedis redis = redis(behind);
         RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build();
         RedisFailoverClient second =
@@ -106,7 +106,7 @@ class FollowingReadsIT {
     }
   }
 
-  /** Only the reads right after a write are the master's, and connections are kept. */
+  /** Only the reads directly after a write go to the master, and connections are reused. */
   @Test
   void readsGoBackToTheReplicasAfterAWrite() {
     try (ReplicatedRedis redis = redis(false);
@@ -133,9 +133,9 @@ class FollowingReadsIT {
         .sum();
   }
 
-  /** The socket time-out would be a minute. */
+  /** A read that waited for the master would block for the socket timeout of one minute. */
   @Test
-  void noReadWaitsForAFrozenMasterThatAReplicaCanServe() {
+  void aReadThatAReplicaCanServeDoesNotWaitForAFrozenMaster() {
     try (ReplicatedRedis redis =
             ReplicatedRedis.builder().downAfter(Duration.ofMinutes(5)).start();
         RedisFailoverClient client =
@@ -144,7 +144,7 @@ class FollowingReadsIT {
                     DefaultJedisClientConfig.builder().socketTimeoutMillis(60_000).build())
                 .build()) {
       client.set("key", "old");
-      client.get("key"); // tells how long the master usually takes
+      client.get("key"); // This read measures the master's usual latency.
       client.set("key", "value");
       redis.awaitReplicasInSync();
       RedisNode master = redis.master();
@@ -157,9 +157,9 @@ class FollowingReadsIT {
     }
   }
 
-  /** No node tells it how far it is, so the master serves its reads for a while after a write. */
+  /** The client cannot read offsets, so the master serves its reads for a while after a write. */
   @Test
-  void aUserWhoMayNotAskSeesWhatItHasDoneToo() throws Exception {
+  void aUserWithoutInfoPermissionReadsItsOwnWrites() throws Exception {
     try (ReplicatedRedis redis = redis(true)) {
       for (RedisNode node : redis.nodes()) {
         node.command("ACL", "SETUSER", "shop", "on", ">secret", "~*", "&*", "+@all", "-info");
@@ -175,9 +175,9 @@ class FollowingReadsIT {
     }
   }
 
-  /** The other one tells how far it is, and serves what it has. */
+  /** The other replica reports its offset and serves reads once it has caught up. */
   @Test
-  void aReplicaThatMayNotBeAskedIsNoReasonAgainstTheOthers() {
+  void aReplicaThatDeniesInfoDoesNotPreventReadsFromTheOtherReplica() {
     try (ReplicatedRedis redis = redis(false)) {
       for (RedisNode node : redis.nodes()) {
         String info = node == redis.replicas().get(0) ? "-info" : "+info";
@@ -191,7 +191,7 @@ class FollowingReadsIT {
         long before = other.calls("get");
         for (int i = 0; i < OPERATIONS; i++) {
           client.set("key", "" + i);
-          client.get("key"); // from the master, which tells how far it is
+          client.get("key"); // The master serves this read and reports its offset.
           redis.awaitReplicasInSync();
           assertThat(client.get("key")).isEqualTo("" + i);
         }
@@ -202,9 +202,9 @@ class FollowingReadsIT {
     }
   }
 
-  /** Each answer of it takes longer than a read would wait for one that is near. */
+  /** Each reply of this master takes longer than a read would wait for a nearby master. */
   @Test
-  void aMasterFarAwayIsAskedAllTheSame() throws Exception {
+  void readsStayConsistentWithAHighLatencyMaster() throws Exception {
     try (ReplicatedRedis redis = redis(true);
         SlowLink link = SlowLink.to(redis.master(), Duration.ofMillis(150));
         RedisFailoverClient client =
@@ -226,10 +226,10 @@ class FollowingReadsIT {
     return new HostAndPort(node.host(), node.port());
   }
 
-  /** What a message is about was written before it was sent. */
+  /** Each message refers to a key that was written before the message was published. */
   @ParameterizedTest(name = "genuine RedisClient: {0}")
   @ValueSource(booleans = {false, true})
-  void whoHearsAMessageSeesWhatItIsAbout(boolean genuine) throws Exception {
+  void aSubscriberObservesWritesThatPrecedeTheMessage(boolean genuine) throws Exception {
     try (ReplicatedRedis redis = redis(true);
         RedisFailover parts = parts(redis);
         UnifiedJedis client =
@@ -262,9 +262,9 @@ class FollowingReadsIT {
     }
   }
 
-  /** What the test would find if it were not so. */
+  /** This control shows that the lock program detects stale reads. */
   @Test
-  void withoutThatPromiseTheSameProgramsGoWrong() throws Exception {
+  void theLockProgramReadsStaleDataWithEventualConsistency() throws Exception {
     try (ReplicatedRedis redis = redis(true);
         RedisFailoverClient client =
             OptionalCache.apply(redis.clientBuilder()).consistency(Consistency.EVENTUAL).build()) {

@@ -16,8 +16,8 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.csc.CacheConfig;
 
 /**
- * Somebody else writes, so nothing but its own reads tells this thread how far it is, and one of
- * the replicas gets nothing any more.
+ * Another client writes, so the reading thread learns of new data only through its own reads. One
+ * replica has stopped replicating.
  */
 class MonotonicReadsIT {
   private final FaultStage stage = new FaultStage();
@@ -30,7 +30,7 @@ class MonotonicReadsIT {
   private List<String> reads(UnifiedJedis redis) {
     stage.master.command("SET", "n", "1");
     stage.syncReplicas();
-    IntStream.range(0, 10).forEach(i -> redis.get("n")); // connected to both
+    IntStream.range(0, 10).forEach(i -> redis.get("n")); // This connects to both replicas.
     stage.two.command("REPLICAOF", "127.0.0.1", "1");
     stage.master.command("SET", "n", "2");
     await().until(() -> "2".equals(value(stage.one)));
@@ -42,14 +42,14 @@ class MonotonicReadsIT {
   }
 
   @Test
-  void readsThatFollowOnlyTheProgramMayGoBackInTime() {
+  void defaultReadsMayReturnAnOlderValueThanBefore() {
     try (RedisFailoverClient redis = stage.client()) {
       assertThat(reads(OptionalCache.bypass(redis))).containsSubsequence("2", "1");
     }
   }
 
   @Test
-  void readsNeverGoBackInTimeIfThatIsAskedFor() {
+  void monotonicReadsNeverReturnAnOlderValueThanBefore() {
     try (RedisFailoverClient redis = stage.client(b -> b.consistency(Consistency.MONOTONIC))) {
       assertThat(reads(redis)).isSorted();
       OptionalCache.assertUsed(redis.getCache());

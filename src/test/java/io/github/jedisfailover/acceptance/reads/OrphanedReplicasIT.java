@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.UnifiedJedis;
 
-/** Replicas that have lost their master, before anybody has told the client of it. */
+/** Replicas have lost their master, and the client has not been notified yet. */
 class OrphanedReplicasIT {
   private final FaultStage stage = new FaultStage();
 
@@ -29,15 +29,15 @@ class OrphanedReplicasIT {
     return "down".equals(replica.info("replication").get("master_link_status"));
   }
 
-  /** Nobody can tell any more how far the master was. */
+  /** The master's last replication offset can no longer be queried. */
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
-  void whoHasAllThatIsLeftServesReadsOfTheLastWrites(SharedConnections sharing) {
+  void upToDateReplicasServeTheLastWriteAfterTheMasterCrashes(SharedConnections sharing) {
     try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(sharing))) {
       UnifiedJedis eager = redis.failingFast();
       for (int i = 0; i < 4; i++) {
         redis.set("key", "first");
-        redis.get("key"); // learns whose history it is
+        redis.get("key"); // The client learns the replication ID.
       }
       redis.set("key", "last");
       stage.syncReplicas();
@@ -49,13 +49,13 @@ class OrphanedReplicasIT {
     }
   }
 
-  /** Only a replica that is busy is a reason to spare the master. */
+  /** A slow read is kept away from the master only if a replica is busy. */
   @Test
-  void aLongReadThatNoReplicaHasTheDataForGoesToTheMaster() {
+  void aPotentiallySlowReadGoesToTheMasterIfAllReplicasAreBehind() {
     try (RedisFailoverClient redis = stage.client()) {
       stage.syncReplicas();
       for (int i = 0; i < 4; i++) {
-        redis.hgetAll("hash"); // connects to both
+        redis.hgetAll("hash"); // This connects to both replicas.
       }
       for (RedisNode replica : List.of(stage.one, stage.two)) {
         replica.command("CONFIG", "SET", "masterauth", "wrong");
@@ -69,14 +69,15 @@ class OrphanedReplicasIT {
     }
   }
 
-  /** A Sentinel that promotes it throws out its clients, and they come back. */
+  /** Sentinel disconnects the clients of a replica that it promotes, and they reconnect. */
   @Test
-  void aPromotedReplicaServesOverNewConnectionsToo() {
+  void aPromotedReplicaServesReadsOnNewConnections() {
     try (RedisFailoverClient redis = stage.client(b -> b.readFrom(ReadFrom.REPLICA))) {
       redis.set("key", "value");
       stage.syncReplicas();
       for (int i = 0; i < 4; i++) {
-        assertThat(OptionalCache.bypass(redis).get("key")).isEqualTo("value"); // from both
+        assertThat(OptionalCache.bypass(redis).get("key"))
+            .isEqualTo("value"); // Both replicas serve.
       }
       stage.master.kill();
       stage.two.kill();

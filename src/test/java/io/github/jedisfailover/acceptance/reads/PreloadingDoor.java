@@ -9,7 +9,7 @@ import redis.clients.jedis.UnifiedJedis;
  * If the cache is on, reads each key before it is set. Some programs read a key only once, so the
  * cache would otherwise never hold an old value of it.
  *
- * @param reader the door whose cache is loaded
+ * @param reader the client whose cache is loaded
  */
 record PreloadingDoor(Door door, Door reader) implements Door {
 

@@ -31,7 +31,7 @@ import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 import redis.clients.jedis.params.SortingParams;
 
-/** What reads observe while the replicas answer reads but apply no writes. */
+/** Checks read consistency while the replicas answer reads but apply no writes. */
 class ReadConsistencyIT {
   private static final String SLOW_GET =
       """
@@ -83,7 +83,7 @@ class ReadConsistencyIT {
 
   @Test
   void aSortObservesTheKeysThatItDoesNotName() throws Exception {
-    assumeSeven();
+    assumeRedis7();
     try (RedisFailoverClient redis = stage.client()) {
       redis.rpush("ids", "1");
       redis.set("name:1", "old");
@@ -134,7 +134,7 @@ class ReadConsistencyIT {
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
   void aSlowReadRunsOnceAndMakesNoReadStale(SharedConnections shared) throws Exception {
-    assumeSeven();
+    assumeRedis7();
     try (RedisFailoverClient redis = stage.client(b -> b.sharedConnections(shared))) {
       redis.set("order", "open");
       lagAfterReads(redis, "order");
@@ -193,7 +193,7 @@ class ReadConsistencyIT {
     }
   }
 
-  private void assumeSeven() {
+  private void assumeRedis7() {
     String version = stage.master.info("server").get("redis_version");
     assumeFalse(version.startsWith("6."), "read-only variants need Redis 7.0");
   }

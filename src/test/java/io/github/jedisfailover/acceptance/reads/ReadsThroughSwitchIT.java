@@ -27,10 +27,10 @@ class ReadsThroughSwitchIT {
     }
   }
 
-  /** These readers would fail rather than wait for anything. */
+  /** The readers fail fast, so any moment without a replica would cause a failure. */
   @ParameterizedTest
   @EnumSource
-  void noReaderOfReplicasIsLeftWithoutOne(Fault fault) {
+  void noReplicaReadFailsDuringAFailover(Fault fault) {
     try (ReplicatedRedis redis = ReplicatedRedis.start();
         RedisFailoverClient client =
             OptionalCache.apply(redis.clientBuilder()).readFrom(ReadFrom.REPLICA).build()) {
@@ -45,7 +45,7 @@ class ReadsThroughSwitchIT {
         RedisNode old = redis.master();
         fault.strike.accept(old);
         RedisNode next = redis.awaitMasterOtherThan(old);
-        client.set("key", "value"); // it has heard of the switch
+        client.set("key", "value"); // After this write, the client knows the new master.
         next.command("SET", "changing", "new");
         redis.group().awaitInSync(next);
         reads.awaitMore(100);

@@ -42,7 +42,7 @@ class AtMostOnceIT {
   private final FaultStage stage = new FaultStage();
 
   @BeforeEach
-  void countCopies() {
+  void enableDurableWrites() {
     stage.source.promise = new WritePromise(1, "");
     stage.source.leaseNanos = TimeUnit.MINUTES.toNanos(1);
   }
@@ -97,7 +97,8 @@ class AtMostOnceIT {
 
   @ParameterizedTest(name = "published by a script: {0}")
   @ValueSource(booleans = {false, true})
-  void aMessageIsNotPublishedAgainWhenTheWritesBesideItAreLost(boolean script) throws Exception {
+  void aMessageIsNotPublishedAgainWhenTheAccompanyingWritesAreLost(boolean script)
+      throws Exception {
     try (RedisFailoverClient redis = replicated()) {
       redis.set("warm", "up");
       stage.one.promote();

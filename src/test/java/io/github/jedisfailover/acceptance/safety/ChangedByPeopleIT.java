@@ -9,15 +9,15 @@ import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** People and scripts change roles without asking the monitors, which take it over. */
+/** An operator or a script changes roles directly, and the monitors adopt the change. */
 class ChangedByPeopleIT {
   private static final String PORT_OF = "127.0.0.1";
 
-  /** Sentinel's rules take half a minute for it. */
+  /** Sentinel's rules would take half a minute to adopt the change. */
   private static final Duration SOON = Duration.ofSeconds(15);
 
   @Test
-  void theirFailoverIsTakenOver() {
+  void theMonitorsAdoptAManualFailover() {
     try (ReplicatedRedis redis = ReplicatedRedis.start();
         RedisFailoverClient client = redis.clientBuilder().callTimeout(SOON).build()) {
       client.set("order", "open");
@@ -32,7 +32,7 @@ class ChangedByPeopleIT {
   }
 
   @Test
-  void oneThatWasPromotedWhileNobodyWatchedKeepsWhatItGot() {
+  void aReplicaPromotedWhileTheMonitorsWereStoppedKeepsItsRoleAndData() {
     try (ReplicatedRedis redis =
         ReplicatedRedis.builder().serverArguments("--appendonly", "yes").start()) {
       redis.client().set("day", "x");

@@ -31,10 +31,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * Two faults at a time, by chance, while clients write: {@code -Drounds=200} for more, {@code
- * -Dchaos.seed=...} for others, {@code -Dchaos.first=40 -Drounds=1} for a certain one. Each
- * acknowledged write is there in the end, or its loss has one of the causes that asynchronous
- * replication leaves.
+ * Injects two random faults at a time while clients write. Each acknowledged write must exist at
+ * the end, unless asynchronous replication explains its loss.
+ *
+ * <p>Use {@code -Drounds=200} for a longer run, {@code -Dchaos.seed=...} for other faults, and
+ * {@code -Dchaos.first=40 -Drounds=1} for one specific round.
  */
 class ChaosIT {
   private static final int ROUNDS = Integer.getInteger("rounds", 3);
@@ -57,7 +58,7 @@ class ChaosIT {
   private LocalMonitors monitors;
   private RedisFailoverClient client;
 
-  /** What goes wrong, and how it is mended. */
+  /** The faults that a round can inject. */
   private enum Fault {
     KILLED_MASTER,
     KILLED_REPLICA,
@@ -87,7 +88,7 @@ class ChaosIT {
               .build();
       try {
         for (int round = FIRST; round < FIRST + ROUNDS; round++) {
-          play(round, new Random(SEED * 1_000 + round));
+          runRound(round, new Random(SEED * 1_000 + round));
         }
       } finally {
         client.close();
@@ -97,7 +98,7 @@ class ChaosIT {
     System.out.printf("chaos: %d rounds, %d writes, lost: %s%n", ROUNDS, written, lost);
   }
 
-  /** Addresses of their own, so that each can be cut off. */
+  /** Gives each node its own IP address so that it can be partitioned separately. */
   private static RedisGroup group(RedisServers servers) {
     List<RedisNode> nodes =
         IntStream.rangeClosed(2, 4)
@@ -112,18 +113,18 @@ class ChaosIT {
     return group;
   }
 
-  private void play(int round, Random dice) throws InterruptedException {
+  private void runRound(int round, Random dice) throws InterruptedException {
     String key = "round:" + round;
     List<Fault> faults = List.of(any(dice), any(dice));
     try (Workload writes = Workload.start("chaos", WRITERS, (t, turn) -> write(key, t, turn))) {
       writes.awaitMore(100);
       List<Runnable> repairs = new ArrayList<>();
-      List<Runnable> restarts = new ArrayList<>(); // they wait for an answer
+      List<Runnable> restarts = new ArrayList<>(); // These run last, as they wait for a reply.
       for (Fault fault : faults) {
         (fault.kills() ? restarts : repairs).add(begin(fault, dice));
-        TimeUnit.MILLISECONDS.sleep(dice.nextInt(1_500)); // the moment is part of the dice
+        TimeUnit.MILLISECONDS.sleep(dice.nextInt(1_500)); // The start of the next fault is random.
       }
-      TimeUnit.MILLISECONDS.sleep(dice.nextInt(4_000)); // so is how long it lasts
+      TimeUnit.MILLISECONDS.sleep(dice.nextInt(4_000)); // The duration of the faults is random.
       repairs.forEach(Runnable::run);
       restarts.forEach(Runnable::run);
       mendedAt = System.nanoTime();
@@ -149,11 +150,11 @@ class ChaosIT {
     return Fault.values()[dice.nextInt(Fault.values().length)];
   }
 
-  /** Returns how it is mended. */
+  /** Injects the fault and returns the action that repairs it. */
   private Runnable begin(Fault fault, Random dice) {
     Optional<RedisNode> found = group.masters().stream().findFirst();
     if (found.isEmpty()) {
-      return () -> {}; // the other fault has left none that answers
+      return () -> {}; // No master responds because of the other fault.
     }
     RedisNode master = found.get();
     return switch (fault) {
@@ -168,7 +169,7 @@ class ChaosIT {
   }
 
   private Runnable killed(RedisNode node) {
-    ledger.befalls(Cause.KILLED, node.toString());
+    ledger.recordFault(Cause.KILLED, node.toString());
     node.kill();
     return () -> startIfDead(node);
   }
@@ -180,7 +181,7 @@ class ChaosIT {
   }
 
   private Runnable emptied(RedisNode master) {
-    ledger.befalls(Cause.KILLED, master.toString());
+    ledger.recordFault(Cause.KILLED, master.toString());
     master.empty();
     return () -> {};
   }
@@ -189,7 +190,7 @@ class ChaosIT {
     if (!node.isAlive()) {
       return () -> {};
     }
-    ledger.befalls(Cause.CUT_OFF, node.toString());
+    ledger.recordFault(Cause.CUT_OFF, node.toString());
     node.freeze();
     return () -> {
       if (node.isAlive()) {
@@ -199,7 +200,7 @@ class ChaosIT {
   }
 
   private Runnable cutOff(RedisNode node) {
-    ledger.befalls(Cause.CUT_OFF, node.toString());
+    ledger.recordFault(Cause.CUT_OFF, node.toString());
     Partition cut = Partition.open().around(node.address().host());
     return cut::close;
   }
@@ -216,7 +217,7 @@ class ChaosIT {
     try {
       client.switchover();
     } catch (SwitchoverFailedException e) {
-      // Refused or given up: the other fault is in its way.
+      // The other fault caused the switchover to be rejected or aborted.
     }
     return () -> {};
   }
@@ -230,7 +231,7 @@ class ChaosIT {
             .allMatch(n -> n.isInSyncWith(masters.get(0).address()));
   }
 
-  /** Until a voter has heard a master that was thawed, it may still replace it. */
+  /** A monitor may still replace a resumed master until it receives a reply from that master. */
   private boolean isCalm(LocalVoter voter) {
     long silence = Long.parseLong(field(voter, "last-ok-ping-reply"));
     boolean heard = TimeUnit.MILLISECONDS.toNanos(silence) < System.nanoTime() - mendedAt;

@@ -10,14 +10,14 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What was acknowledged, by whom and when, and what befell that server: each write that is lost has
- * a cause, or is one too many. Thread-safe.
+ * Records the server and time of each acknowledged write and each fault, to find lost writes that
+ * no fault explains. This class is thread-safe.
  */
 final class ChaosLedger {
-  /** What replicas have not copied yet is younger than this. */
+  /** The maximum age of a write that has not been replicated yet. */
   private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-  /** Why a write may be lost where the master waits for no replica's word. */
+  /** The reasons why a write may be lost under asynchronous replication. */
   enum Cause {
     KILLED("a killed master had not copied it"),
     CUT_OFF("a master that was cut off or stood still took it before it was replaced"),
@@ -31,26 +31,26 @@ final class ChaosLedger {
   }
 
   /**
-   * @param servers one of them took it
+   * @param servers the servers that may have accepted the write
    */
   record Write(String element, Set<String> servers, long endNanos) {}
 
-  /** From its begin on, until somebody else is the master. */
+  /** A fault lasts from {@code beginNanos} until another node becomes the master. */
   private record Fault(Cause cause, String server, long beginNanos) {}
 
   private final Queue<Write> acknowledged = new ConcurrentLinkedQueue<>();
   private final Queue<Fault> faults = new ConcurrentLinkedQueue<>();
 
   /**
-   * @param before the master when it was sent
-   * @param after the master when it was answered
+   * @param before the master when the write was sent
+   * @param after the master when the write was acknowledged
    */
   void acknowledged(String element, String before, String after) {
     Set<String> servers = before.equals(after) ? Set.of(after) : Set.of(before, after);
     acknowledged.add(new Write(element, servers, System.nanoTime()));
   }
 
-  void befalls(Cause cause, String server) {
+  void recordFault(Cause cause, String server) {
     faults.add(new Fault(cause, server, System.nanoTime()));
   }
 
@@ -58,7 +58,7 @@ final class ChaosLedger {
     return acknowledged.size();
   }
 
-  /** How many were lost, by cause; a new round begins. */
+  /** Returns the lost writes by cause, and starts a new round. */
   Map<Cause, List<Write>> settle(Set<String> kept) {
     Map<Cause, List<Write>> lost = new EnumMap<>(Cause.class);
     for (Write write : acknowledged) {

@@ -22,10 +22,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** One machine image, or a snapshot of a volume, for all voters. */
+/** All monitors start from the same machine image or volume snapshot. */
 class CopiedStateIT {
   @Test
-  void votersThatStartFromOneCopyAreStillThreeVoters() {
+  void monitorsThatStartFromCopiedStateGetDistinctIdentities() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER)) {
@@ -37,9 +37,12 @@ class CopiedStateIT {
     }
   }
 
-  /** Written by a version that did not say whose state it is, and by voters that never met. */
+  /**
+   * The state comes from a version that did not record its owner, and the monitors have never
+   * contacted each other.
+   */
   @Test
-  void votersWithOneIdentityElectOneLeaderAndAreTold() {
+  void monitorsThatShareAnIdentityAreReportedAndElectOneLeader() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors = LocalMonitors.builder(servers).start()) {

@@ -20,12 +20,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A master without persistence dies under load, and its supervisor starts it again at once, empty.
- * Callers are back before any monitor looks. What is acknowledged after the death was written to
- * the new process once it was judged, or to the replica that took its place: all of it stays.
+ * A master without persistence crashes under load, and its supervisor restarts it at once, empty.
+ * Callers reconnect before any monitor checks it. Every write acknowledged after the crash must
+ * survive. It goes either to the promoted replica, or to the new process after the check for data
+ * loss.
  */
 class EmptiedMasterIT {
-  private static final int WRITERS = 4; // of each client
+  private static final int WRITERS = 4; // Each client has this many writers.
 
   static Stream<Named<Supplier<RedisServers>>> releases() {
     return Stream.of(
@@ -34,7 +35,7 @@ class EmptiedMasterIT {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void noWriteIsAcknowledgedByAProcessThatNobodyHasJudged(Supplier<RedisServers> release) {
+  void noWriteAcknowledgedAfterAnEmptyRestartIsLost(Supplier<RedisServers> release) {
     try (RedisServers servers = release.get()) {
       RedisGroup group = servers.group(2);
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(1))) {
@@ -84,7 +85,7 @@ class EmptiedMasterIT {
       writes.awaitMore(1_000);
     }
     assertThat(writes.failures()).isEmpty();
-    RedisNode master = group.awaitMasterOtherThan(null); // until there is one only
+    RedisNode master = group.awaitMasterOtherThan(null); // This waits for a single master.
     group.awaitInSync(master);
     monitors.awaitAgreement(group, master);
     assertThat(acknowledged).hasSizeGreaterThan(500);

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** To copy a master deletes what a node holds: an address alone is no reason to order it. */
+/**
+ * A full resynchronization deletes a node's data, so a known address alone does not justify making
+ * the node a replica.
+ */
 class ForeignDataIT {
   private Stage stage;
   private RedisNode master;
@@ -38,9 +41,9 @@ class ForeignDataIT {
 
   @Test
   @NeedsRedis7("INFO field that shows whether it has loaded keys")
-  void anotherRedisAtTheAddressOfAReplicaIsLeftAlone() {
+  void anUnrelatedServerAtAReplicasAddressIsNotReconfigured() {
     replica.kill();
-    replica.start(); // empty, as somebody else's new server
+    replica.start(); // It starts empty, like an unrelated new server.
     await("a replica again").until(() -> replica.isInSyncWith(master.address()));
     replica.kill();
 
@@ -54,7 +57,7 @@ class ForeignDataIT {
   }
 
   @Test
-  void anOldMasterOfTheGroupIsTakenBackWithItsData() {
+  void aFormerMasterThatRestartsWithDataRejoinsAsAReplica() {
     master.command("CONFIG", "SET", "appendonly", "yes");
     await("the file is written")
         .until(() -> master.info("persistence").get("aof_rewrite_in_progress").equals("0"));

@@ -36,12 +36,12 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 
-/** A client that is cut off with the old master has no lease any more when the next one leads. */
+/** The lease of a client that is partitioned with the old master expires before a promotion. */
 class MasterLeaseIT {
-  private static final int OUR_GROUP_ID = 0; // partitions need root
+  private static final int OUR_GROUP_ID = 0; // Partitions require root.
   private static final int SENTINEL_GROUP_ID = 41_101;
 
-  /** A source and the events it needs. */
+  /** A topology source and its event dispatcher. */
   private static final class Client implements AutoCloseable {
     private final EventDispatcher events = new EventDispatcher("lease", List.of());
     private final TopologySource source;
@@ -70,8 +70,8 @@ class MasterLeaseIT {
     }
   }
 
-  /** Waits for the next master, and compares its first moment with the last one of the lease. */
-  private static void assertEndsBeforeAnotherLeads(MasterLease lease, RedisGroup group) {
+  /** Waits for a promotion and checks that the lease has expired when the promotion is observed. */
+  private static void assertExpiresBeforePromotion(MasterLease lease, RedisGroup group) {
     List<RedisNode> replicas = group.replicas();
     long end = Long.MIN_VALUE;
     boolean promoted = false;
@@ -88,7 +88,7 @@ class MasterLeaseIT {
   }
 
   @Test
-  void anObserverOfVoters() {
+  void theLeaseOfAnObserverExpiresBeforeAPromotion() {
     String missing = Partition.missingForGroups();
     assumeTrue(missing.isEmpty(), missing);
     try (RedisServers servers = RedisServers.open()) {
@@ -103,7 +103,7 @@ class MasterLeaseIT {
             partition.between(OUR_GROUP_ID, voter.address());
             partition.between(voter.groupId(), group.master().address());
           }
-          assertEndsBeforeAnotherLeads(lease, group);
+          assertExpiresBeforePromotion(lease, group);
           partition.heal();
           client.awaitLease();
         }
@@ -111,9 +111,9 @@ class MasterLeaseIT {
     }
   }
 
-  /** With one voter on the client's side, in the client's JVM, and two on the other. */
+  /** One monitor runs in the client's JVM. The other two are on the other side of the partition. */
   @Test
-  void aVoter() {
+  void theLeaseOfAVotingClientExpiresBeforeAPromotion() {
     String missing = Partition.missingForGroups();
     assumeTrue(missing.isEmpty(), missing);
     try (RedisServers servers = RedisServers.open()) {
@@ -141,14 +141,14 @@ class MasterLeaseIT {
             partition.between(other.groupId(), old.address());
             partition.between(other.groupId(), ours.address());
           }
-          assertEndsBeforeAnotherLeads(lease, group);
+          assertExpiresBeforePromotion(lease, group);
         }
       }
     }
   }
 
   @Test
-  void anObserverOfRedisSentinels() throws IOException {
+  void aLeaseFromRedisSentinelsExpiresBeforeAPromotion() throws IOException {
     String missing = Partition.missingForGroups();
     assumeTrue(missing.isEmpty(), missing);
     assumeTrue(RealSentinel.version().isPresent(), "redis-sentinel is not installed");
@@ -169,7 +169,7 @@ class MasterLeaseIT {
           partition.between(OUR_GROUP_ID, addresses[i]);
           partition.between(SENTINEL_GROUP_ID + i, group.master().address());
         }
-        assertEndsBeforeAnotherLeads(lease, group);
+        assertExpiresBeforePromotion(lease, group);
       }
     } finally {
       sentinels.forEach(RealSentinel::close);
@@ -202,10 +202,10 @@ class MasterLeaseIT {
   }
 
   @Test
-  void itLastsWhileAllIsWell() {
+  void theLeaseStaysValidWhileTheGroupIsHealthy() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(1);
-      // the machine may stand still for seconds: that is a fault too
+      // downAfter is long because a pause of the test machine would also let the lease expire.
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Duration.ofSeconds(5));
           Client client = new Client(group, monitors.observer())) {
         MasterLease lease = client.awaitLease();

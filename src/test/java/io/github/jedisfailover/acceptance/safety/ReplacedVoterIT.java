@@ -18,8 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * The recipe of the page Operations: the host of a voter is gone for good, the next one has another
- * address. The master dies at each moment when one of the others is restarted with the new list.
+ * Checks the documented procedure for replacing a lost monitor with one at a new address. The
+ * master is killed each time one of the other monitors is down to get the new list.
  */
 class ReplacedVoterIT {
   private final RedisServers servers = RedisServers.open();
@@ -73,7 +73,7 @@ class ReplacedVoterIT {
   }
 
   @Test
-  void thereIsAMajorityAllTheTime() {
+  void failoverWorksWhileEachMonitorRestartsWithTheNewList() {
     NodeAddress one = address();
     NodeAddress two = address();
     NodeAddress gone = address();

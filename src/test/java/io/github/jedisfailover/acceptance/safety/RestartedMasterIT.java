@@ -29,12 +29,12 @@ import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.Jedis;
 
-/** A master that is back at once, as another process, before anybody has judged its data. */
+/** The master restarts at once as a new process, which has not been checked for data loss yet. */
 class RestartedMasterIT {
   private final FaultStage stage = new FaultStage();
 
   @BeforeEach
-  void judgeTheFirst() {
+  void acceptTheInitialProcess() {
     stage.source.judge(processOf(stage.master));
   }
 
@@ -70,7 +70,8 @@ class RestartedMasterIT {
 
   @ParameterizedTest
   @MethodSource("doors")
-  void aWriteWaitsForTheWordOnIt(Consumer<RedisFailoverClient> write) throws Exception {
+  void aWriteBlocksUntilTheRestartedMasterIsAccepted(Consumer<RedisFailoverClient> write)
+      throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
       FaultStage.warmUp(redis, 2);
       stage.master.empty();
@@ -86,8 +87,7 @@ class RestartedMasterIT {
 
   @ParameterizedTest
   @MethodSource("doors")
-  void aWriteGoesToTheReplicaThatTakesItsPlace(Consumer<RedisFailoverClient> write)
-      throws Exception {
+  void aBlockedWriteGoesToThePromotedReplica(Consumer<RedisFailoverClient> write) throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
       FaultStage.warmUp(redis, 2);
       stage.master.empty();
@@ -104,7 +104,7 @@ class RestartedMasterIT {
   }
 
   @Test
-  void aJedisObjectIsNotLentBefore() throws Exception {
+  void borrowingBlocksUntilTheRestartedMasterIsAccepted() throws Exception {
     try (JedisFailoverPool pool = stage.pool()) {
       pool.addObjects(2);
       stage.master.empty();
@@ -118,7 +118,7 @@ class RestartedMasterIT {
   }
 
   @Test
-  void connectionsThatAreOpenAreNotUsedWhileTheMasterIsHeld() throws Exception {
+  void openConnectionsAreNotUsedWhileNoMasterProcessIsAccepted() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("k", "old");
       stage.syncReplicas();
@@ -134,7 +134,7 @@ class RestartedMasterIT {
   }
 
   @Test
-  void openConnectionsAreNotUsedAfterAnotherProcessIsAcceptedUnderTheName() throws Exception {
+  void openConnectionsAreNotUsedAfterAnotherProcessIsAcceptedForTheHostName() throws Exception {
     stage.source.say(List.of(NodeView.master(new NodeAddress("localhost", stage.master.port()))));
     try (RedisFailoverClient redis = stage.client()) {
       redis.set("k", "old");
@@ -150,7 +150,7 @@ class RestartedMasterIT {
   }
 
   @Test
-  void aCallThatWaitedInVainSaysWhy() {
+  void aTimedOutCallReportsTheUncheckedRestart() {
     try (RedisFailoverClient redis = stage.client(b -> b.callTimeout(Duration.ofMillis(300)))) {
       stage.master.empty();
       assertThatThrownBy(() -> redis.set("k", "v"))
@@ -162,9 +162,9 @@ class RestartedMasterIT {
     }
   }
 
-  /** As before there were judges. */
+  /** Without {@code INFO}, the client cannot identify the server process. */
   @Test
-  void aUserWhoMayNotAskUsesWhatIsThere() {
+  void aUserWithoutInfoPermissionSkipsTheProcessCheck() {
     stage.master.command("ACL", "SETUSER", "narrow", "on", ">x", "~*", "&*", "+@all", "-info");
     stage.source.judge(MasterProcess.of("f".repeat(40)));
     try (RedisFailoverClient redis =

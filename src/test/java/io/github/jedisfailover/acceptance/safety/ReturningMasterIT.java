@@ -23,15 +23,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * A master is started again at once, and the voters leave it the time for that. Its replicas copy
- * it a moment later: what it has then is all that is left, unless somebody looks at it first.
+ * A master restarts within the monitors' grace period. Its replicas resynchronize a moment later,
+ * so any data that it lacks is lost unless a monitor checks it first.
  */
 class ReturningMasterIT {
   private static final String[] KEYS =
       IntStream.range(0, 200).mapToObj(i -> "order:" + i).toArray(String[]::new);
   private static final Duration LIMIT = Duration.ofSeconds(60);
 
-  /** How the servers run that lose everything. */
+  /** The server configurations in which a restart without data is tested. */
   enum Kind {
     DEFAULTS(RedisServers::open, "5"),
     REDIS_6(RedisServers::carried, "5"),
@@ -88,7 +88,7 @@ class ReturningMasterIT {
       group.awaitReplicated();
     }
 
-    /** Once a write went through, and the group is whole again. */
+    /** Counts the remaining keys after a write has succeeded and all replicas are in sync. */
     long left() {
       client.set("after", "x");
       await("the group is whole again").until(this::isWhole);
@@ -116,12 +116,12 @@ class ReturningMasterIT {
   }
 
   /**
-   * The copy can be faster than any monitor, most of all where it begins at once: {@code
-   * -Demptied.rounds=10} counts. Every second time the voters do not wait for it.
+   * The resynchronization can be faster than any monitor, especially without a sync delay. Use
+   * {@code -Demptied.rounds=10} to measure how often. Every second round has no restart grace.
    */
   @ParameterizedTest
   @EnumSource
-  void whatAnEmptiedMasterHadIsKept(Kind kind) {
+  void dataSurvivesAnEmptyRestartInAtLeastHalfOfTheRounds(Kind kind) {
     int rounds = Integer.getInteger("emptied.rounds", 2);
     int kept = 0;
     for (int i = 0; i < rounds; i++) {
@@ -138,7 +138,7 @@ class ReturningMasterIT {
   }
 
   @Test
-  void oneFromAnOldSnapshotIsReplacedByAReplicaWithMore() {
+  void aMasterThatRestartsFromAnOldSnapshotIsReplaced() {
     try (Shop shop = new Shop(RedisServers.open())) {
       RedisNode old = shop.group.master();
       shop.write(KEYS[0]);
@@ -152,7 +152,7 @@ class ReturningMasterIT {
   }
 
   @Test
-  void oneWithAllItsDataStaysTheMaster() {
+  void aMasterThatRestartsWithAllItsDataStaysTheMaster() {
     try (Shop shop = new Shop(RedisServers.open(), "--appendonly", "yes")) {
       RedisNode old = shop.group.master();
       shop.write(KEYS);
@@ -164,10 +164,10 @@ class ReturningMasterIT {
     }
   }
 
-  /** As after a power cut. */
+  /** This simulates a power failure. */
   @ParameterizedTest(name = "append-only file: {0}, on 6.2: {1}")
   @CsvSource({"yes, false", "no, false", "yes, true", "no, true"})
-  void everythingRestartsAtOnce(String appendOnly, boolean older) {
+  void persistedDataSurvivesARestartOfAllNodesAndMonitors(String appendOnly, boolean older) {
     RedisServers servers = older ? RedisServers.carried() : RedisServers.open();
     try (Shop shop = new Shop(servers, "--appendonly", appendOnly)) {
       shop.write(KEYS);

@@ -26,14 +26,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** The servers call each other otherwise than the application calls them. */
+/** The servers and the application use different addresses for the same nodes. */
 class SeveralNamesIT {
   private static final String SECOND_NETWORK = "127.0.1.1";
 
   @TempDir Path directory;
 
   @Test
-  void aSecondNetworkMakesNoSecondNodes() {
+  void aSecondNetworkDoesNotCreateDuplicateNodes() {
     try (RedisServers servers = RedisServers.open()) {
       String[] both = {
         "--bind", "127.0.0.1", SECOND_NETWORK, "--replica-announce-ip", SECOND_NETWORK
@@ -42,18 +42,18 @@ class SeveralNamesIT {
       RedisGroup group = new RedisGroup(List.of(master, servers.start(both), servers.start(both)));
       replicate(group, master, SECOND_NETWORK);
       try (LocalMonitors monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER)) {
-        failOverAndReturn(monitors, group, master, List.of(group.addresses()));
+        failOverAndRejoin(monitors, group, master, List.of(group.addresses()));
       }
     }
   }
 
   /**
-   * The certificate is for the name alone, and the servers know each other by addresses. Of a
-   * silent master a voter hears from the replicas only.
+   * The certificate covers only the host name, and the servers know each other by IP address. A
+   * monitor learns of an unresponsive master only from the replicas.
    */
   @ParameterizedTest(name = "the master is silent when a voter starts: {0}")
   @ValueSource(booleans = {false, true})
-  void serversWithTlsGoByTheNamesOfTheirCertificates(boolean silent) {
+  void tlsServersAreIdentifiedByTheHostNameInTheirCertificate(boolean silent) {
     String missing = TlsAccess.missing();
     assumeTrue(missing.isEmpty(), missing);
     Access byName = TlsAccess.create(directory, "dns:localhost");
@@ -81,7 +81,7 @@ class SeveralNamesIT {
         await().until(() -> first.view(LocalMonitors.NAME).current().master().isPresent());
         master.thaw();
         monitors.voters().stream().skip(1).forEach(voter -> voter.watch(config));
-        failOverAndReturn(monitors, group, master, names);
+        failOverAndRejoin(monitors, group, master, names);
       }
     }
   }
@@ -92,7 +92,7 @@ class SeveralNamesIT {
         .forEach(node -> node.command("REPLICAOF", host, "" + master.port()));
   }
 
-  /** For the test's own commands. */
+  /** Makes the test's own commands connect to the given host. */
   private static Access dialling(String host, Access access) {
     return new Access() {
       @Override
@@ -107,26 +107,27 @@ class SeveralNamesIT {
     };
   }
 
-  private static void failOverAndReturn(
+  private static void failOverAndRejoin(
       LocalMonitors monitors, RedisGroup group, RedisNode master, List<NodeAddress> names) {
-    awaitWell(monitors, names);
+    awaitHealthy(monitors, names);
     master.kill();
     RedisNode next = group.awaitMasterOtherThan(master);
     master.start();
-    awaitWell(monitors, names);
+    awaitHealthy(monitors, names);
     assertThat(group.masters()).containsExactly(next);
     assertThat(next.info("replication")).containsEntry("connected_slaves", "2");
   }
 
-  private static void awaitWell(LocalMonitors monitors, List<NodeAddress> names) {
+  private static void awaitHealthy(LocalMonitors monitors, List<NodeAddress> names) {
     await()
         .untilAsserted(
             () ->
                 assertThat(monitors.voters())
-                    .allSatisfy(voter -> isWell(voter.view(LocalMonitors.NAME).current(), names)));
+                    .allSatisfy(
+                        voter -> assertHealthy(voter.view(LocalMonitors.NAME).current(), names)));
   }
 
-  private static void isWell(TopologySnapshot seen, List<NodeAddress> names) {
+  private static void assertHealthy(TopologySnapshot seen, List<NodeAddress> names) {
     assertThat(seen.nodes())
         .extracting(NodeView::address)
         .containsExactlyInAnyOrderElementsOf(names);

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 
-/** Writes that lie in the sockets of a master when it is killed. */
+/** The master is killed while unread writes are in its socket buffers. */
 class UnreadWritesIT {
   private static final int CALLERS = 4;
 
@@ -25,7 +25,7 @@ class UnreadWritesIT {
   }
 
   @RepeatedTest(5)
-  void theyGoOnAtTheNextMasterAndNobodyIsLeftInDoubt() throws Exception {
+  void unreadWritesAreAppliedOnceOnTheNewMaster() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
       stage.warmUpTrusted(redis, CALLERS);
       stage.master.freeze();
@@ -35,7 +35,7 @@ class UnreadWritesIT {
       }
       stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.master.kill();
-      // The switch closes the sockets, so the callers must have seen their reset before it.
+      // The failover closes the sockets, so the callers must see the connection reset first.
       stage.callers.stayBlocked(writes.toArray(Future[]::new));
       stage.switchToOne();
       for (Future<Long> write : writes) {
@@ -50,7 +50,7 @@ class UnreadWritesIT {
    * show that order, because Redis rotates the rows of {@code CLIENT LIST}.
    */
   @Test
-  void theConnectionThatTellsOfTheEndIsTheFirst() {
+  void theConnectionThatDetectsACrashIsOpenedFirst() {
     try (RedisFailoverClient redis = stage.client()) {
       stage.warmUpTrusted(redis, CALLERS);
       String first =

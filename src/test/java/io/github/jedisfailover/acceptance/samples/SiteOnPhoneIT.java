@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The site's pages on a narrow screen: wide tables and code scroll in their own boxes. */
+/** On a narrow screen, the site's wide tables and code scroll in their own boxes. */
 class SiteOnPhoneIT {
   @Test
   void noPageScrollsSideways(@TempDir Path profile) throws IOException {

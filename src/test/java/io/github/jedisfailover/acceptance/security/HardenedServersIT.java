@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers on which {@code rename-command} has taken commands away that monitors use. */
+/** The servers use {@code rename-command} to disable or rename commands that monitors use. */
 class HardenedServersIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
 
@@ -66,7 +66,7 @@ class HardenedServersIT {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"CONFIG", "SLAVEOF"})
-  void aMasterIsReplacedWithoutThisCommand(String command) {
+  void failoverWorksWithConfigOrSlaveofDisabled(String command) {
     RedisGroup group = group(command + "=");
     try (servers;
         LocalMonitors monitors = monitors(group, config -> {});
@@ -81,7 +81,7 @@ class HardenedServersIT {
   }
 
   @Test
-  void healthTellsOfAFailoverThatIsImpossibleBeforeItIsNeeded() {
+  void healthReportsInAdvanceThatFailoverIsImpossible() {
     RedisGroup group = group("SLAVEOF=", "REPLICAOF=");
     try (servers;
         LocalMonitors monitors = monitors(group, config -> {});
@@ -92,7 +92,7 @@ class HardenedServersIT {
   }
 
   @Test
-  void theMonitorsAreToldTheNewNames() {
+  void failoverWorksIfTheRenamedCommandsAreConfigured() {
     RedisGroup group = group("SLAVEOF=follow", "REPLICAOF=", "CONFIG=settings");
     try (servers;
         LocalMonitors monitors =

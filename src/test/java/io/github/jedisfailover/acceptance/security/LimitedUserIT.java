@@ -10,22 +10,23 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
 /**
- * The user that people give to an application: all but the dangerous commands, as ROLE and INFO.
+ * The client has a typical application user, which may run everything except {@code @dangerous}
+ * commands such as {@code ROLE} and {@code INFO}.
  */
 class LimitedUserIT {
   private static final DefaultJedisClientConfig SHOP =
       DefaultJedisClientConfig.builder().user("shop").password("secret").build();
 
-  private static void admit(ReplicatedRedis redis) {
+  private static void createUser(ReplicatedRedis redis) {
     for (RedisNode node : redis.nodes()) {
       node.command("ACL", "SETUSER", "shop", "on", ">secret", "~*", "&*", "+@all", "-@dangerous");
     }
   }
 
   @Test
-  void itFollowsTheMonitorsAndReadsFromReplicas() {
+  void aRestrictedUserReadsFromReplicasAndContinuesAfterASwitchover() {
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
-      admit(redis);
+      createUser(redis);
       try (RedisFailoverClient client = redis.clientBuilder().clientConfig(SHOP).build()) {
         client.set("key", "value");
         await()
@@ -41,11 +42,11 @@ class LimitedUserIT {
     }
   }
 
-  /** Nobody tells whether a replica has a copy. */
+  /** The client cannot find out whether a replica has completed its initial sync. */
   @Test
-  void withoutMonitorsTheMasterServesItsReads() {
+  void aRestrictedUserReadsItsWriteWithoutMonitors() {
     try (ReplicatedRedis redis = ReplicatedRedis.start()) {
-      admit(redis);
+      createUser(redis);
       try (RedisFailoverClient client =
           RedisFailoverClient.builder()
               .nodes(redis.group().addresses())

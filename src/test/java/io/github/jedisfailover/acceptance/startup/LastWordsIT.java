@@ -26,7 +26,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
-/** Who cannot log in is told why, and at once if waiting would not help. */
+/** A client that cannot connect or authenticate reports why, at once if waiting cannot help. */
 class LastWordsIT {
   private static final Duration LONG = Duration.ofMinutes(5);
 
@@ -58,7 +58,7 @@ class LastWordsIT {
   }
 
   @Test
-  void aWrongPasswordIsNamedWhenTheClientStarts() {
+  void aWrongPasswordIsReportedAtStartup() {
     assertTimeoutPreemptively(
         Waits.DEFAULT,
         () ->
@@ -69,7 +69,7 @@ class LastWordsIT {
   }
 
   @Test
-  void aWrongOrNeedlessPasswordStopsTheStartAlthoughTheMasterIsKnown() {
+  void aWrongOrUnneededPasswordFailsStartupEvenIfTheMasterIsKnown() {
     assertThatThrownBy(builder(password("wrong")).source(HandFedSource.of(node))::build)
         .isInstanceOf(MasterUnavailableException.class)
         .hasMessageContaining("WRONGPASS");
@@ -80,9 +80,9 @@ class LastWordsIT {
         .hasMessageContaining("without any password configured");
   }
 
-  /** Its monitors have another user, or other applications tell it of the master. */
+  /** This occurs if the monitors have a different user or run in other applications. */
   @Test
-  void itIsNamedWithTheFirstCallIfTheMasterIsKnown() {
+  void theFirstCallReportsAWrongPasswordIfStartupDoesNotWait() {
     HandFedSource source = HandFedSource.of(node);
     try (RedisFailoverClient redis =
         builder(password("wrong")).source(source).startTimeout(Duration.ZERO).build()) {
@@ -98,7 +98,7 @@ class LastWordsIT {
   }
 
   @Test
-  void aPoolOfJedisObjectsNamesItAtOnceToo() {
+  void aPoolReportsAWrongPasswordWithoutWaitingForTheCallTimeout() {
     try (JedisFailoverPool pool =
         JedisFailoverPool.builder()
             .nodes(node.address())
@@ -117,7 +117,7 @@ class LastWordsIT {
   }
 
   @Test
-  void whoBringsOtherCredentialsLaterIsWaitedFor() throws Exception {
+  void aCallWaitsForACredentialsProviderToSupplyTheRightPassword() throws Exception {
     AtomicReference<String> password = new AtomicReference<>("wrong");
     AtomicInteger asked = new AtomicInteger();
     DefaultJedisClientConfig.Builder login =
@@ -138,7 +138,7 @@ class LastWordsIT {
   }
 
   @Test
-  void aNodeThatIsDownIsNamedAsThat() {
+  void aRefusedConnectionIsReportedAtStartup() {
     node.kill();
     assertThatThrownBy(
             () ->

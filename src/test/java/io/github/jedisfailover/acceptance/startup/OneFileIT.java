@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Each voter finds itself, so all of them have the same configuration. */
+/** With {@code listen=auto}, each monitor finds its own address, so all share one configuration. */
 class OneFileIT {
   @Test
   void threeVotersWithTheSameUriFailOver() throws Exception {
