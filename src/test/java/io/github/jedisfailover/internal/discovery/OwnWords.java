@@ -4,11 +4,11 @@ import io.github.jedisfailover.internal.discovery.embedded.EmbeddedLeaseVoter;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
 
-/** For the simulation, which has cores and no runtime around them. */
+/** Exposes the status conversion to the simulation, which runs cores without their runtime. */
 public final class OwnWords {
   private OwnWords() {}
 
-  /** What a client makes of it. */
+  /** Returns the status of an embedded monitor as a client sees it. */
   public static VoterStatus of(LocalVoterStatus stand) {
     return EmbeddedLeaseVoter.status(stand);
   }

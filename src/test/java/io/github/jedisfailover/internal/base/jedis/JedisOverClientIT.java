@@ -32,7 +32,7 @@ class JedisOverClientIT {
   }
 
   @Test
-  void nothingThatIsLeftOpenReachesTheNextBorrower() {
+  void pendingRepliesSelectAndWatchDoNotAffectTheNextBorrower() {
     client.set("k", "v");
 
     JedisOverClient replies = new JedisOverClient(client);
@@ -57,10 +57,10 @@ class JedisOverClientIT {
     next.disconnect();
   }
 
-  /** Jedis sends it and reads the reply in two steps. */
+  /** Jedis sends INFO and reads its reply in two separate steps. */
   @Test
-  void aReadThatIsUnderWayAtAKillGoesOnAtTheNextMaster() throws Exception {
-    client.set("k", "v"); // leaves a connection for it
+  void aReadInFlightWhenTheMasterIsKilledIsRetriedOnTheNewMaster() throws Exception {
+    client.set("k", "v"); // This leaves a pooled connection for the read.
     redis.awaitReplicasInSync();
     RedisNode master = redis.freezeMaster();
     FutureTask<String> read = new FutureTask<>(() -> jedis.info("replication"));
@@ -73,7 +73,7 @@ class JedisOverClientIT {
   }
 
   @Test
-  void aWriteThatIsUnderWayAtAKillEndsAsThoseOfTheClient() {
+  void aWriteInFlightWhenTheMasterIsKilledThrowsOutcomeUnknown() {
     RedisNode master = redis.master();
     master.command("CLIENT", "PAUSE", "60000", "WRITE");
     FutureTask<Object> write = new FutureTask<>(() -> jedis.sendCommand(Command.INCR, "n"));
@@ -93,7 +93,7 @@ class JedisOverClientIT {
   }
 
   @Test
-  void commandsThatFollowEachOtherBeforeTheirRepliesStayInOrder() {
+  void rawCommandsSupportPipeliningBlockingAndSelect() {
     Connection connection = jedis.getConnection();
     connection.sendCommand(Command.ECHO, "first");
     connection.sendCommand(Command.ECHO, "second");

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 
 class DaemonThreadsTest {
   @Test
-  void aLastingThreadSurvivesWhateverItsBodyThrows() throws InterruptedException {
+  void aLastingThreadRestartsItsBodyAfterAnError() throws InterruptedException {
     AtomicInteger begun = new AtomicInteger();
     Thread thread;
     try (DaemonThreads threads = new DaemonThreads("test")) {
@@ -29,9 +29,9 @@ class DaemonThreadsTest {
     assertThat(thread.isAlive()).as("its owner is closed").isFalse();
   }
 
-  /** As by a listener, or by a library that it calls. */
+  /** A listener, or a library that the listener calls, may interrupt the thread. */
   @Test
-  void anInterruptByAnybodyButItsOwnerDoesNotEndIt() throws InterruptedException {
+  void aLastingThreadSurvivesInterruptsUntilItsOwnerCloses() throws InterruptedException {
     AtomicInteger begun = new AtomicInteger();
     Thread thread;
     try (DaemonThreads threads = new DaemonThreads("test")) {

@@ -14,14 +14,14 @@ class LogTest {
   private static final String NAME = "LogTest";
   private static final long PATIENCE_MILLIS = 10_000;
 
-  /** A log may tell by this which request a call belongs to. */
+  /** An application may use the MDC to associate a log line with a request. */
   @Test
-  void aLineIsWrittenElsewhereWithWhatItsSpeakerKnew() {
+  void theLogThreadWritesALineWithTheCallersMdcAndOriginalArguments() {
     ListAppender<ILoggingEvent> lines =
         new ListAppender<>() {
           @Override
           protected void append(ILoggingEvent line) {
-            line.prepareForDeferredProcessing(); // reads what belongs to this moment and thread
+            line.prepareForDeferredProcessing(); // This captures the MDC and thread name.
             super.append(line);
           }
         };

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class SavedTextTest {
-  private static final String SAID = "requirepass schlüssel\r\nport 1\n";
+  private static final String CONTENT = "requirepass schlüssel\r\nport 1\n";
 
   @TempDir Path directory;
 
@@ -30,23 +30,24 @@ class SavedTextTest {
     "UTF-16BE, false",
     "UTF-16BE, true"
   })
-  void aFileSaysTheSameHoweverItWasSaved(Charset charset, boolean marked) throws IOException {
-    Path file = saved(((marked ? "\uFEFF" : "") + SAID).getBytes(charset));
-    assertThat(SavedText.read(file)).isEqualTo(SAID);
+  void readsUtf8AndUtf16WithOrWithoutAByteOrderMark(Charset charset, boolean marked)
+      throws IOException {
+    Path file = saved(((marked ? "\uFEFF" : "") + CONTENT).getBytes(charset));
+    assertThat(SavedText.read(file)).isEqualTo(CONTENT);
     byte[] words = SavedText.readBytes(file).getBytes(StandardCharsets.ISO_8859_1);
-    assertThat(new String(words, StandardCharsets.UTF_8)).isEqualTo(SAID);
+    assertThat(new String(words, StandardCharsets.UTF_8)).isEqualTo(CONTENT);
   }
 
-  /** A password may be any bytes. */
+  /** A password may contain arbitrary bytes. */
   @Test
-  void bytesThatAreNoTextAreKept() throws IOException {
+  void preservesBytesThatAreNotValidUtf8() throws IOException {
     byte[] bytes = {'a', ' ', (byte) 0xFF, (byte) 0xE9, '\n'};
     assertThat(SavedText.readBytes(saved(bytes)).getBytes(StandardCharsets.ISO_8859_1))
         .isEqualTo(bytes);
   }
 
   @Test
-  void anEmptyFileSaysNothing() throws IOException {
+  void anEmptyFileOrALoneByteOrderMarkIsReadAsEmpty() throws IOException {
     assertThat(SavedText.read(saved())).isEmpty();
     assertThat(SavedText.readBytes(saved((byte) 0xEF, (byte) 0xBB, (byte) 0xBF))).isEmpty();
   }

@@ -27,7 +27,7 @@ class SharedThreadTest {
   }
 
   @Test
-  void keepsTheOrderAndTellsWhatDidNotFit() throws InterruptedException {
+  void runsTasksInOrderAndReportsHowManyWereDropped() throws InterruptedException {
     List<Integer> done = new CopyOnWriteArrayList<>();
     shared.enter();
     shared.later(this::hang);
@@ -46,7 +46,7 @@ class SharedThreadTest {
   }
 
   @Test
-  void livesAsLongAsSomebodyNeedsIt() {
+  void theThreadRunsUntilItsLastUserLeaves() {
     List<Thread> threads = new CopyOnWriteArrayList<>();
     Runnable work = () -> threads.add(Thread.currentThread());
     shared.later(work);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Covers URIs as people type them. Nothing connects. */
+/** Tests the URI forms that users are likely to type. No connection is opened. */
 class SettingUriTest {
   private static FailoverConfig config(Map<String, String> values) {
     NamedSettings named = new NamedSettings(FailoverConfig.builder());
@@ -37,7 +37,7 @@ class SettingUriTest {
           redis-sentinel://p@s,t?readFrom=any#one | {masterName=one, password=p, readFrom=any, sentinels=s:26379,t:26379}
           rediss-sentinel://s#one                 | {masterName=one, sentinelTls=true, sentinels=s:26379, tls=true}
           """)
-  void isAccepted(String uri, String settings) {
+  void parsesASupportedUriIntoSettings(String uri, String settings) {
     assertThat(new TreeMap<>(SettingUri.parse(uri))).hasToString(settings);
   }
 

@@ -19,7 +19,7 @@ class NodeInfoTest {
           "", "0", "1", "-1", "up", "master", "slave", "ip=,port=x", "a,1,online", "keys=x", ":");
 
   @Test
-  void whatIsMissingIsEmptyAndNotGuessed() {
+  void missingFieldsAreReportedAsEmpty() {
     NodeInfo info = NodeInfo.NONE;
     assertThat(info.master() || info.replica() || info.linkUp()).isFalse();
     assertThat(info.syncing()).isEmpty();
@@ -29,16 +29,16 @@ class NodeInfoTest {
   }
 
   @Test
-  void aPromotedReplicaTellsItsFormerHistory() {
+  void parsesThePreviousReplicationIdOfAPromotedReplica() {
     NodeInfo info = NodeInfo.parse("master_replid2:ab12\r\nsecond_repl_offset:15\r\n");
     assertThat(info.formerHistory()).isEqualTo("ab12");
     assertThat(info.formerUntil()).hasValue(15);
     assertThat(NodeInfo.parse("master_replid2:0000").formerHistory()).isEmpty();
   }
 
-  /** Valkey names the Redis that it answers like first, and then itself. */
+  /** Valkey reports a compatible Redis version before its own version. */
   @Test
-  void aReleaseIsThatOfTheServerAndNotOfWhatItAnswersLike() {
+  void theValkeyVersionTakesPrecedenceOverTheRedisVersion() {
     NodeInfo valkey =
         NodeInfo.parse("redis_version:7.2.4\r\nserver_name:valkey\r\nvalkey_version:8.1.1\r\n");
     assertThat(valkey.version()).isEqualTo("8.1.1");
@@ -49,9 +49,9 @@ class NodeInfoTest {
     assertThat(redis.release()).isEqualTo("7.0.15");
   }
 
-  /** Valkey 8.1.1 while a replica gets its copy; the first line is only its second connection. */
+  /** Valkey 8.1.1 lists a replica twice during a full sync. The first line is its RDB channel. */
   @Test
-  void theChannelOfACopyIsNoReplica() {
+  void anRdbChannelIsNotCountedAsAReplica() {
     NodeInfo info =
         NodeInfo.parse(
             """
@@ -63,9 +63,9 @@ class NodeInfoTest {
         .containsExactly(new NodeAddress("127.0.0.5", 46299));
   }
 
-  /** Any fields in any order, good ones among bad ones: each is found, and nothing else. */
+  /** The input mixes valid and malformed fields in random order. */
   @Test
-  void readsWhatWasWritten() {
+  void parsesValidFieldsAmongMalformedOnes() {
     for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
       Random dice = new Random(seed);
       Map<String, String> good =

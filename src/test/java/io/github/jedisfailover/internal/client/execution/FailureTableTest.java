@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** The table "Failure types" of the manual says what the code does. */
+/** Checks that the manual's table "Failure types" matches the code. */
 class FailureTableTest {
   private static final Pattern SERVERS_WORD = Pattern.compile("`([A-Z]{3,})`");
 
@@ -45,7 +45,7 @@ class FailureTableTest {
   }
 
   @Test
-  void whatFollowsForTheNodeIsTold() {
+  void theDocumentedEffectsOnReadsAndMonitorsMatchTheCode() {
     assertThat(row("Reads avoid"))
         .isEqualTo(Arrays.stream(NodeFault.values()).map(t -> t.trips ? "yes" : "no").toList());
     assertThat(row("Monitors check"))
@@ -53,7 +53,7 @@ class FailureTableTest {
   }
 
   @Test
-  void theServersWordsStandInTheirColumn() {
+  void eachDocumentedErrorCodeIsInTheColumnOfItsFailureType() {
     List<String> seenBy = row("Symptom");
     for (NodeFault kind : NodeFault.values()) {
       assertThat(SERVERS_WORD.matcher(seenBy.get(kind.ordinal())).results())

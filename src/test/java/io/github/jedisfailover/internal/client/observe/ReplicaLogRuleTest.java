@@ -16,23 +16,23 @@ class ReplicaLogRuleTest {
   private static final NodeAddress B = new NodeAddress("b", 1);
   private static final NodeAddress C = new NodeAddress("c", 1);
 
-  private final List<String> told = new ArrayList<>();
-  private final ReplicaLogRule story =
+  private final List<String> logged = new ArrayList<>();
+  private final ReplicaLogRule rule =
       new ReplicaLogRule(
           new ReplicaLogRule.Output() {
             @Override
             public void lost(NodeView replica) {
-              told.add("lost " + replica.address());
+              logged.add("lost " + replica.address());
             }
 
             @Override
             public void added(NodeAddress replica) {
-              told.add("added " + replica);
+              logged.add("added " + replica);
             }
 
             @Override
             public void back(NodeAddress replica, long away, boolean replaced) {
-              told.add((replaced ? "old master " : "back ") + replica + " " + away);
+              logged.add((replaced ? "old master " : "back ") + replica + " " + away);
             }
           });
 
@@ -49,84 +49,84 @@ class ReplicaLogRuleTest {
   }
 
   private void group(long millis, boolean masterUp, boolean fit) {
-    story.changed(of(master(A, masterUp), replica(B, fit)), millis);
+    rule.changed(of(master(A, masterUp), replica(B, fit)), millis);
   }
 
   @BeforeEach
-  void aClientHasStarted() {
-    group(0, true, false); // not looked at yet
-    story.begin(0);
+  void startWithAHealthyGroup() {
+    group(0, true, false); // The replica has not been checked yet.
+    rule.begin(0);
     group(20, true, true);
-    assertThat(told).isEmpty();
+    assertThat(logged).isEmpty();
   }
 
   @Test
-  void oneThatIsGoneIsToldAndOneThatIsBack() {
+  void logsTheLossAndTheRecoveryOfAReplica() {
     group(10_000, true, false);
-    story.reportDue(12_900);
-    assertThat(told).isEmpty();
-    assertThat(story.hasPendingReport()).isTrue();
-    story.reportDue(13_000);
-    assertThat(story.hasPendingReport()).isFalse();
+    rule.reportDue(12_900);
+    assertThat(logged).isEmpty();
+    assertThat(rule.hasPendingReport()).isTrue();
+    rule.reportDue(13_000);
+    assertThat(rule.hasPendingReport()).isFalse();
     group(70_000, true, true);
-    assertThat(told).containsExactly("lost b:1", "back b:1 60000");
+    assertThat(logged).containsExactly("lost b:1", "back b:1 60000");
   }
 
   @Test
-  void aRestartIsOneLineOrNone() {
+  void aBriefOutageLogsAtMostTheRecovery() {
     group(10_000, true, false);
     group(10_900, true, true);
-    assertThat(told).isEmpty();
+    assertThat(logged).isEmpty();
     group(20_000, true, false);
     group(22_000, true, true);
-    assertThat(told).containsExactly("back b:1 2000");
+    assertThat(logged).containsExactly("back b:1 2000");
   }
 
   @Test
-  void aMasterThatBlinksExcusesNobody() {
+  void aBriefMasterOutageDoesNotResetTheReplicasDowntime() {
     group(10_000, true, false);
     group(12_000, false, false);
     group(12_030, true, false);
     group(12_040, true, true);
-    assertThat(told).containsExactly("back b:1 2040");
+    assertThat(logged).containsExactly("back b:1 2040");
   }
 
   @Test
-  void oneThatAnswersMayHaveItsLinkSoon() {
+  void aReachableReplicaIsLoggedAsLostAfterFifteenSecondsWithoutItsLink() {
     NodeView linkless = new NodeView(B, NodeRole.REPLICA, true, false, false);
-    story.changed(of(master(A, true), linkless), 10_000);
-    story.reportDue(24_000);
-    assertThat(told).isEmpty();
-    story.reportDue(25_000);
-    assertThat(told).containsExactly("lost b:1");
+    rule.changed(of(master(A, true), linkless), 10_000);
+    rule.reportDue(24_000);
+    assertThat(logged).isEmpty();
+    rule.reportDue(25_000);
+    assertThat(logged).containsExactly("lost b:1");
   }
 
   @Test
-  void withoutAMasterThereIsNoLinkToIt() {
+  void aReplicaIsNotLoggedAsLostWhileTheMasterIsDown() {
     group(10_000, false, false);
-    story.reportDue(60_000);
-    assertThat(story.hasPendingReport()).isFalse();
+    rule.reportDue(60_000);
+    assertThat(rule.hasPendingReport()).isFalse();
     group(60_000, true, false);
     group(60_500, true, true);
-    assertThat(told).isEmpty();
+    assertThat(logged).isEmpty();
   }
 
   @Test
-  void theOldMasterIsExpectedBack() {
-    story.replaced(A, 10_000);
-    story.changed(of(master(B, true)), 10_000);
-    story.changed(of(master(B, true), replica(A, false)), 11_000);
-    story.reportDue(60_000);
-    story.changed(of(master(B, true), replica(A, true)), 70_000);
-    assertThat(told).containsExactly("old master a:1 60000");
+  void theOldMasterIsLoggedOnlyWhenItRejoinsAsAReplica() {
+    rule.replaced(A, 10_000);
+    rule.changed(of(master(B, true)), 10_000);
+    rule.changed(of(master(B, true), replica(A, false)), 11_000);
+    rule.reportDue(60_000);
+    rule.changed(of(master(B, true), replica(A, true)), 70_000);
+    assertThat(logged).containsExactly("old master a:1 60000");
   }
 
   @Test
-  void oneThatIsAddedIsToldButNotThoseThatAreFoundAtTheStart() {
-    story.changed(of(master(A, true), replica(B, true), replica(C, true)), 100);
-    assertThat(told).isEmpty();
-    story.changed(of(master(A, true), replica(B, true)), 200);
-    story.changed(of(master(A, true), replica(B, true), replica(C, true)), 90_000);
-    assertThat(told).containsExactly("added c:1");
+  void logsAnAddedReplicaUnlessItIsDiscoveredAtStartup() {
+    rule.changed(of(master(A, true), replica(B, true), replica(C, true)), 100);
+    assertThat(logged).isEmpty();
+    rule.changed(of(master(A, true), replica(B, true)), 200);
+    rule.changed(of(master(A, true), replica(B, true), replica(C, true)), 90_000);
+    assertThat(logged).containsExactly("added c:1");
   }
 }

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
-/** A master that says nothing before it was asked for its run id: a question alone would hang. */
+/**
+ * The fake master withholds all replies until it is queried for its run ID. A handshake that does
+ * not pipeline that query would hang.
+ */
 class RunIdGateTest {
   private static final MasterProcess ITSELF = MasterProcess.of("abc");
 
@@ -63,7 +66,7 @@ class RunIdGateTest {
     return pools.apply(new TopologySnapshot(version, List.of(node))).get(address);
   }
 
-  /** Answers nothing before it is asked who it is. */
+  /** Buffers all replies until the client sends {@code INFO server}. */
   private void serve(Socket client) {
     StringBuilder replies = new StringBuilder();
     boolean known = false;
@@ -85,7 +88,7 @@ class RunIdGateTest {
         }
       }
     } catch (IOException e) {
-      return; // cut by the client
+      return; // The client closed the connection.
     }
   }
 
@@ -96,14 +99,14 @@ class RunIdGateTest {
   }
 
   @Test
-  void theProcessIsAskedWithTheFirstCommands() {
+  void theRunIdQueryIsPipelinedWithTheHandshake() {
     pools.use(ITSELF);
     master.borrow().close();
     assertThat(asked).hasValue(1);
   }
 
   @Test
-  void anotherOneIsMetOnceUntilThereIsNews() {
+  void aMismatchedRunIdIsNotQueriedAgainUntilTheExpectedOneChanges() {
     pools.use(MasterProcess.of("gone"));
     for (int i = 0; i < 3; i++) {
       assertThatThrownBy(master::borrow).isInstanceOf(LeaseFailedException.class);
@@ -116,7 +119,7 @@ class RunIdGateTest {
   }
 
   @Test
-  void nobodyConnectsWhileTheMasterIsHeld() {
+  void borrowingFailsWithoutAQueryWhileTheMasterIsWithheld() {
     pools.use(ITSELF);
     master.borrow().close();
     pools.use(MasterProcess.HELD);
@@ -124,9 +127,9 @@ class RunIdGateTest {
     assertThat(asked).hasValue(1);
   }
 
-  /** A switch is told before the former master's pool is retired. */
+  /** The new master's run ID is announced before the former master's pool is retired. */
   @Test
-  void aLateLookAtTheFormerMasterDoesNotShutTheNext() {
+  void aRunIdMismatchAtTheFormerMasterDoesNotBlockTheNewMaster() {
     pools.use(MasterProcess.of("next"));
     assertThatThrownBy(master::borrow).isInstanceOf(LeaseFailedException.class);
     runId = "next";

@@ -11,9 +11,9 @@ import redis.clients.authentication.core.TokenAuthConfig;
 import redis.clients.jedis.authentication.AuthXManager;
 
 class TokenManagerUsersTest {
-  /** It cannot be started twice: logins would fail an hour later, with no word of why. */
+  /** A manager cannot be restarted, so authentication would fail later without an explanation. */
   @Test
-  void whoUsesAnEndedManagerIsTold() {
+  void reusingAStoppedManagerLogsAWarning() {
     AuthXManager tokens = tokens();
     try (LogLines lines = LogLines.from(Level.WARN)) {
       TokenManagerUsers.begin(tokens);

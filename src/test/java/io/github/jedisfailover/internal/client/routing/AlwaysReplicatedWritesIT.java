@@ -11,9 +11,9 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol.Command;
 
-/** A server shows by its offset whether it tells its replicas of a write that changes nothing. */
+/** Uses the master's offset to check which writes are replicated even if they change nothing. */
 class AlwaysReplicatedWritesIT {
-  private static final String[] TOLD = {
+  private static final String[] ALWAYS = {
     "SET k v",
     "SET k v EX 100",
     "SET k v px 100000",
@@ -74,7 +74,7 @@ class AlwaysReplicatedWritesIT {
       return redis.call('EXPIRE', KEYS[2], '3600')
       """;
 
-  /** Bytes of what a master tells its replicas now and then. */
+  /** The size in bytes of the PING that a master periodically sends to its replicas. */
   private static final long PING = 14;
 
   private static CommandArguments command(String line) {
@@ -85,17 +85,17 @@ class AlwaysReplicatedWritesIT {
   }
 
   @Test
-  void theReplicasAreToldOfEachOfThemAnyTime() {
+  void everyListedWriteIsReplicatedEachTimeItRuns() {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(1);
       RedisNode master = group.master();
-      for (String line : TOLD) {
+      for (String line : ALWAYS) {
         assertThat(AlwaysReplicatedWrites.contain(command(line))).as(line).isTrue();
         String[] words = line.split(" ");
         for (int time = 1; time <= 3; time++) {
           long before = offset(master);
           master.command(words[0], Arrays.copyOfRange(words, 1, words.length));
-          // what a master tells them by itself is no longer
+          // A periodic PING alone would not advance the offset this far.
           assertThat(offset(master) - before).as("%s, time %d", line, time).isGreaterThan(PING);
         }
       }
@@ -107,15 +107,15 @@ class AlwaysReplicatedWritesIT {
   }
 
   @Test
-  void noOtherIsTakenForOneOfThem() {
+  void otherWritesAreNotClassifiedAsAlwaysReplicated() {
     for (String line : NOT_ALWAYS) {
       assertThat(AlwaysReplicatedWrites.contain(command(line))).as(line).isFalse();
     }
   }
 
-  /** Twice each: the second time some of them find nothing to do. */
+  /** Each command runs twice, because some commands have no effect the second time. */
   @Test
-  void whatStandsInTheStreamIsAsLongAsWasSent() {
+  void thePredictedSizeMatchesTheOffsetIncreaseModuloPings() {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode master = servers.group(1).master();
       master.command("MSET", "k", "v", "n", "1");
@@ -133,7 +133,7 @@ class AlwaysReplicatedWritesIT {
   }
 
   @Test
-  void otherFormsAreNotKnown() {
+  void commandsThatTheServerMayRewriteHaveNoKnownSize() {
     for (String line :
         new String[] {
           "SET k v EX 10", "SETEX k 10 v", "SPOP s", "EXPIRE k 10", "HSETNX h i 1", "HINCRBY h f 1"

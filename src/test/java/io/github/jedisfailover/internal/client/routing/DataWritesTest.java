@@ -37,7 +37,7 @@ class DataWritesTest {
         "JSON.SET k $ 1",
         "SOMETHING.NEW k"
       })
-  void changeTheDataOrTellWhyNot(String line) {
+  void writesScriptsAndUnknownCommandsAreDataWrites(String line) {
     assertThat(DataWrites.contain(command(line))).isTrue();
   }
 
@@ -62,12 +62,12 @@ class DataWritesTest {
         "OBJECT ENCODING k",
         "SHUTDOWN"
       })
-  void areNoneOfThese(String line) {
+  void readsAndNonDataCommandsAreNotDataWrites(String line) {
     assertThat(DataWrites.contain(command(line))).isFalse();
   }
 
   @Test
-  void ofModulesToo() {
+  void classifiesModuleCommands() {
     assertThat(DataWrites.contain(new CommandArguments(JsonCommand.SET))).isTrue();
     assertThat(DataWrites.contain(new CommandArguments(JsonCommand.GET))).isFalse();
   }

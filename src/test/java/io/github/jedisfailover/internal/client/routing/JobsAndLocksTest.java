@@ -25,7 +25,7 @@ class JobsAndLocksTest {
     "SET lock me NX, , false",
     "INCR n, 7, false",
   })
-  void aJobOrALockIsNews(String command, String reply, boolean news) {
+  void detectsRepliesThatDeliverAJobOrGrantALock(String command, String reply, boolean news) {
     List<String> words = List.of(command.split(" "));
     CommandArguments arguments = new CommandArguments(Command.valueOf(words.get(0)));
     words.stream().skip(1).forEach(arguments::add);

@@ -10,7 +10,7 @@ import redis.clients.jedis.args.RawableFactory;
 class KeyHashesTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "order:17", "größe", "注文", "a\u0000b", "\uD83D\uDE00"})
-  void textAndBytesOfAKeyAreTheSame(String key) {
+  void aKeyHasTheSameHashAsAStringAndAsBytes(String key) {
     byte[] bytes = key.getBytes(StandardCharsets.UTF_8);
     assertThat(KeyHashes.of(bytes)).isEqualTo(KeyHashes.of(key));
     assertThat(KeyHashes.of(RawableFactory.from(key))).isEqualTo(KeyHashes.of(key));

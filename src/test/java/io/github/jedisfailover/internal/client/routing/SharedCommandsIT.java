@@ -27,9 +27,9 @@ import redis.clients.jedis.args.ListDirection;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.GetExParams;
 
-/** Each command of the table shares a connection, and returns there what it does over the pool. */
+/** Checks that each listed command is multiplexed and returns the same result as over the pool. */
 class SharedCommandsIT {
-  @SuppressWarnings("deprecation") // applications still call them
+  @SuppressWarnings("deprecation") // Applications still call the deprecated methods.
   private static final List<Function<UnifiedJedis, Object>> CALLS =
       List.of(
           r -> r.set("s", "v"),
@@ -125,7 +125,7 @@ class SharedCommandsIT {
 
   @ParameterizedTest
   @EnumSource(names = {"RESP2", "RESP3"})
-  void sameResults(RedisProtocol protocol) {
+  void multiplexedAndPooledCallsReturnTheSameResults(RedisProtocol protocol) {
     SharedCounts counts = new SharedCounts();
     Set<String> run = new HashSet<>();
     try (RedisServers servers = RedisServers.open();
@@ -169,7 +169,7 @@ class SharedCommandsIT {
   }
 
   @Test
-  void thePageHasTheTable() throws IOException {
+  void theManualListsTheMultiplexedCommands() throws IOException {
     assertThat(Files.readString(Path.of("src/site/markdown/reference/client-details.md")))
         .contains(
             "| " + String.join(" ", Trait.MULTIPLEXED.names()) + " |",

@@ -20,7 +20,8 @@ class MasterOnlyChannelsTest {
     "UNSUBSCRIBE, __keyevent@0__:expired, false",
     "PING, __keyevent@0__:expired, false",
   })
-  void onlyTheMasterTellsWhatHasExpired(Command command, String channel, boolean master) {
+  void subscriptionsThatMayMatchKeyspaceNotificationsRequireTheMaster(
+      Command command, String channel, boolean master) {
     CommandArguments said = new CommandArguments(command).add("news").add(channel);
     assertThat(MasterOnlyChannels.isAskedFor(said)).isEqualTo(master);
   }

@@ -14,7 +14,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class LeaseQueriesTest {
   private static final List<Object> NO_VOTE = List.of(0L, "*", 0L);
 
-  /** As Redis Sentinel 7.0 prints a master, without what is not read. */
+  /** Returns a master entry in the format of Redis Sentinel 7.0, without the unused fields. */
   private static List<Object> master(String flags, String unanswered, String lastOk) {
     return new ArrayList<>(
         List.of(
@@ -40,13 +40,13 @@ class LeaseQueriesTest {
             "2"));
   }
 
-  private static Optional<VoterStatus> word(Object master, Object vote) {
+  private static Optional<VoterStatus> status(Object master, Object vote) {
     return LeaseQueries.status(List.of(master, vote));
   }
 
   @Test
-  void aSentinelSaysAllThatIsNeeded() {
-    assertThat(word(master("master", "0", "431"), NO_VOTE))
+  void parsesAVoterStatusFromSentinelReplies() {
+    assertThat(status(master("master", "0", "431"), NO_VOTE))
         .contains(
             new VoterStatus(
                 new NodeAddress("10.0.0.1", 6379),
@@ -64,35 +64,35 @@ class LeaseQueriesTest {
   }
 
   @Test
-  void withoutAConnectionItCountsFromTheLastAnswer() {
-    assertThat(word(master("master,disconnected", "0", "431"), NO_VOTE).orElseThrow())
+  void theUnansweredTimeOfADisconnectedMasterStartsAtItsLastReply() {
+    assertThat(status(master("master,disconnected", "0", "431"), NO_VOTE).orElseThrow())
         .returns(431L, VoterStatus::unansweredMillis);
-    assertThat(word(master("master", "20", "431"), NO_VOTE).orElseThrow())
+    assertThat(status(master("master", "20", "431"), NO_VOTE).orElseThrow())
         .returns(20L, VoterStatus::unansweredMillis);
   }
 
   @Test
-  void whoNobodyWasVotedForIsNoVote() {
-    assertThat(word(master("master", "0", "1"), List.of(0L, "ab".repeat(20), 5L)).orElseThrow())
+  void anEpochWithoutALeaderDoesNotCountAsAVote() {
+    assertThat(status(master("master", "0", "1"), List.of(0L, "ab".repeat(20), 5L)).orElseThrow())
         .matches(VoterStatus::hasVotedSince);
-    assertThat(word(master("master", "0", "1"), List.of(0L, "*", 5L)).orElseThrow())
+    assertThat(status(master("master", "0", "1"), List.of(0L, "*", 5L)).orElseThrow())
         .as("it has forgotten whom it voted for")
         .matches(w -> !w.hasVotedSince());
   }
 
   @Test
-  void whoRefusesAQuestionOrDoesNotKnowTheGroupSaysNothing() {
+  void anErrorReplyToEitherQueryYieldsNoStatus() {
     JedisDataException no = new JedisDataException("NOPERM");
-    assertThat(word(no, NO_VOTE)).isEmpty();
-    assertThat(word(master("master", "0", "1"), no)).isEmpty();
+    assertThat(status(no, NO_VOTE)).isEmpty();
+    assertThat(status(master("master", "0", "1"), no)).isEmpty();
   }
 
   @Test
   void aVoterWithoutStateGrantsNoLease() {
     var fields = master("master", "0", "431");
-    assertThat(word(fields, NO_VOTE).orElseThrow().grantedMillis()).isPositive();
+    assertThat(status(fields, NO_VOTE).orElseThrow().grantedMillis()).isPositive();
 
     fields.addAll(List.of("state-missing", "1"));
-    assertThat(word(fields, NO_VOTE).orElseThrow().grantedMillis()).isZero();
+    assertThat(status(fields, NO_VOTE).orElseThrow().grantedMillis()).isZero();
   }
 }

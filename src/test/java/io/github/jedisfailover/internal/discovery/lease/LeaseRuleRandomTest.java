@@ -12,8 +12,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /**
- * Random cuts and stalls between a master, its voters and a client: while the client has a lease,
- * there is no quorum that calls the master down. A failure names its seed.
+ * Simulates random partitions and delays between a master, its voters and a client. While the
+ * client holds a lease, no quorum may mark the master as down. A failure reports its seed.
  */
 class LeaseRuleRandomTest {
   private static final int SEEDS = 400;
@@ -22,7 +22,7 @@ class LeaseRuleRandomTest {
   private static final NodeAddress MASTER = new NodeAddress("h", 1);
 
   @Test
-  void noQuorumCallsTheMasterDownDuringALease() {
+  void noQuorumMarksTheMasterDownDuringALease() {
     int leases = 0;
     int downs = 0;
     for (long seed = 0; seed < SEEDS; seed++) {
@@ -68,7 +68,7 @@ class LeaseRuleRandomTest {
       return LeaseRule.until(MASTER, all, voters.size(), nanos(now)) > nanos(now);
     }
 
-    /** Its view of the master, and the client's conversation with it. */
+    /** Models a voter's view of the master and the client's queries to that voter. */
     private final class Voter {
       private boolean seesMaster = true;
       private boolean heardByClient = true;

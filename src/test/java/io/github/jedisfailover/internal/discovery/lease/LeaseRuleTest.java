@@ -16,8 +16,8 @@ class LeaseRuleTest {
   private static final int QUORUM = 2;
   private static final int VOTERS = 3;
 
-  /** What a voter says; all is well unless it is said. */
-  private static VoterStatus word(String flags, String failover, long silence, long voted) {
+  /** Returns a voter status that is healthy except as the arguments specify. */
+  private static VoterStatus status(String flags, String failover, long silence, long voted) {
     List<String> all = List.of(flags.split(","));
     return new VoterStatus(
         MASTER,
@@ -34,8 +34,8 @@ class LeaseRuleTest {
         Set.of());
   }
 
-  private static VoterStatus well() {
-    return word("master", "", 0, 5);
+  private static VoterStatus healthy() {
+    return status("master", "", 0, 5);
   }
 
   private static VoterStatus names(NodeAddress master) {
@@ -54,9 +54,9 @@ class LeaseRuleTest {
         Set.of());
   }
 
-  /** Answered after 10 ms. */
-  private static TimedVoterStatus heard(VoterStatus word, long askedAt) {
-    return TimedVoterStatus.after(null, word, nanos(askedAt), nanos(askedAt + 10));
+  /** The reply arrives 10 ms after the query. */
+  private static TimedVoterStatus heard(VoterStatus status, long askedAt) {
+    return TimedVoterStatus.after(null, status, nanos(askedAt), nanos(askedAt + 10));
   }
 
   private static long nanos(long millis) {
@@ -69,84 +69,87 @@ class LeaseRuleTest {
   }
 
   @Test
-  void itCountsFromTheQuestionOfTheSecondNewestOfThree() {
-    assertThat(until(400, heard(well(), 100), heard(well(), 300), heard(well(), 200)))
+  void theLeaseStartsAtTheSecondNewestQueryOfThreeVoters() {
+    assertThat(until(400, heard(healthy(), 100), heard(healthy(), 300), heard(healthy(), 200)))
         .isEqualTo(200 + DOWN_AFTER);
-    assertThat(until(400, heard(well(), 100), heard(well(), 300))).isEqualTo(100 + DOWN_AFTER);
-    assertThat(until(400, heard(well(), 300))).as("the other two could be a quorum").isNegative();
-  }
-
-  @Test
-  void whatTheVoterHasWaitedAlreadyIsTakenOff() {
-    assertThat(until(400, heard(well(), 300), heard(word("master", "", 700, 5), 300)))
-        .isEqualTo(300 + DOWN_AFTER - 700);
-    assertThat(until(400, heard(well(), 300), heard(word("master", "", 1_001, 5), 300)))
+    assertThat(until(400, heard(healthy(), 100), heard(healthy(), 300)))
+        .isEqualTo(100 + DOWN_AFTER);
+    assertThat(until(400, heard(healthy(), 300)))
+        .as("the other two could be a quorum")
         .isNegative();
   }
 
   @Test
-  void whoCallsTheMasterDownOrNamesAnotherOneGrantsNothing() {
-    TimedVoterStatus good = heard(well(), 300);
-    assertThat(until(400, good, heard(word("s_down,master", "", 0, 5), 300))).isNegative();
-    assertThat(until(400, good, heard(word("master,o_down", "", 0, 5), 300))).isNegative();
+  void theTimeThatAPingHasBeenUnansweredShortensTheLease() {
+    assertThat(until(400, heard(healthy(), 300), heard(status("master", "", 700, 5), 300)))
+        .isEqualTo(300 + DOWN_AFTER - 700);
+    assertThat(until(400, heard(healthy(), 300), heard(status("master", "", 1_001, 5), 300)))
+        .isNegative();
+  }
+
+  @Test
+  void aVoterThatMarksTheMasterDownOrReportsAnotherMasterGrantsNoLease() {
+    TimedVoterStatus good = heard(healthy(), 300);
+    assertThat(until(400, good, heard(status("s_down,master", "", 0, 5), 300))).isNegative();
+    assertThat(until(400, good, heard(status("master,o_down", "", 0, 5), 300))).isNegative();
     assertThat(until(400, good, heard(names(OTHER), 300))).isNegative();
   }
 
   @Test
-  void aLeaderGrantsNothingBeforeItHasPromotedAndAllOfItThen() {
-    TimedVoterStatus good = heard(well(), 300);
+  void aLeaderGrantsNoLeaseBeforeThePromotionAndAFullLeaseAfterIt() {
+    TimedVoterStatus good = heard(healthy(), 300);
     for (String open : List.of("wait_start", "select_slave", "wait_promotion")) {
-      assertThat(until(400, good, heard(word("master", open, 0, 6), 300))).as(open).isNegative();
+      assertThat(until(400, good, heard(status("master", open, 0, 6), 300))).as(open).isNegative();
     }
-    // the flags are those of the old master, the name is the new one's
-    VoterStatus promoted = word("s_down,o_down,master", "reconf_slaves", 5_000, 5);
+    // The flags describe the old master, but the address is that of the new master.
+    VoterStatus promoted = status("s_down,o_down,master", "reconf_slaves", 5_000, 5);
     assertThat(until(400, good, heard(promoted, 300))).isEqualTo(300 + DOWN_AFTER);
   }
 
   @Test
-  void aVoteSinceTheMastersElectionCountsUntilEverybodyWasAskedAndNobodyLeads() {
-    VoterStatus voted = word("master", "", 0, 6);
+  void aNewerVoteBlocksTheGrantUntilAllVotersReportNoFailoverOrTheVoteExpires() {
+    VoterStatus voted = status("master", "", 0, 6);
     TimedVoterStatus first = heard(voted, 300);
-    TimedVoterStatus a = heard(well(), 320);
-    TimedVoterStatus b = heard(well(), 320);
+    TimedVoterStatus a = heard(healthy(), 320);
+    TimedVoterStatus b = heard(healthy(), 320);
     assertThat(until(400, first, a)).isNegative();
     TimedVoterStatus again = TimedVoterStatus.after(first, voted, nanos(500), nanos(510));
     assertThat(until(600, again, a)).as("the third may lead").isNegative();
     assertThat(until(600, again, a, b)).isEqualTo(320 + DOWN_AFTER);
-    TimedVoterStatus leads = heard(word("master", "wait_start", 0, 6), 320);
+    TimedVoterStatus leads = heard(status("master", "wait_start", 0, 6), 320);
     assertThat(until(600, again, a, leads)).isNegative();
     assertThat(
             until(
                 20_000,
                 TimedVoterStatus.after(first, voted, nanos(19_900), nanos(19_910)),
-                heard(well(), 19_900)))
+                heard(healthy(), 19_900)))
         .as("no election takes so long")
         .isEqualTo(19_900 + DOWN_AFTER);
-    VoterStatus next = word("master", "", 0, 7);
+    VoterStatus next = status("master", "", 0, 7);
     assertThat(
             until(
                 20_000,
                 TimedVoterStatus.after(first, next, nanos(19_900), nanos(19_910)),
-                heard(well(), 19_900)))
+                heard(healthy(), 19_900)))
         .as("this is another one")
         .isNegative();
   }
 
   @Test
-  void aFailoverThatHasMadeAnotherMasterIsNotOver() {
-    VoterStatus voted = word("master", "", 0, 6);
+  void aNewerVoteStillBlocksTheGrantIfAVoterReportsAnotherMaster() {
+    VoterStatus voted = status("master", "", 0, 6);
     TimedVoterStatus again =
         TimedVoterStatus.after(heard(voted, 300), voted, nanos(500), nanos(510));
     TimedVoterStatus promoted =
-        heard(word("s_down,master", "reconf_slaves", 5_000, 6).withMaster(OTHER), 320);
-    assertThat(until(600, again, heard(well(), 320), promoted)).isNegative();
-    assertThat(until(600, again, heard(well(), 320), heard(names(OTHER), 320))).isNegative();
+        heard(status("s_down,master", "reconf_slaves", 5_000, 6).withMaster(OTHER), 320);
+    assertThat(until(600, again, heard(healthy(), 320), promoted)).isNegative();
+    assertThat(until(600, again, heard(healthy(), 320), heard(names(OTHER), 320))).isNegative();
   }
 
-  /** With a quorum of one all three are needed. */
+  /** With a quorum of one, the lease needs all three voters. */
   @Test
-  void whoWasAskedBeforeTheVoteWasHeardMayLeadSince() {
-    VoterStatus well =
+  void aStatusQueriedBeforeAVoteWasSeenDoesNotRuleOutAFailover() {
+    VoterStatus healthy =
         new VoterStatus(
             MASTER,
             List.of("master"),
@@ -176,12 +179,13 @@ class LeaseRuleTest {
             Set.of());
     TimedVoterStatus again =
         TimedVoterStatus.after(heard(voted, 300), voted, nanos(500), nanos(510));
-    assertThat(until(600, again, heard(well, 320), heard(well, 305))).isNegative();
-    assertThat(until(600, again, heard(well, 320), heard(well, 315))).isEqualTo(315 + DOWN_AFTER);
+    assertThat(until(600, again, heard(healthy, 320), heard(healthy, 305))).isNegative();
+    assertThat(until(600, again, heard(healthy, 320), heard(healthy, 315)))
+        .isEqualTo(315 + DOWN_AFTER);
   }
 
   @Test
-  void theMostVotersAndTheLeastQuorumThatAnybodyNamesCount() {
+  void usesTheHighestReportedVoterCountAndTheLowestReportedQuorum() {
     VoterStatus five =
         new VoterStatus(
             MASTER,

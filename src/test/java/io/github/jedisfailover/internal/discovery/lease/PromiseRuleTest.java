@@ -31,14 +31,14 @@ class PromiseRuleTest {
   }
 
   @Test
-  void whoeverLeadsTheNextFailoverFindsEnoughCopies() {
+  void usesTheHighestCopiesSettingOfAllVoters() {
     assertThat(promise(says(1, ""), says(2, ""), says(1, "")))
         .returns(2, WritePromise::copies)
         .matches(WritePromise::holds);
   }
 
   @Test
-  void whatHindersOneHindersAll() {
+  void anObstacleReportedByOneVoterAppliesToTheGroup() {
     assertThat(promise(says(1, ""), says(1, "too few are level")))
         .returns("too few are level", WritePromise::obstacle);
     assertThat(promise(says(1, ""), says(0, "it counts none")))

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** One client's lease by the real rule, without threads; times in milliseconds of a simulation. */
+/** Computes one client's lease with the real rule, without threads, in simulated milliseconds. */
 public final class SimulatedLease {
   private final Map<NodeAddress, TimedVoterStatus> heard = new HashMap<>();
   private final int voters;

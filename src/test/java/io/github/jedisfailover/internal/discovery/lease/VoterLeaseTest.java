@@ -26,7 +26,7 @@ class VoterLeaseTest {
   private final VoterLease lease =
       new VoterLease("test", List.of(one, two, three), MonotonicClock.SYSTEM);
 
-  /** Patient enough to be asked once a minute. */
+  /** This voter reports such a long {@code downAfter} that it is polled only once a minute. */
   private static final class Voter implements LeaseVoter {
     private final AtomicInteger questions = new AtomicInteger();
     private volatile NodeAddress names;
@@ -70,18 +70,18 @@ class VoterLeaseTest {
   }
 
   @Test
-  void nobodyIsAskedBeforeSomebodyWantsToKnow() {
+  void pollingStartsAtTheFirstLeaseCheck() {
     lease.before(s -> {}).accept(snapshot(1, OLD));
     assertThat(one.questions).hasValue(0);
     assertThat(lease.leftNanos()).isNotPositive().isNotEqualTo(Long.MIN_VALUE);
-    one.names = OLD; // Only now, because the first check has started the polling.
+    one.names = OLD; // The voters answer only now, because the first check starts the polling.
     two.names = OLD;
     await().until(() -> lease.leftNanos() > 0);
     assertThat(one.questions).hasPositiveValue();
   }
 
   @Test
-  void aSwitchEndsItBeforeTheReceiverHearsAndTheNextBeginsAfterwards() {
+  void aMasterChangeRevokesTheLeaseBeforeDeliveryAndRenewsItAfterwards() {
     one.names = OLD;
     two.names = OLD;
     boolean[] leased = new boolean[1];
@@ -99,7 +99,7 @@ class VoterLeaseTest {
   }
 
   @Test
-  void copiesIsKnownToBeMissingOnlyWhileEveryVoterSaysSo() {
+  void copiesIsKnownToBeUnsetOnlyWhileEveryVoterReportsIt() {
     one.names = OLD;
     two.names = OLD;
     Consumer<TopologySnapshot> sink = lease.before(s -> {});
@@ -117,7 +117,7 @@ class VoterLeaseTest {
   }
 
   @Test
-  void itEndsWithItsSource() {
+  void closingRevokesTheLease() {
     one.names = OLD;
     two.names = OLD;
     lease.before(s -> {}).accept(snapshot(1, OLD));

@@ -28,7 +28,7 @@ class ElectionRuleTest {
   }
 
   @Test
-  void mostVotersElectOneLeaderInOneEpoch() {
+  void anElectionNeedsAMajorityForOneLeaderInOneEpoch() {
     assertThat(elected(vote("a", 6), vote("a", 6))).hasValue(6L);
     assertThat(elected(vote("a", 6))).as("one voter alone may lie").isEmpty();
     assertThat(elected(vote("a", 6), NONE, NONE)).isEmpty();
@@ -37,12 +37,12 @@ class ElectionRuleTest {
   }
 
   @Test
-  void theElectionThatMadeTheMasterTellsNothing() {
+  void votesFromTheCurrentMastersEpochAreIgnored() {
     assertThat(elected(vote("a", 5), vote("a", 5))).isEmpty();
   }
 
   @Test
-  void theOthersAreNoCopiesOfTheNewMasterYet() {
+  void theOtherReplicasAreNotYetLinkedToTheNewMaster() {
     Belief before =
         new Belief(
             5,

@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Which process of the master an observer lets its callers use, by what the voters say. */
+/** Tests how a non-voting client derives the usable master processes from the voters' replies. */
 class UsableProcessTest {
   private static final MasterProcess OLD = MasterProcess.of("old");
   private static final MasterProcess NEW = MasterProcess.of("new");
@@ -44,26 +44,26 @@ class UsableProcessTest {
   }
 
   @Test
-  void callersWaitWhileMostVotersHoldTheMaster() {
+  void theMasterIsWithheldWhileMostVotersWithholdIt() {
     assertThat(usable(OLD, MasterProcess.HELD, MasterProcess.HELD)).isEqualTo(MasterProcess.HELD);
   }
 
-  /** Sentinels, and voters of before: one among them keeps nobody away. */
+  /** Sentinels and older monitors do not check the process. A minority cannot block clients. */
   @Test
-  void anyWillDoWhereMostVotersJudgeNone() {
+  void anyProcessIsUsableIfMostVotersDoNotCheckIt() {
     assertThat(usable(MasterProcess.ANY, MasterProcess.ANY, MasterProcess.HELD))
         .isEqualTo(MasterProcess.ANY);
   }
 
   @Test
-  void anotherProcessAloneIsNewsToo() {
+  void aProcessChangeAloneProducesANewSnapshot() {
     ask(OLD, OLD);
     assertThat(ask(OLD, OLD)).isEmpty();
     assertThat(ask(NEW, NEW)).isPresent();
   }
 
   @Test
-  void aVoterThatKnowsAnotherOneIsReasonToAskAll() {
+  void anAnswerWithADifferentOrWithheldProcessCountsAsDisagreement() {
     ask(OLD, OLD);
     assertThat(belief.agreesWith(says(OLD))).isTrue();
     assertThat(belief.agreesWith(says(NEW))).isFalse();
@@ -71,7 +71,7 @@ class UsableProcessTest {
   }
 
   @Test
-  void anyWillDoWhenNoVoterIsLeft() {
+  void anyProcessIsUsableAfterAFindingWithoutVoters() {
     ask(OLD, OLD);
     Finding alone = belief.current().map(Finding::unjudged).orElseThrow();
     assertThat(belief.conclude(alone, true)).isPresent();

@@ -16,11 +16,14 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** What does not hold up a failover: attempts that are over, and replicas that come late. */
+/** Checks that an earlier vote or an aborted attempt does not delay the next failover. */
 class EarlyRetryTest {
   private final Script s = new Script(true);
 
-  /** The second peer agrees that the master is down, and votes for us in this epoch. */
+  /**
+   * The second peer agrees that the master is down. It votes for this monitor unless the epoch is
+   * 0.
+   */
   private void peerAgrees(long epoch) {
     String leader = epoch == 0 ? "*" : "me";
     s.give(new CoreInput.PeerAnswered(peer(PEER_2), GROUP, true, leader, epoch));
@@ -32,11 +35,11 @@ class EarlyRetryTest {
     assertThat(s.payloads("+vote-for-leader")).containsExactly("id-" + PEER_1.host() + " 1");
   }
 
-  private boolean stands() {
+  private boolean startedElection() {
     return s.events().contains("+try-failover");
   }
 
-  private void masterDies() {
+  private void failMaster() {
     s.silent.add(MASTER);
     s.run(1_700);
     peerAgrees(0);
@@ -44,34 +47,34 @@ class EarlyRetryTest {
   }
 
   @Test
-  void aVoteForAPlannedSwitchDoesNotKeepItFromTheNextFailover() {
+  void aVoteForASwitchoverDoesNotDelayTheNextFailover() {
     votesForTheFirstPeer();
     s.run(3_000);
-    masterDies();
-    assertThat(stands()).isTrue();
+    failMaster();
+    assertThat(startedElection()).isTrue();
   }
 
   @Test
-  void itTakesOverFromALeaderThatIsGone() {
+  void startsAnElectionIfTheLeaderStaysUnreachable() {
     s.silent.add(MASTER);
     s.run(1_700);
     votesForTheFirstPeer();
     s.run(2_000);
     peerAgrees(0);
     s.run(700);
-    assertThat(stands()).as("the leader is at work").isFalse();
+    assertThat(startedElection()).as("the leader is at work").isFalse();
 
     s.silent.add(PEER_1);
     s.give(new CoreInput.LinkDown(peer(PEER_1), "refused"));
     s.run(500);
     peerAgrees(0);
-    assertThat(stands()).as("it may be back at once").isFalse();
+    assertThat(startedElection()).as("it may be back at once").isFalse();
     s.run(1_300);
-    assertThat(stands()).isTrue();
+    assertThat(startedElection()).isTrue();
   }
 
   @Test
-  void aReplicaThatMayBePromotedAfterAllIsPromotedAtOnce() {
+  void retriesAnAbortedFailoverOnceAReplicaBecomesEligible() {
     s.priorities.put(REPLICA_1, 0);
     s.priorities.put(REPLICA_2, 0);
     s.run(11_000);
@@ -80,7 +83,7 @@ class EarlyRetryTest {
         .asString()
         .contains("No replica may be promoted", "CONFIG SET replica-priority 100");
 
-    masterDies();
+    failMaster();
     peerAgrees(1);
     s.run(400);
     assertThat(s.events()).contains("-failover-abort-no-good-slave");
@@ -99,7 +102,7 @@ class EarlyRetryTest {
   }
 
   @Test
-  void aVoterThatStoodStillRefusesASwitchoverThatItCannotCarryOut() {
+  void aVoterInTiltModeRejectsASwitchover() {
     s.now += 2_500;
     s.run(100);
     assertThat(s.order(new Order.Switchover(GROUP, Optional.empty())))

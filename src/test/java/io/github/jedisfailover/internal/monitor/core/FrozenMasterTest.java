@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** When a monitor notices a frozen master, and what clients are told of it after the switch. */
+/** Tests when a frozen master is detected and how it is reported to clients after a failover. */
 class FrozenMasterTest {
   private final Script script = new Script(true);
 
   @ParameterizedTest
   @ValueSource(ints = {0, 100, 200, 300, 400})
-  void isMarkedDownSoonAfterDownAfterWheneverItFreezes(int phase) {
+  void aFrozenMasterIsMarkedDownShortlyAfterDownAfterInEveryPingPhase(int phase) {
     script.run(phase);
     script.silent.add(MASTER);
 
@@ -31,11 +31,11 @@ class FrozenMasterTest {
   /** The other voters can complete a failover before this one has marked the master down. */
   @ParameterizedTest
   @ValueSource(ints = {950, 1_600})
-  void staysUnreachableAfterTheSwitchUntilItAnswers(int silence) {
+  void theOldMasterStaysUnreachableAfterTheFailoverUntilItAnswers(int silence) {
     script.silent.add(MASTER);
     script.run(silence);
 
-    hearOfSwitch();
+    announceNewMaster();
     assertThat(oldMaster().reachable()).isFalse();
     assertThat(oldMasterFlags()).contains("disconnected");
 
@@ -45,18 +45,18 @@ class FrozenMasterTest {
     assertThat(oldMasterFlags()).doesNotContain("disconnected");
   }
 
-  /** Clients let the calls that waited in the pause of a planned switchover get their replies. */
+  /** Calls that were blocked by the pause of a switchover must still receive their replies. */
   @Test
   void aMasterThatWasOnlyPausedStaysReachable() {
     script.silent.add(MASTER);
     script.run(750);
 
-    hearOfSwitch();
+    announceNewMaster();
 
     assertThat(oldMaster().reachable()).isTrue();
   }
 
-  private void hearOfSwitch() {
+  private void announceNewMaster() {
     script.reportMaster.add(REPLICA_1);
     script.hello(PEER_1, 5, REPLICA_1, 5);
   }

@@ -109,7 +109,7 @@ class HostNameSeedsTest {
     lookUp();
     g.script.listed = List.of();
     g.restartMaster(FOREIGN_AOF);
-    assertMovesAroundTheForeignServer();
+    assertMasterMovesAndForeignServerIsIgnored();
   }
 
   @Test
@@ -118,10 +118,10 @@ class HostNameSeedsTest {
     g.script.listed = List.of();
     g.cutReplicationLinks();
     g.watch(seeds(), names);
-    assertMovesAroundTheForeignServer();
+    assertMasterMovesAndForeignServerIsIgnored();
   }
 
-  private void assertMovesAroundTheForeignServer() {
+  private void assertMasterMovesAndForeignServerIsIgnored() {
     g.runConfirmed(1_500, 0, MASTER);
     assertThat(g.clientsWait()).isTrue();
     g.elect(1);
@@ -135,7 +135,7 @@ class HostNameSeedsTest {
   }
 
   @Test
-  void aNameThatDoesNotResolveCostsTheRunningNodeNothing() {
+  void aRunningReplicaIsPromotedEvenIfItsNameDoesNotResolve() {
     names.remove(nameOf(REPLICA_1));
     lookUp();
     g.run(5_000);
@@ -226,7 +226,7 @@ class HostNameSeedsTest {
   }
 
   @Test
-  void anOutdatedAnswerDoesNotAdmitTheForeignServerWhenTheNodeFails() {
+  void anOutdatedDnsAnswerDoesNotAdmitAForeignServerWhenTheNodeFails() {
     move(REPLICA_1);
     g.script.data.put(MOVED, FOREIGN_AOF);
     lookUp();
@@ -283,7 +283,7 @@ class HostNameSeedsTest {
   }
 
   @Test
-  void withTlsTheAddressUnderWhichTheMasterListsANamedNodeIsNoOtherNode() {
+  void withTlsTheIpAddressOfANamedReplicaIsNotStoredAsAnotherNode() {
     g = new TestGroup(TestGroup.SETTINGS, TestGroup.NO_STATE, true, Departures.ALL);
     NodeAddress name = nameOf(REPLICA_1);
     g.script.data.put(name, TestGroup.SYNCED);

@@ -10,7 +10,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A master that was started anew answers LOADING until it has read its data. */
+/** A restarted master replies with LOADING until it has loaded its data. */
 class LoadingMasterTest {
   private final Script s = new Script(true);
 
@@ -27,7 +27,7 @@ class LoadingMasterTest {
   }
 
   @Test
-  void isDownAfterItsPeriodAndUpAsSoonAsItServes() {
+  void aLoadingMasterIsDownFromTheEndOfTheRebootPeriodUntilItHasLoaded() {
     restartsAndLoads("3000");
     s.run(2_900);
     assertThat(isDown()).isFalse();
@@ -39,14 +39,14 @@ class LoadingMasterTest {
   }
 
   @Test
-  void mayTakeAsLongAsItNeedsWithAPeriodOfZero() {
+  void aRebootPeriodOfZeroDoesNotLimitTheLoadingTime() {
     restartsAndLoads("0");
     s.run(600_000);
     assertThat(isDown()).isFalse();
   }
 
   @Test
-  void oneThatHasLoadedAtOnceIsNeverDown() {
+  void aMasterThatLoadsImmediatelyIsNotMarkedDown() {
     restartsAndLoads("100");
     s.pongs.clear();
     s.give(new CoreInput.LinkDown(redis(MASTER), "end of stream"));

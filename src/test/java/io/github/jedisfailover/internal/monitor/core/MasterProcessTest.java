@@ -17,13 +17,13 @@ import io.github.jedisfailover.topology.NodeView;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Which process of the master clients are told to use. */
+/** Tests which master process the monitor publishes to clients. */
 class MasterProcessTest {
   private static final MasterProcess FIRST = MasterProcess.of("run-10.0.0.1-0");
 
   private Script s = new Script(true);
 
-  private void everybodyHolds(long keys) {
+  private void setKeyCountOnAllNodes(long keys) {
     for (NodeAddress a : List.of(MASTER, REPLICA_1, REPLICA_2)) {
       s.data.put(a, new Data("old", keys, false));
       s.info(a);
@@ -36,8 +36,8 @@ class MasterProcessTest {
   }
 
   @Test
-  void clientsHearOfANewProcessOnlyWhenItWasLookedAt() {
-    everybodyHolds(7);
+  void aNewProcessIsPublishedOnlyAfterItsInfoWasChecked() {
+    setKeyCountOnAllNodes(7);
     assertThat(s.process()).isEqualTo(FIRST);
     restart();
     s.silent.add(MASTER);
@@ -51,8 +51,8 @@ class MasterProcessTest {
   }
 
   @Test
-  void oneThatIsHeldIsALostMasterAndNoChangeOfTheMaster() {
-    everybodyHolds(7);
+  void aWithheldMasterIsPublishedAsUnreachableAtTheSameAddress() {
+    setKeyCountOnAllNodes(7);
     restart();
     s.data.put(MASTER, new Data("new", 0, false));
     s.give(new CoreInput.LinkUp(redis(MASTER)));
@@ -70,7 +70,7 @@ class MasterProcessTest {
   }
 
   @Test
-  void whereNobodyJudgesAnyWillDo() {
+  void anyProcessIsUsableWithoutDeviationsFromSentinel() {
     s = Script.discovering(Departures.NONE, GlobalSettings.DEFAULT, GROUP);
     restart();
     s.give(new CoreInput.LinkUp(redis(MASTER)));

@@ -22,7 +22,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Clients reconnect before any monitor looks: what they may use is told before. */
+/**
+ * Clients can reconnect before a monitor checks the master, so the usable process is published in
+ * advance.
+ */
 class ProcessRuleTest {
   private final SentinelCore core =
       new SentinelCore(
@@ -34,14 +37,14 @@ class ProcessRuleTest {
           Departures.ALL,
           1);
 
-  private MasterProcess told;
+  private MasterProcess published;
   private long now = 10_000;
 
   private void give(CoreInput input) {
     now += 10;
     for (CoreAction action : core.step(input, now)) {
       if (action instanceof CoreAction.PublishTopology news) {
-        told = news.process();
+        published = news.process();
       }
     }
   }
@@ -77,33 +80,35 @@ class ProcessRuleTest {
   }
 
   @Test
-  void aMasterThatWasAwaySinceTheStartIsNotUsedBeforeItsFirstWord() {
+  void theMasterIsWithheldAtStartupUntilItsFirstInfoReply() {
     watch(true);
-    assertThat(told).isEqualTo(MasterProcess.HELD);
+    assertThat(published).isEqualTo(MasterProcess.HELD);
     give(new CoreInput.LinkUp(redis(MASTER)));
-    assertThat(told).isEqualTo(MasterProcess.HELD);
+    assertThat(published).isEqualTo(MasterProcess.HELD);
     say(MASTER, 500);
-    assertThat(told).isEqualTo(MasterProcess.of("run-" + MASTER.host()));
+    assertThat(published).isEqualTo(MasterProcess.of("run-" + MASTER.host()));
   }
 
-  /** Not everybody may run INFO. */
+  /** The monitor's user may lack the permission to run INFO. */
   @Test
-  void oneThatTellsNothingIsUsedAllTheSame() {
+  void aConnectedMasterBecomesUsableEvenWithoutAnInfoReply() {
     watch(true);
     give(new CoreInput.LinkUp(redis(MASTER)));
     now += 1_000;
     give(new CoreInput.Tick());
-    assertThat(told).isEqualTo(MasterProcess.ANY);
+    assertThat(published).isEqualTo(MasterProcess.ANY);
   }
 
   @Test
-  void whereSeedsNameSeveralMastersTheOtherVotersAreHeardFirst() {
+  void anUncertainInitialMasterIsWithheldWhileWaitingForOtherVoters() {
     watch(false);
     give(new CoreInput.LinkUp(redis(MASTER)));
     say(MASTER, 500);
-    assertThat(told).isEqualTo(MasterProcess.HELD);
+    assertThat(published).isEqualTo(MasterProcess.HELD);
     now += 2_000;
     give(new CoreInput.Tick());
-    assertThat(told).as("nobody knows more").isEqualTo(MasterProcess.of("run-" + MASTER.host()));
+    assertThat(published)
+        .as("nobody knows more")
+        .isEqualTo(MasterProcess.of("run-" + MASTER.host()));
   }
 }

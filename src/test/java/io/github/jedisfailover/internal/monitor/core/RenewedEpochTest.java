@@ -22,12 +22,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Replicas that may have confirmed writes are remembered as long as their master leads. */
+/** Replicas that may have acknowledged writes stay recorded until the master changes. */
 class RenewedEpochTest {
   private final Script s = Script.with(MasterOption.COPIES, 1);
 
   @Test
-  void theyOutlastALaterEpochOfTheSameMaster() {
+  void syncReplicasAreKeptInALaterEpochOfTheSameMaster() {
     s.give(new CoreInput.Operator(-1, new Order.Attach(GROUP, 0, REPLICA_2)));
     s.silent.add(MASTER);
     s.hello(PEER_1, 1, MASTER, 1);
@@ -36,7 +36,7 @@ class RenewedEpochTest {
   }
 
   @Test
-  void anotherMasterBeginsWithoutThem() {
+  void aPromotedReplicaIsNoLongerASyncReplica() {
     s.give(new CoreInput.Operator(-1, new Order.Attach(GROUP, 0, REPLICA_2)));
     s.hello(PEER_1, 1, REPLICA_2, 1);
     assertThat(s.master().copies().attached()).doesNotContain(REPLICA_2);
@@ -44,7 +44,7 @@ class RenewedEpochTest {
 
   @ParameterizedTest(name = "it knows of a further replica: {0}")
   @ValueSource(booleans = {false, true})
-  void aLeaderBelievesAVoterThatHasMissedTheRenewal(boolean further) {
+  void aLeaderUsesTheReportOfAVoterThatMissedTheEpochRenewal(boolean further) {
     s.hello(PEER_1, 1, MASTER, 1);
     Witnesses.electLeader(s, 2);
     Set<NodeAddress> both = Set.of(REPLICA_1, REPLICA_2);

@@ -35,7 +35,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void aStrangerIsLeftAloneWhileItsAddressIsStillMarkedDown() {
+  void aForeignServerIsNotDemotedWhileItsAddressIsStillMarkedDown() {
     g.disconnect(REPLICA_1);
     g.script.listed = List.of(REPLICA_2);
     g.restartAsMaster(REPLICA_1, FROM_AOF);
@@ -135,7 +135,7 @@ class ReusedAddressTest {
   }
 
   @Test
-  void aStrangerIsNotTakenForAMasterThatWasElectedAtItsAddress() {
+  void aForeignServerIsNotMistakenForAMasterThatWasElectedAtItsAddress() {
     stopAll();
     startAt(REPLICA_1, NEW_1);
     g.run(1_500);

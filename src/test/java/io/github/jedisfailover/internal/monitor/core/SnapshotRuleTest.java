@@ -13,7 +13,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
 import org.junit.jupiter.api.Test;
 
-/** Whom clients are told to be there. */
+/** Tests which nodes the published topology shows as reachable and readable. */
 class SnapshotRuleTest {
   private final Script s = new Script(true);
 
@@ -30,7 +30,7 @@ class SnapshotRuleTest {
   }
 
   @Test
-  void aReplicaWhoseConnectionWasCutOnPurposeIsThere() {
+  void aReplicaStaysReachableBrieflyAfterItsConnectionIsClosed() {
     s.give(new CoreInput.LinkDown(redis(REPLICA_1), "Unexpected end of stream."));
     s.run(200);
     assertThat(shown(REPLICA_1).reachable()).isTrue();
@@ -39,9 +39,9 @@ class SnapshotRuleTest {
     assertThat(shown(REPLICA_2).reachable()).isTrue();
   }
 
-  /** It had been gone for as long as the failover took. */
+  /** The old master has already been unreachable for the duration of the failover. */
   @Test
-  void theMasterThatAFailoverReplacedIsGone() {
+  void aFailedMasterIsStillUnreachableAfterTheFailover() {
     dies(MASTER);
     s.run(400);
     s.hello(PEER_1, 1, REPLICA_1, 1);
@@ -50,7 +50,7 @@ class SnapshotRuleTest {
   }
 
   @Test
-  void aReplicaThatWasEmptyWhenLastAskedKeepsItsReadersThroughASwitch() {
+  void aReplicaLastSeenEmptyStaysReadableAfterAMasterChange() {
     s.data.put(REPLICA_2, new InfoReport.Data("old", 0, false));
     s.info(REPLICA_2);
 
@@ -60,7 +60,7 @@ class SnapshotRuleTest {
   }
 
   @Test
-  void soDoesOneThatFollowsTheNextMasterBeforeThisVoterHasHeardOfIt() {
+  void aReplicaStaysReadableIfItIsRedirectedBeforeThisVoterLearnsOfTheFailover() {
     s.data.put(REPLICA_2, new InfoReport.Data("old", 9, false));
     dies(MASTER);
     s.run(1_500);

@@ -35,7 +35,7 @@ class VotingWithoutStateTest {
     g.watch();
   }
 
-  private void hearFirstPeer(long millis) {
+  private void runWithFirstPeer(long millis) {
     g.script.members(PEER_1);
     g.script.give(
         new CoreInput.CopiesTold(
@@ -48,18 +48,18 @@ class VotingWithoutStateTest {
   }
 
   @Test
-  void votesAfterTwoElectionTimeoutsIfItHasHeardAMajority() {
+  void canVoteAfterTwoElectionTimeoutsIfItHasReachedAMajority() {
     start(0);
-    hearFirstPeer(19_000);
+    runWithFirstPeer(19_000);
     assertThat(view().canVote()).isFalse();
-    hearFirstPeer(2_000);
+    runWithFirstPeer(2_000);
     assertThat(view().canVote()).isTrue();
   }
 
   @Test
   void skipsTheEpochsInWhichItMayHaveVoted() {
     start(0);
-    hearFirstPeer(21_000);
+    runWithFirstPeer(21_000);
     long epoch = g.stored().currentEpoch();
     assertThat(epoch).isGreaterThan(1_000);
     assertThat(SettleEpochs.is(epoch)).isFalse();
@@ -73,11 +73,11 @@ class VotingWithoutStateTest {
   @Test
   void startsNoElectionAndNoBackoffUntilItCanVote() {
     start(0);
-    hearFirstPeer(16_000);
+    runWithFirstPeer(16_000);
     g.loseMaster();
     g.stand();
     assertThat(g.script.events()).contains("+odown").doesNotContain("+try-failover");
-    hearFirstPeer(3_000);
+    runWithFirstPeer(3_000);
     g.stand();
     g.run(1_500);
     g.receiveVote(view().currentEpoch());
@@ -98,14 +98,14 @@ class VotingWithoutStateTest {
     start(0);
     g.script.silent.clear();
     g.script.give(new CoreInput.LinkUp(peer(PEER_2)));
-    hearFirstPeer(60_000);
+    runWithFirstPeer(60_000);
     assertThat(view().canVote()).isFalse();
   }
 
   @Test
   void waitsForEveryVoterWithCopies() {
     start(1);
-    hearFirstPeer(60_000);
+    runWithFirstPeer(60_000);
     assertThat(view().canVote()).isFalse();
   }
 }

@@ -7,16 +7,16 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
-/** A {@link Script} whose voter leads where copies are counted, and what replicas tell it. */
+/** Provides the election and the replica replies for a {@link Script} with {@code copies} set. */
 public final class Witnesses {
   private Witnesses() {}
 
-  /** Run id of a node that was never started anew. */
+  /** Returns the run ID of a node that has never been restarted. */
   public static String process(NodeAddress node) {
     return "run-" + node.host() + "-0";
   }
 
-  /** The master ends, and the first peer elects the scripted voter in this epoch. */
+  /** The master fails, and the first peer elects the scripted voter in this epoch. */
   public static void electLeader(Script s, long epoch) {
     s.silent.add(Script.MASTER);
     s.give(new CoreInput.LinkDown(Script.redis(Script.MASTER), "reset"));
@@ -26,7 +26,7 @@ public final class Witnesses {
     s.give(new CoreInput.PeerAnswered(Script.peer(Script.PEER_1), Script.GROUP, true, "me", epoch));
   }
 
-  /** Its answer to the order to copy nobody. */
+  /** Returns a node's reply to the command that detaches it from replication. */
   public static CoreInput.Detached detached(NodeAddress node, String runId, Data data) {
     return detached(node, runId, data, 100);
   }

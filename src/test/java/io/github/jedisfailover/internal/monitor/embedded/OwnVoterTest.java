@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** Which voter a host takes for its own, by what it calls itself and others. */
+/** Tests how a host finds its own entry in the voter list from its addresses and host names. */
 class OwnVoterTest {
   private static final String[] THREE = {"m1:26379", "m2:26379", "m3:26379"};
 
@@ -64,7 +64,7 @@ class OwnVoterTest {
   }
 
   @Test
-  void theOneWithAnAddressOfThisHostIsOurs() {
+  void autoSelectsTheVoterWithAnAddressOfThisHost() {
     assertThat(found(auto("10.0.1.1:1", "10.0.1.2:1", "10.0.1.3:1"))).containsExactly("10.0.1.2:1");
     assertThat(found(auto(THREE))).containsExactly("m2:26379");
     assertThat(found(auto("m1:1", "both:1"))).containsExactly("both:1");
@@ -72,12 +72,12 @@ class OwnVoterTest {
   }
 
   @Test
-  void whatIsWrittenCounts() {
+  void anExplicitListenAddressIsUsedAsGiven() {
     assertThat(found(auto(THREE).listen("m3:26379"))).containsExactly("m3:26379");
   }
 
   @Test
-  void severalOfOneHostHaveADirectoryEach() {
+  void severalVotersOnOneHostGetSeparateStateDirectories() {
     Path state = Path.of("state");
     MonitorConfig one = auto(THREE).stateDirectory(state).build();
     assertThat(OwnVoter.in(one, M2))
@@ -95,7 +95,7 @@ class OwnVoterTest {
   }
 
   @Test
-  void noneIsAnErrorThatNamesBothSides() {
+  void ifNoVoterMatchesTheErrorListsTheHostsAddressesAndTheMonitors() {
     MonitorConfig elsewhere = auto("m1:26379", "10.0.1.3:26379", "m9:26379").build();
     assertThatThrownBy(() -> OwnVoter.in(elsewhere, M2))
         .isInstanceOf(IllegalArgumentException.class)
@@ -106,13 +106,13 @@ class OwnVoterTest {
   }
 
   @Test
-  void aNameThatIsLoopbackHereIsListenedForOnAllInterfaces() {
+  void aVoterWhoseHostNameResolvesToLoopbackListensOnAllInterfaces() {
     assertThat(hosts(auto(THREE).build())).containsExactly("0.0.0.0");
     assertThat(hosts(auto(THREE).listen("m2:26379").build())).containsExactly("0.0.0.0");
   }
 
   @Test
-  void elseTheVoterListensWhereItsAddressSays() {
+  void aVoterNormallyListensOnItsOwnAddressOrTheBindAddress() {
     assertThat(hosts(auto("10.0.1.2:1", "m1:1").build())).containsExactly("10.0.1.2");
     assertThat(hosts(auto("m2:1").build())).as("no other voter").containsExactly("m2");
     assertThat(hosts(auto("localhost:1", "m1:1").build())).containsExactly("localhost");

@@ -19,8 +19,8 @@ class SeedWatchTest {
 
   private final Map<String, List<String>> nameServer =
       new HashMap<>(Map.of("redis1", List.of("10.0.0.1"), "redis2", List.of("10.0.0.2")));
-  private final List<CoreInput> told = new ArrayList<>();
-  private final SeedWatch watch = new SeedWatch(told::add);
+  private final List<CoreInput> inputs = new ArrayList<>();
+  private final SeedWatch watch = new SeedWatch(inputs::add);
 
   private SeedNames names(boolean tls) {
     FailoverConfig group =
@@ -54,16 +54,16 @@ class SeedWatchTest {
     return new CoreInput.Seeds(GROUP, seeds, resolved);
   }
 
-  private List<CoreInput> news(SeedNames names) {
-    told.clear();
+  private List<CoreInput> updates(SeedNames names) {
+    inputs.clear();
     watch.resolve(GROUP, names);
-    return List.copyOf(told);
+    return List.copyOf(inputs);
   }
 
   @Test
-  void aNameThatLeadsElsewhereIsToldOnce() {
+  void aChangedAddressIsReportedOnce() {
     SeedNames names = names(false);
-    assertThat(news(names))
+    assertThat(updates(names))
         .containsExactlyInAnyOrder(
             new CoreInput.HostResolved("redis1", "10.0.0.1"),
             new CoreInput.HostResolved("redis2", "10.0.0.2"),
@@ -73,9 +73,9 @@ class SeedWatchTest {
                 "10.0.0.1",
                 "redis2",
                 "10.0.0.2"));
-    assertThat(news(names)).isEmpty();
+    assertThat(updates(names)).isEmpty();
     nameServer.put("redis2", List.of("10.0.0.9"));
-    assertThat(news(names))
+    assertThat(updates(names))
         .containsExactly(
             new CoreInput.HostResolved("redis2", "10.0.0.9"),
             seeds(
@@ -86,29 +86,29 @@ class SeedWatchTest {
                 "10.0.0.9"));
   }
 
-  /** While a pod is away its name may lead nowhere. */
+  /** A pod's name may not resolve while the pod is down. */
   @Test
-  void aNameThatIsGoneForNowIsWhereItWas() {
+  void aNameThatStopsResolvingKeepsItsLastAddressAsASeed() {
     SeedNames names = names(false);
-    news(names);
+    updates(names);
     nameServer.remove("redis1");
-    assertThat(news(names))
+    assertThat(updates(names))
         .containsExactly(seeds(List.of("10.0.0.1", "10.0.0.2", "10.0.0.3"), "redis2", "10.0.0.2"));
   }
 
-  /** Name servers tell several addresses in turns. */
+  /** Name servers return multiple addresses in round-robin order. */
   @Test
-  void ofSeveralAddressesTheSameOneCounts() {
+  void aNameKeepsItsCurrentAddressIfDnsReturnsSeveral() {
     SeedNames names = names(false);
-    news(names);
+    updates(names);
     nameServer.put("redis1", List.of("10.0.0.7", "10.0.0.1"));
-    assertThat(news(names)).isEmpty();
+    assertThat(updates(names)).isEmpty();
   }
 
   @Test
   void anAddressThatReturnsToANameForSeveralServersIsASeedAgain() {
     SeedNames names = names(false);
-    news(names);
+    updates(names);
     nameServer.put("redis1", List.of("10.0.0.7"));
     assertThat(names.lookUp()).doesNotContain(new NodeAddress("10.0.0.1", 1));
 
@@ -120,16 +120,16 @@ class SeedWatchTest {
 
   @Test
   void withTlsSeedsKeepTheNamesOfTheirCertificates() {
-    assertThat(news(names(true)))
+    assertThat(updates(names(true)))
         .contains(new CoreInput.HostResolved("redis1", "10.0.0.1"))
         .contains(seeds(List.of("redis1", "redis2", "10.0.0.3")));
   }
 
   @Test
-  void peopleMayChangeTheSeeds() {
+  void replacedSeedsAreReported() {
     SeedNames names = names(false);
-    news(names);
+    updates(names);
     names.replace(List.of(new NodeAddress("10.0.0.5", 1)));
-    assertThat(news(names)).containsExactly(seeds(List.of("10.0.0.5")));
+    assertThat(updates(names)).containsExactly(seeds(List.of("10.0.0.5")));
   }
 }

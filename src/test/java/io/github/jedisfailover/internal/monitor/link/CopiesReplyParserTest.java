@@ -18,7 +18,7 @@ class CopiesReplyParserTest {
   }
 
   @Test
-  void readsWhatAVoterTells() {
+  void parsesAValidReply() {
     List<Object> reply =
         List.of(
             1L,
@@ -33,7 +33,7 @@ class CopiesReplyParserTest {
   }
 
   @Test
-  void anythingElseCountsNoCopies() {
+  void randomRepliesDoNotThrowAndIncompleteRepliesYieldNoReport() {
     Random random = new Random(1);
     for (int i = 0; i < 20_000; i++) {
       Object reply = any(random, 3);

@@ -26,7 +26,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 class DisconnectCauseTest {
   private static final Exception REFUSED = new ConnectException("Connection refused");
 
-  /** As Jedis tells it: one cause for each address of the name. */
+  /** Jedis reports one suppressed exception for each address of the host name. */
   private static Sign attempt(Exception... each) {
     JedisConnectionException failure = new JedisConnectionException("Failed to connect to a:1.");
     for (Exception one : each) {
@@ -36,7 +36,7 @@ class DisconnectCauseTest {
   }
 
   @Test
-  void anAttemptIsRefusedIfEachAddressSaysSo() {
+  void anAttemptCountsAsRefusedIfEveryAddressRefusesIt() {
     assertThat(attempt(REFUSED)).isEqualTo(Sign.REFUSED);
     assertThat(attempt(REFUSED, REFUSED)).isEqualTo(Sign.REFUSED);
     assertThat(attempt(new ConnectException("Verbindungsaufbau abgelehnt")))
@@ -49,7 +49,7 @@ class DisconnectCauseTest {
   }
 
   @Test
-  void anyOtherFailureOfAnAttemptTellsNothing() {
+  void otherConnectFailuresAreInconclusive() {
     assertThat(attempt(REFUSED, new SocketTimeoutException("Connect timed out")))
         .isEqualTo(Sign.NONE);
     assertThat(attempt(new ConnectException("Connection timed out"))).isEqualTo(Sign.NONE);
@@ -78,7 +78,7 @@ class DisconnectCauseTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"Connection timed out", "Die Wartezeit ist abgelaufen", "No route to host"})
-  void aTimeoutInTheKernelIsNoClose(String text) {
+  void aKernelTimeoutDoesNotCountAsAClose(String text) {
     Exception timeout = new SocketException(text);
     for (Exception cause : List.of(timeout, new SSLException(timeout))) {
       assertThat(DisconnectCause.ofLoss(new JedisConnectionException(cause))).isEqualTo(Sign.NONE);
@@ -105,7 +105,7 @@ class DisconnectCauseTest {
   }
 
   @Test
-  void aConnectionIsClosedByItsFarEndUnlessThatIsSilent() {
+  void endOfStreamAndResetCountAsACloseButAReadTimeoutDoesNot() {
     assertThat(DisconnectCause.ofLoss(new JedisConnectionException("Unexpected end of stream.")))
         .isEqualTo(Sign.CLOSED);
     assertThat(

@@ -18,7 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Questions that only voters of this library understand. */
+/** Tests queries that only this library's monitors support. */
 class PeerLinkTest {
   @ParameterizedTest(name = "{0}")
   @CsvSource(
@@ -31,7 +31,8 @@ class PeerLinkTest {
           a Redis Sentinel ~ -ERR unknown subcommand 'DOUBTS'. Try SENTINEL HELP. ~ '' ~ -1
           something else ~ :1 ~ '' ~ -1
           """)
-  void recordOfAnotherVoter(String who, String answer, String accepted, long epoch) {
+  void readsAPeersRecordAndToleratesUnknownReplies(
+      String who, String answer, String accepted, long epoch) {
     List<CoreInput> inputs = new CopyOnWriteArrayList<>();
     Map<String, String> answers = Map.of("PING", "+PONG", "SENTINEL", answer.replace("|", "\r\n"));
     LinkOutlet plain = new LinkOutlet(Optional.empty(), Optional.empty());

@@ -26,7 +26,7 @@ import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
 
-/** Servers on which something was taken away from the monitors. */
+/** Tests role changes on real servers, including servers with disabled or denied commands. */
 class RoleChangeIT {
   private static final String WITHOUT = "rules without a subcommand";
 
@@ -74,7 +74,7 @@ class RoleChangeIT {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"CONFIG", "SLAVEOF", "REPLICAOF", "MULTI", "EXEC"})
-  void goesWithoutACommandThatWasRenamed(String command) {
+  void changesRolesEvenIfOneCommandIsDisabled(String command) {
     open("default", "--rename-command", command, "");
     RedisNode other = servers.start();
     link.offer(new CoreAction.MakeReplicaOf(target, other.address(), true));
@@ -87,7 +87,7 @@ class RoleChangeIT {
 
   @ParameterizedTest(name = "{0}")
   @ValueSource(strings = {"config|rewrite", "client|kill", "multi", "exec"})
-  void goesWithoutARight(String right) {
+  void demotesANodeEvenIfAnOptionalPermissionIsMissing(String right) {
     open("watch");
     if (right.contains("|")) {
       Release.assume7(redis, WITHOUT);
@@ -99,7 +99,7 @@ class RoleChangeIT {
   }
 
   @Test
-  void aRoleThatIsRefusedForGoodIsToldAndNobodyIsThrownOut() {
+  void aDeniedRoleChangeIsReportedAndDisconnectsNoClient() {
     open("watch");
     redis.command("ACL", "SETUSER", "watch", "-slaveof", "-replicaof");
     link.offer(new CoreAction.MakeMaster(target, true));
@@ -109,10 +109,10 @@ class RoleChangeIT {
     assertThat(redis.command("INFO", "commandstats").toString()).doesNotContain("client|kill");
   }
 
-  /** Who stays goes on over the connection it has. */
+  /** A client that is not disconnected continues to use its existing connection. */
   @ParameterizedTest(name = "thrown out: {0}")
   @ValueSource(booleans = {true, false})
-  void clientsStayUnlessTheyMustLeave(boolean dismisses) {
+  void aRoleChangeDisconnectsClientsOnlyIfRequested(boolean dismisses) {
     open("default");
     RedisNode other = servers.start();
     HostAndPort address = new HostAndPort(redis.address().host(), redis.port());
@@ -127,8 +127,8 @@ class RoleChangeIT {
     }
   }
 
-  /** The node steps down while a write waits in its pause; returns how that one ended. */
-  private Throwable fateOfALateWrite() {
+  /** Demotes the node while a write is blocked by its pause, and returns the write's exception. */
+  private Throwable failureOfALateWrite() {
     RedisNode next = servers.start();
     link.offer(new CoreAction.PauseWrites(target, (int) Waits.NEVER_EXPIRES.toMillis()));
     await().until(() -> inputs.contains(new CoreInput.WritesPaused(target, "")));
@@ -140,9 +140,9 @@ class RoleChangeIT {
   }
 
   @Test
-  void aLateWriteIsRefusedThoughReplicasTakeWrites() {
+  void aLateWriteIsRejectedEvenIfReplicasAreWritable() {
     open("watch", "--replica-read-only", "no");
-    assertThat(fateOfALateWrite()).hasMessageContaining("READONLY");
+    assertThat(failureOfALateWrite()).hasMessageContaining("READONLY");
     link.offer(new CoreAction.DismissClients(target));
     await().until(() -> !readOnly());
   }
@@ -152,14 +152,14 @@ class RoleChangeIT {
     open("watch", "--replica-read-only", "no");
     Release.assume7(redis, WITHOUT);
     redis.command("ACL", "SETUSER", "watch", "-config|set");
-    assertThat(fateOfALateWrite()).hasRootCauseMessage("Unexpected end of stream.");
+    assertThat(failureOfALateWrite()).hasRootCauseMessage("Unexpected end of stream.");
     assertThat(redis.command("EXISTS", "order")).isEqualTo(0L);
   }
 
   @Test
-  void theNodeGetsItsSettingBackWhenTheMonitorEndsBeforeThat() {
+  void replicaReadOnlyIsRestoredIfTheLinkClosesDuringASwitchover() {
     open("watch", "--replica-read-only", "no");
-    assertThat(fateOfALateWrite()).hasMessageContaining("READONLY");
+    assertThat(failureOfALateWrite()).hasMessageContaining("READONLY");
     assertThat(readOnly()).isTrue();
     link.close();
     await().until(() -> !readOnly());
@@ -170,7 +170,7 @@ class RoleChangeIT {
   }
 
   @Test
-  void tellsWhatWouldBeRefusedAndChangesNothing() {
+  void probingReportsUnavailableCommandsWithoutChangingTheNode() {
     open("watch", "--rename-command", "SCRIPT", "");
     Release.assume7(redis, WITHOUT);
     assertThat(tried()).containsExactly(Map.entry(RequiredCommand.SCRIPTS, Refusal.UNKNOWN));

@@ -28,9 +28,9 @@ class AtomicFileTest {
     }
   }
 
-  /** As where the directory is read-only and the file is a mount of its own. */
+  /** This happens if the directory is read-only and the file is mounted separately. */
   @Test
-  void aFileThatNothingCanBePutBesideIsWrittenInPlace() throws IOException {
+  void writesInPlaceIfNoTemporaryFileCanBeCreated() throws IOException {
     Path file = file();
     Object inode = Files.getAttribute(file, "unix:ino");
     AtomicFile.TemporaryFile closed =
@@ -57,7 +57,7 @@ class AtomicFileTest {
   }
 
   @Test
-  void tellsBothReasons() throws IOException {
+  void reportsBothCausesIfRenamingAndWritingInPlaceFail() throws IOException {
     Path directoryInstead = Files.createDirectory(directory.resolve("state"));
     Files.createFile(directoryInstead.resolve("in-the-way"));
     Path next = directory.resolve("next");

@@ -41,7 +41,7 @@ class SyncReplicaFileTest {
   }
 
   @Test
-  void isThereForTheEpochThatItIsAbout() throws IOException {
+  void loadsTheSyncReplicasOfTheStoredEpoch() throws IOException {
     save(state(7, REPLICA));
     assertThat(loaded()).containsExactly(REPLICA);
     save(state(8));
@@ -49,14 +49,14 @@ class SyncReplicaFileTest {
   }
 
   @Test
-  void writesNothingWhereNobodyCounts() throws IOException {
+  void writesNoFileWithoutSyncReplicas() throws IOException {
     save(state(7));
     assertThat(directory.resolve("monitor.copies")).doesNotExist();
   }
 
-  /** A replica that is missing there could have the only copy of a write. */
+  /** A replica that is missing from the file could have the only copy of a write. */
   @Test
-  void aDamagedFileIsNoEmptyOne() throws IOException {
+  void aDamagedFileIsRejected() throws IOException {
     save(state(7, REPLICA));
     Files.writeString(directory.resolve("monitor.copies"), "orders 7 ::1 7001\n");
     assertThatThrownBy(this::loaded)
@@ -66,7 +66,7 @@ class SyncReplicaFileTest {
   }
 
   @Test
-  void aLineThatEndsTooSoonIsNamed() throws IOException {
+  void theErrorQuotesATruncatedLine() throws IOException {
     save(state(7, REPLICA));
     Path file = directory.resolve("monitor.copies");
     Files.writeString(file, Files.readString(file).replace(" 7001", ""));
@@ -76,7 +76,7 @@ class SyncReplicaFileTest {
   }
 
   @Test
-  void aVoteIsNotStoredWithoutIt() throws IOException {
+  void aVoteIsNotStoredIfTheSyncReplicaFileCannotBeWritten() throws IOException {
     save(state(7, REPLICA));
     Path file = directory.resolve("monitor.copies");
     Files.delete(file);

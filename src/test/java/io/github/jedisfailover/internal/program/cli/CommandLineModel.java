@@ -14,16 +14,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import picocli.CommandLine.Model.CommandSpec;
 
-/** What the command line consists of, for tests of other packages. */
+/** Exposes the structure of the command line to tests in other packages. */
 public final class CommandLineModel {
   private CommandLineModel() {}
 
-  /** The program with its commands. */
+  /** Returns the top-level command with its subcommands. */
   public static CommandSpec program() {
     return Main.commands(new CliEnvironment(nowhere(), Map.of())).getCommandSpec();
   }
 
-  /** Numbers by what they mean. */
+  /** Returns the exit statuses, keyed by their meaning. */
   public static Map<String, Integer> exitStatuses() {
     return Map.of(
         "fine", Exit.FINE,
@@ -34,12 +34,12 @@ public final class CommandLineModel {
         "defect", Exit.DEFECT);
   }
 
-  /** What {@code doctor} can find, as {@code --ignore} and the output name it. */
+  /** Returns the finding codes of {@code doctor}, as used in its output and by {@code --ignore}. */
   public static List<String> findings() {
     return Arrays.stream(Rule.values()).map(Rule::code).toList();
   }
 
-  /** Which variables of the environment a call asks for. */
+  /** Returns the environment variables that an invocation reads. */
   public static Set<String> variables(String... arguments) {
     Asked asked = new Asked();
     Main.run(new CliEnvironment(nowhere(), asked), arguments);
@@ -52,7 +52,7 @@ public final class CommandLineModel {
     return new Terminal(nowhere, nowhere, false, false);
   }
 
-  /** Empty, and remembers who was looked for. */
+  /** An empty environment that records which names are looked up. */
   private static final class Asked extends AbstractMap<String, String> {
     private final Set<String> names = new TreeSet<>();
 

@@ -65,7 +65,7 @@ class ElectionMessagesIT {
   }
 
   @Test
-  void aSwitchoverDoesNotReadLikeAPartition() {
+  void aSwitchoverIsNotLoggedAsALostMajority() {
     RedisFailoverClient one = stage.client();
     RedisFailoverClient two = stage.client();
     stage.awaitHealthy(one, two);

@@ -22,11 +22,11 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The recipe of the page Operations: an older state is wanted back, on a server of its own. */
+/** Tests the procedure on the Operations page for restoring a backup on a separate server. */
 class RestoredBackupIT {
   @ParameterizedTest(name = "on 6.2: {0}")
   @ValueSource(booleans = {false, true})
-  void anOlderSnapshotWinsAndTheNewerDataAreSaved(boolean older) throws IOException {
+  void settleRestoresAnOlderSnapshotAndSavesTheNewerData(boolean older) throws IOException {
     try (RedisServers servers = older ? RedisServers.carried() : RedisServers.open()) {
       RedisGroup group = servers.group(2);
       RedisNode old = group.master();
@@ -39,7 +39,7 @@ class RestoredBackupIT {
         Path backup = files.resolve("backup.rdb");
         old.command("SAVE");
         Files.copy(snapshot(old), backup);
-        client.set("price", "0"); // a faulty release
+        client.set("price", "0"); // This simulates a faulty release.
         client.set("late", "x");
         group.awaitReplicated();
 

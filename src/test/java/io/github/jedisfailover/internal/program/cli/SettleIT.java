@@ -18,7 +18,7 @@ import java.util.Arrays;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** People decide what the monitors cannot, and everybody follows. */
+/** Tests manual recovery, in which an operator forces a master with {@code settle}. */
 class SettleIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(2);
@@ -50,7 +50,7 @@ class SettleIT {
   }
 
   @Test
-  void oneVoterIsLeftAndTheMasterIsDead() {
+  void settleReplacesAFailedMasterWithOnlyOneVoterLeft() {
     RedisNode old = group.master();
     monitors.awaitAgreement(group, old);
     LocalVoter left = monitors.voters().get(2);
@@ -84,7 +84,7 @@ class SettleIT {
   }
 
   @Test
-  void nodesWithoutKeysCanBeChosenToo() {
+  void settleOffersNodesWithoutKeys() {
     monitors.awaitAgreement(group, group.master());
     String one = monitors.addresses().get(0).toString();
     String out = Printed.here("settle", "-s", one).ends(Exit.FINE).out();
@@ -92,7 +92,7 @@ class SettleIT {
   }
 
   @Test
-  void whatCouldNotBeSavedIsToldAlthoughItWasForced() {
+  void aFailedSaveStopsSettleUnlessForcedAndIsAlwaysReported() {
     monitors.awaitAgreement(group, group.master());
     group.master().command("SET", "order", "open");
     group.awaitReplicated();

@@ -15,7 +15,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** What is wrong with the voters is told while the master is well. */
+/** Checks that problems with the voters are reported while the master is still healthy. */
 class VotersInTroubleIT {
   private final LogLines lines = LogLines.from(Level.WARN);
   private final RedisServers servers = RedisServers.open();
@@ -38,7 +38,7 @@ class VotersInTroubleIT {
         .build();
   }
 
-  private void awaitToldByLogAndHealth(RedisFailoverClient client, String line, String reason) {
+  private void awaitLogLineAndHealthReason(RedisFailoverClient client, String line, String reason) {
     await(line)
         .until(
             () ->
@@ -47,11 +47,11 @@ class VotersInTroubleIT {
   }
 
   @Test
-  void tooFewAreLeft() {
+  void logAndHealthReportThatTooFewVotersAreLeft() {
     monitors.awaitAgreement(group, group.master());
     try (RedisFailoverClient client = client()) {
       monitors.voters().subList(1, 3).forEach(LocalVoter::stop);
-      awaitToldByLogAndHealth(
+      awaitLogLineAndHealthReason(
           client,
           "1 of 3 monitors of mymaster can vote: no failover possible",
           "1 of 3 monitors can vote, and a failover needs 2. No failover is possible");
@@ -60,12 +60,12 @@ class VotersInTroubleIT {
   }
 
   @Test
-  void jvmsHaveDifferentLists() {
+  void logHealthAndDoctorReportDifferingVoterLists() {
     monitors.awaitAgreement(group, group.master());
     try (RedisFailoverClient client = client();
         LocalMonitors others = LocalMonitors.start(servers, group, Duration.ofSeconds(1))) {
       String stranger = others.addresses().get(0).toString();
-      awaitToldByLogAndHealth(
+      awaitLogLineAndHealthReason(
           client,
           stranger + " also votes on mymaster but is not in this monitor's list",
           "Monitor " + stranger + " is not in this JVM's list of monitors");

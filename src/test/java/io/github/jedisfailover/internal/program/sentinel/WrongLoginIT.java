@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What tools read while a monitor has the wrong password of its nodes; the same of a Sentinel. */
+/**
+ * Checks the node flags that a monitor reports while it has the wrong password. Redis Sentinel is
+ * checked too if it is installed.
+ */
 class WrongLoginIT {
   @TempDir private Path directory;
 
   @Test
-  void nodesAreDisconnectedUntilItIsRight() {
+  void nodesAreFlaggedDisconnectedUntilThePasswordIsCorrected() {
     int real = RealSentinel.version().isPresent() ? 1 : 0;
     String login = "sentinel auth-pass m secret";
     try (MixedGroup group = MixedGroup.start(real, directory, Access.password("secret"), login)) {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class CallRetryTest {
   @Test
-  void pausesGrowAndNeverBecomeTheSameForAll() {
+  void backoffGrowsAndKeepsItsJitterAtTheMaximum() {
     RetryPolicy policy = RetryPolicy.DEFAULT;
     long most = policy.maxBackoff().toMillis();
     Set<Long> late = new TreeSet<>();

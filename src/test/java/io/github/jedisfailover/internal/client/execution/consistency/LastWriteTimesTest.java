@@ -11,29 +11,29 @@ class LastWriteTimesTest {
   private final LastWriteTimes moments = new LastWriteTimes();
 
   @Test
-  void nothingHasHappenedAtFirst() {
+  void allTimestampsAreInitiallyNever() {
     assertThat(moments.lastChange(KEY)).isEqualTo(LastWriteTimes.NEVER);
     assertThat(moments.lastChange()).isEqualTo(LastWriteTimes.NEVER);
     assertThat(moments.seenBy(THREAD)).isEqualTo(LastWriteTimes.NEVER);
   }
 
-  /** Whoever tells last need not have the last word: another thread may have been faster. */
+  /** Concurrent threads may record their timestamps out of order. */
   @Test
-  void theLaterMomentWinsAlsoWhereTheClockWrapsRound() {
+  void keepsTheLaterTimestampEvenIfTheClockWrapsAround() {
     moments.changed(KEY, Long.MIN_VALUE + 5);
     moments.changed(KEY, Long.MAX_VALUE - 5);
     assertThat(moments.lastChange(KEY)).isEqualTo(Long.MIN_VALUE + 5);
   }
 
-  /** Zero stands for never, and is a reading like any other. */
+  /** Zero represents {@code NEVER}, but it is also a valid clock reading. */
   @Test
-  void aMomentOfZeroIsOne() {
+  void aTimestampOfZeroIsNotMistakenForNever() {
     moments.changed(KEY, 0);
     assertThat(moments.lastChange(KEY)).isNotEqualTo(LastWriteTimes.NEVER);
   }
 
   @Test
-  void newsCountForAllThreadsAndAVisitForOne() {
+  void aMessageAppliesToAllThreadsAndAMasterAccessOnlyToItsOwn() {
     moments.wasAtMaster(THREAD, 10);
     assertThat(moments.seenBy(THREAD)).isEqualTo(10);
     assertThat(moments.seenBy(THREAD + 1)).isEqualTo(LastWriteTimes.NEVER);
@@ -43,7 +43,7 @@ class LastWriteTimesTest {
   }
 
   @Test
-  void twoMemoriesOfOneGroupBecomeOne() {
+  void mergingKeepsTheLatestTimestamps() {
     LastWriteTimes other = new LastWriteTimes();
     other.changed(KEY, 30);
     other.changedAnything(30);

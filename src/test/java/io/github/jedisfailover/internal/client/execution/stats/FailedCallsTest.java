@@ -9,7 +9,7 @@ import java.time.Instant;
 import org.junit.jupiter.api.Test;
 
 class FailedCallsTest {
-  private static final String TOLD = "[c] failed calls since the last report: ";
+  private static final String PREFIX = "[c] failed calls since the last report: ";
 
   private final FailedCalls calls = new FailedCalls("c", MonotonicClock.SYSTEM);
 
@@ -20,20 +20,21 @@ class FailedCallsTest {
   }
 
   @Test
-  void eachIsToldOfOnceTheOthersLater() {
+  void logsTheFirstFailureImmediatelyAndSummarizesTheRestOnce() {
     try (LogLines lines = LogLines.from(Level.WARN)) {
       calls.logRemaining();
       fail("INCR a", "INCR b", "INCR c", "INCR d");
-      assertThat(lines.with(TOLD)).containsExactly(TOLD + "1. Latest failure: INCR a");
+      assertThat(lines.with(PREFIX)).containsExactly(PREFIX + "1. Latest failure: INCR a");
       calls.logRemaining();
       calls.logRemaining();
-      assertThat(lines.with(TOLD))
-          .containsExactly(TOLD + "1. Latest failure: INCR a", TOLD + "3. Latest failure: INCR d");
+      assertThat(lines.with(PREFIX))
+          .containsExactly(
+              PREFIX + "1. Latest failure: INCR a", PREFIX + "3. Latest failure: INCR d");
     }
   }
 
   @Test
-  void theLastOnesAreKept() {
+  void keepsTheLatestTwentyFailures() {
     for (int i = 0; i < 30; i++) {
       fail("call " + i);
     }

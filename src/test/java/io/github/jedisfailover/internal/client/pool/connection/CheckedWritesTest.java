@@ -13,12 +13,12 @@ import redis.clients.jedis.exceptions.JedisDataException;
 class CheckedWritesTest {
   private static final JedisDataException ERROR = new JedisDataException("ERR");
 
-  private final List<String> told = new ArrayList<>();
+  private final List<String> events = new ArrayList<>();
   private final List<Object> socket = new ArrayList<>();
   private final CheckedWrites writes =
       new CheckedWrites(new Writes(), true, null, () -> socket.remove(0));
 
-  /** Takes SET for a write. */
+  /** Treats only SET as a write. */
   private final class Writes implements WriteCheck {
     private boolean failed;
 
@@ -29,7 +29,7 @@ class CheckedWritesTest {
 
     @Override
     public void sendChecks(NodeConnection connection) {
-      told.add("asked");
+      events.add("asked");
     }
 
     @Override
@@ -39,13 +39,13 @@ class CheckedWritesTest {
 
     @Override
     public void receiveChecks(NodeConnection connection) {
-      told.add(failed ? "answered after an error" : "answered");
+      events.add(failed ? "answered after an error" : "answered");
       failed = false;
     }
 
     @Override
     public void confirm(Object reply) {
-      told.add("confirmed " + reply);
+      events.add("confirmed " + reply);
     }
   }
 
@@ -64,21 +64,21 @@ class CheckedWritesTest {
   }
 
   @Test
-  void aReadIsLeftAlone() {
+  void aReadIsNotChecked() {
     send(Command.GET);
     reply("a");
-    assertThat(told).isEmpty();
+    assertThat(events).isEmpty();
   }
 
   @Test
-  void theQuestionStandsBehindAllThatLeavesWithAWrite() {
+  void oneCheckFollowsAllCommandsThatAreFlushedWithAWrite() {
     send(Command.SET, Command.GET);
     reply("a", "b");
-    assertThat(told).containsExactly("asked", "answered", "confirmed b");
+    assertThat(events).containsExactly("asked", "answered", "confirmed b");
   }
 
   @Test
-  void repliesAheadOfAQuestionAreFetchedBeforeTheNextCommand() {
+  void repliesThatPrecedeACheckAreReadBeforeTheNextCommand() {
     send(Command.SET, Command.GET);
     reply("a");
     socket.add("b");
@@ -86,7 +86,7 @@ class CheckedWritesTest {
     socket.add("c");
 
     assertThat(List.of(writes.read(), writes.read())).containsExactly("b", "c");
-    assertThat(told).containsExactly("asked", "answered", "asked", "answered", "confirmed c");
+    assertThat(events).containsExactly("asked", "answered", "asked", "answered", "confirmed c");
   }
 
   @Test
@@ -95,37 +95,37 @@ class CheckedWritesTest {
     reply("subscribed", "message", "message");
     send(Command.UNSUBSCRIBE);
     reply("unsubscribed");
-    told.clear();
+    events.clear();
 
     send(Command.SET);
     reply("OK");
 
-    assertThat(told).containsExactly("asked", "answered", "confirmed OK");
+    assertThat(events).containsExactly("asked", "answered", "confirmed OK");
   }
 
   @Test
-  void aTransactionCountsWithItsEnd() {
+  void aTransactionIsCheckedAtExec() {
     writes.sends(new CommandArguments(Command.MULTI), true);
     writes.sends(new CommandArguments(Command.SET), true);
     writes.leaves();
     reply("OK", "QUEUED");
-    told.clear();
+    events.clear();
     send(Command.EXEC);
     reply("a");
     send(Command.GET);
-    assertThat(told).containsExactly("asked", "answered", "confirmed a");
+    assertThat(events).containsExactly("asked", "answered", "confirmed a");
   }
 
   @Test
-  void oneThatIsDiscardedDoesNotCount() {
+  void aDiscardedTransactionIsNotChecked() {
     writes.sends(new CommandArguments(Command.MULTI), true);
     writes.sends(new CommandArguments(Command.SET), true);
     send(Command.DISCARD);
-    assertThat(told).isEmpty();
+    assertThat(events).isEmpty();
   }
 
   @Test
-  void aCallIsConfirmedAsAWhole() {
+  void aCallWithSeveralWritesIsConfirmedOnce() {
     send(Command.SET, Command.SET);
     List<String> all =
         writes.whole(
@@ -134,11 +134,11 @@ class CheckedWritesTest {
               return List.of("a", "b");
             });
     assertThat(all).hasSize(2);
-    assertThat(told).containsExactly("asked", "answered", "confirmed [a, b]");
+    assertThat(events).containsExactly("asked", "answered", "confirmed [a, b]");
   }
 
   @Test
-  void anErrorToo() {
+  void anErrorReplyIsConfirmedAndRethrown() {
     send(Command.SET);
     assertThatThrownBy(
             () ->
@@ -148,6 +148,6 @@ class CheckedWritesTest {
                       throw ERROR;
                     }))
         .isSameAs(ERROR);
-    assertThat(told).containsExactly("asked", "answered after an error", "confirmed " + ERROR);
+    assertThat(events).containsExactly("asked", "answered after an error", "confirmed " + ERROR);
   }
 }

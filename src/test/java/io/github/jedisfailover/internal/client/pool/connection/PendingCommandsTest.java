@@ -37,7 +37,7 @@ class PendingCommandsTest {
   }
 
   @Test
-  void repliesBelongToTheCommandsInTheirOrder() {
+  void matchesRepliesToCommandsInOrder() {
     sent(Command.SET, Command.GET);
     answered("OK", "value");
     answered("a message");
@@ -45,7 +45,7 @@ class PendingCommandsTest {
   }
 
   @Test
-  void whatIsQueuedIsRunByExec() {
+  void queuedCommandsAreReportedWithTheResultsOfExec() {
     sent(Command.MULTI, Command.SET, Command.LPOP);
     answered("OK", "QUEUED", "QUEUED");
     assertThat(ended).isEmpty();
@@ -56,9 +56,9 @@ class PendingCommandsTest {
     assertThat(ended).containsExactly("SET=OK", "LPOP=job", "SET=OK");
   }
 
-  /** A watched key was changed by somebody else. */
+  /** EXEC returns nil if another client has changed a watched key. */
   @Test
-  void anExecWithoutAReplyTellsOfVisitsAllTheSame() {
+  void anAbortedTransactionReportsItsCommandsWithoutReplies() {
     sent(Command.MULTI, Command.SET, Command.EXEC);
     answered("OK", "QUEUED");
     transcript.answered(null);
@@ -66,7 +66,7 @@ class PendingCommandsTest {
   }
 
   @Test
-  void aLongPipelineOfLongValuesIsRememberedByItsKeysAlone() {
+  void aPipelineRetainsLongValuesOnlyForItsFirst64Commands() {
     List<Integer> sizes = new ArrayList<>();
     PendingCommands keys = new PendingCommands((command, reply) -> sizes.add(command.size()));
     for (int i = 0; i < 65; i++) {
@@ -80,14 +80,14 @@ class PendingCommandsTest {
   }
 
   @Test
-  void whatIsDiscardedWasNotRun() {
+  void discardedCommandsAreNotReported() {
     sent(Command.MULTI, Command.SET, Command.DISCARD);
     answered("OK", "QUEUED", "OK");
     assertThat(ended).isEmpty();
   }
 
   @Test
-  void afterABreakAllThatWasSentMayHaveBeenRun() {
+  void aBrokenConnectionReportsPendingCommandsWithoutReplies() {
     sent(Command.MULTI, Command.SET, Command.EXEC);
     answered("OK", "QUEUED");
     transcript.broken();

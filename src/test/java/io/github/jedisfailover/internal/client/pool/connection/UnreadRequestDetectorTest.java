@@ -22,7 +22,7 @@ class UnreadRequestDetectorTest {
     return "id=7 addr=" + own + " laddr=" + host + ":" + socket.getPort() + " fd=8 name= age=0";
   }
 
-  /** One request is under way; the server says how it sees the connection. */
+  /** Returns a detector with one request in flight. The server reports the host {@code seenAs}. */
   private static UnreadRequestDetector request(boolean ended, String host, String seenAs)
       throws IOException {
     UnreadRequestDetector request = new UnreadRequestDetector(() -> ended);
@@ -35,7 +35,7 @@ class UnreadRequestDetectorTest {
   }
 
   @Test
-  void aResetByAServerThatHasEndedSaysThatNobodyReadIt() throws IOException {
+  void aResetFromAServerThatHasExitedMarksTheRequestAsUnread() throws IOException {
     assertUnreadAfterReset("127.0.0.1");
   }
 
@@ -52,23 +52,23 @@ class UnreadRequestDetectorTest {
   }
 
   @Test
-  void aServerThatHasNotEndedDidNotSendIt() throws IOException {
+  void aResetIsInconclusiveIfTheServerHasNotExited() throws IOException {
     assertThat(request(false, "127.0.0.1", "127.0.0.1").unanswered(RESET)).isSameAs(RESET);
   }
 
-  /** A proxy, or a translation of addresses, may have sent it. */
+  /** A proxy or a NAT device may have sent the reset. */
   @ParameterizedTest
   @ValueSource(strings = {"10.0.0.1", "[::1]", "[", "", "127.0.0.11"})
-  void nothingIsKnownThroughSomethingBetween(String seenAs) throws IOException {
+  void aResetIsInconclusiveUnlessTheConnectionIsKnownToBeDirect(String seenAs) throws IOException {
     assertThat(request(true, "127.0.0.1", seenAs).unanswered(RESET)).isSameAs(RESET);
     UnreadRequestDetector unseen = new UnreadRequestDetector(() -> true);
     unseen.sent();
     assertThat(unseen.unanswered(RESET)).isSameAs(RESET);
   }
 
-  /** The first of two may have been read. */
+  /** The server may have read the first of the two requests. */
   @Test
-  void nothingIsKnownOfOneThatWasNotAlone() throws IOException {
+  void aResetIsInconclusiveWithSeveralRequestsInFlight() throws IOException {
     UnreadRequestDetector request = request(true, "127.0.0.1", "127.0.0.1");
     request.sent();
     assertThat(request.unanswered(RESET)).isSameAs(RESET);
@@ -77,7 +77,7 @@ class UnreadRequestDetectorTest {
   }
 
   @Test
-  void anEndInOrderSaysThatItWasRead() throws IOException {
+  void anOrderlyCloseDoesNotMarkTheRequestAsUnread() throws IOException {
     JedisConnectionException end = new JedisConnectionException("Unexpected end of stream.");
     assertThat(request(true, "127.0.0.1", "127.0.0.1").unanswered(end)).isSameAs(end);
   }

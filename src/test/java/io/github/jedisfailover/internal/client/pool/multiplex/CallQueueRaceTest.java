@@ -14,8 +14,8 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 
 /**
- * Callers, the writer, the reader and who ends the connection, in the orders that Lincheck finds.
- * {@code -Dschedules=10000} for more.
+ * Uses Lincheck to interleave callers, the writer, the reader and the thread that closes the
+ * connection. Set {@code -Dschedules=10000} to explore more schedules.
  */
 @Tag("slow")
 class CallQueueRaceTest {
@@ -54,7 +54,7 @@ class CallQueueRaceTest {
     }
   }
 
-  /** AssertJ would be explored too. */
+  /** Avoids AssertJ, because Lincheck would explore its code too. */
   private static void check(boolean holds, String otherwise) {
     if (!holds) {
       throw new AssertionError(otherwise);
@@ -81,7 +81,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void aCallThatComesWhileItIsSealedIsHandedBack() {
+  void aCallOfferedWhileTheQueueIsBeingSealedDoesNotHang() {
     explore(
         r -> {
           atOnce(() -> r.queue.offer(r.one), r.queue::seal);
@@ -91,7 +91,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void aBreakEndsEachCallAndHandsNoneBackThatWasSent() {
+  void aConnectionFailureEndsEveryCallAndDivertsNoneThatWasSent() {
     explore(
         r -> {
           r.queue.offer(r.one);
@@ -102,7 +102,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void aCallThatIsWithdrawnIsNotSentAndShiftsNoReply() {
+  void aWithdrawnCallIsNotSentAndDoesNotMisalignReplies() {
     explore(
         r -> {
           r.queue.offer(r.one);
@@ -118,7 +118,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void aBreakLeavesTheReplyThatIsBeingReadToItsCall() {
+  void aConnectionFailureDuringAReadDoesNotMisalignReplies() {
     explore(
         r -> {
           r.queue.offer(r.one);
@@ -131,7 +131,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void neitherABreakNorACallerThatLeavesShiftsAReply() {
+  void abandoningACallDuringAConnectionFailureDoesNotMisalignReplies() {
     explore(
         r -> {
           r.queue.offer(r.one);
@@ -154,7 +154,7 @@ class CallQueueRaceTest {
   }
 
   @Test
-  void itIsNotClosedUnderACallThatIsBeingSent() {
+  void aSealedQueueDoesNotCloseWhileACallIsBeingSent() {
     explore(
         r -> {
           r.queue.offer(r.one);

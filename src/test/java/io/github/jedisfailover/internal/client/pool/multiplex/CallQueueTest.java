@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 
-/** The bounds of the queue. */
+/** Tests the limits of the queue. */
 class CallQueueTest {
   private static final CommandArguments ANY = new CommandArguments(Protocol.Command.PING);
 
@@ -32,7 +32,7 @@ class CallQueueTest {
 
   @ParameterizedTest
   @ValueSource(ints = {10, 8_192})
-  void refusesWhatIsTooMuchAndTakesMoreOnceThereIsRoom(int bytes) {
+  void rejectsCallsWhileFullAndAcceptsThemOnceThereIsSpace(int bytes) {
     int room = Math.min(CallQueue.MOST_CALLS, CallQueue.MOST_BYTES / bytes);
     IntStream.range(0, room).forEach(i -> offer(bytes, false));
 
@@ -43,7 +43,7 @@ class CallQueueTest {
   }
 
   @Test
-  void holdsWritesBackAndLetsReadsPass() {
+  void limitsWritesInFlightWithoutBlockingReads() {
     SharedCall first = offer(10, true);
     SharedCall second = offer(10, true);
     SharedCall third = offer(10, true);
@@ -56,14 +56,14 @@ class CallQueueTest {
   }
 
   @Test
-  void sendsNoMoreThanTheSocketTakes() {
+  void limitsBytesInFlightToTheWindowSize() {
     IntStream.range(0, 100).forEach(i -> offer(CallQueue.WINDOW_BYTES / 8, false));
 
     assertThat(takeAll()).hasSize(8);
   }
 
   @Test
-  void noWriteJoinsOneWhoseReplyIsLate() {
+  void sendsNoFurtherWriteWhileAReplyIsOverdue() {
     offer(10, true);
     queue.take().sentAt = 100;
     SharedCall second = offer(10, true);

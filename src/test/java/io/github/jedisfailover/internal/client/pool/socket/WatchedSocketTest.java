@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Real sockets; a time-out that is never kept shows as a test that hangs. */
+/** These tests use real sockets, so a test hangs if a timeout is not enforced. */
 @Timeout(30)
 class WatchedSocketTest {
   private static final int NEVER = 60_000;
@@ -63,7 +63,7 @@ class WatchedSocketTest {
 
   @Test
   @Tag("slow") // It asserts elapsed time.
-  void silenceEndsWithATimeoutAndClosesTheSocket() throws IOException {
+  void aReadTimeoutClosesTheSocket() throws IOException {
     Socket socket = connected(50);
 
     assertTimesOut(socket, 50);
@@ -97,7 +97,7 @@ class WatchedSocketTest {
 
   @Test
   @Tag("slow") // It asserts elapsed time.
-  void anAnswerInTimeEndsTheWait() throws Exception {
+  void aTimelyReplyCancelsTheTimeout() throws Exception {
     Socket socket = connected(300);
     Socket peer = server.accept();
     opened.add(peer);
@@ -113,7 +113,7 @@ class WatchedSocketTest {
   }
 
   @Test
-  void silenceIsToldWhereItDoesNotEndTheConnection() throws Exception {
+  void aReadTimeoutInvokesTheCallbackAndFailsOnlyIfItThrows() throws Exception {
     WatchedSocket socket = (WatchedSocket) connected(30);
     Socket peer = server.accept();
     opened.add(peer);
@@ -146,11 +146,11 @@ class WatchedSocketTest {
   }
 
   @Test
-  void aNodeThatDoesNotTakeTheConnectionTimesOut() throws IOException {
+  void connectingTimesOutIfTheServersBacklogIsFull() throws IOException {
     try (ServerSocket full = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       assertThatThrownBy(
               () -> {
-                for (int i = 0; i < 100; i++) { // until its queue is full
+                for (int i = 0; i < 100; i++) { // The loop fills the server's backlog.
                   Socket socket = new WatchedSocket(watch, () -> {});
                   opened.add(socket);
                   socket.connect(full.getLocalSocketAddress(), 100);
@@ -162,7 +162,7 @@ class WatchedSocketTest {
   }
 
   @Test
-  void aSocketThatIsClosedByOthersIsNoTimeout() throws Exception {
+  void aCloseByAnotherThreadIsNotReportedAsATimeout() throws Exception {
     Socket socket = connected(NEVER);
     threads.start(
         "closer",
@@ -181,7 +181,7 @@ class WatchedSocketTest {
 
   @Test
   @Tag("slow") // It asserts elapsed time.
-  void withoutItsThreadTheSystemKeepsTheTime() throws IOException {
+  void aReadTimesOutEvenIfTheWatchThreadIsNotRunning() throws IOException {
     TimeoutWatch none = new TimeoutWatch();
     try (Socket socket = new WatchedSocket(none, () -> {})) {
       socket.setSoTimeout(30);
@@ -192,7 +192,7 @@ class WatchedSocketTest {
   }
 
   @Test
-  void aWriteThatNobodyTakesEndsWithATimeoutToo() throws IOException {
+  void aBlockedWriteTimesOutAndClosesTheSocket() throws IOException {
     WatchedSocket socket = (WatchedSocket) connected(50);
 
     assertThatThrownBy(() -> socket.getOutputStream().write(new byte[32 << 20]))

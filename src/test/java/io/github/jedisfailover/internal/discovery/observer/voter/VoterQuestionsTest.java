@@ -26,7 +26,7 @@ class VoterQuestionsTest {
   }
 
   @Test
-  void aVoterSaysWhichOneMayBeUsed() {
+  void parsesTheUsableRunId() {
     assertThat(answer("usable-runid", "abc").process()).isEqualTo(MasterProcess.of("abc"));
   }
 
@@ -42,9 +42,9 @@ class VoterQuestionsTest {
         .get(0);
   }
 
-  /** It is on its way from one master to the next. */
+  /** The replica is being moved from the old master to the new master. */
   @Test
-  void aVoterSaysWhetherToReadFromAReplica() {
+  void servesReadsOverridesAReplicasLinkStatus() {
     assertThat(replica("serves-reads", "1").linkUp()).isTrue();
     assertThat(replica("serves-reads", "1").of()).isEqualTo(new NodeAddress("10.0.0.1", 6379));
     assertThat(replica("serves-reads", "0").linkUp()).isFalse();
@@ -52,7 +52,7 @@ class VoterQuestionsTest {
   }
 
   @Test
-  void aVoterHoldsTheMaster() {
+  void anEmptyUsableRunIdWithholdsTheMaster() {
     assertThat(answer("usable-runid", "").process()).isEqualTo(MasterProcess.HELD);
   }
 

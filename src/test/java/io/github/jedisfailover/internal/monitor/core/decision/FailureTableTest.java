@@ -80,7 +80,7 @@ class FailureTableTest {
   }
 
   @Test
-  void restartGraceAndSentinelsRulesLeaveAShutdownAlone() {
+  void aShutdownIsNotAnImmediateFailureWithRestartGraceOrSentinelsRules() {
     assertThat(atShutdown(SETTINGS.with(MasterOption.RESTART_GRACE, 5_000), Departures.ALL))
         .isEqualTo(FailureTable.Verdict.WAIT);
     assertThat(atShutdown(SETTINGS, Departures.NONE)).isEqualTo(FailureTable.Verdict.WAIT);

@@ -136,7 +136,7 @@ class MasterTableTest {
   }
 
   @Test
-  void row1AdoptsBesideARunningMasterOnlyIfAllReplicasMoved() {
+  void row1AdoptsAReplicaOfARunningMasterOnlyIfAllReplicasMoved() {
     members(replica(REPLICA_1), replica(REPLICA_2).promoted().listing(REPLICA_1));
     assertOnly(Row.UNCHANGED);
     master.listing();
@@ -163,7 +163,7 @@ class MasterTableTest {
   }
 
   @Test
-  void row1LeavesThePromotedReplicaToTheWitnessesWithCopies() {
+  void row1DoesNotAdoptAPromotedReplicaWithCopies() {
     copies = true;
     down = true;
     members(replica(REPLICA_1), replica(REPLICA_2).promoted());
@@ -171,7 +171,7 @@ class MasterTableTest {
   }
 
   @Test
-  void row2KeepsTheAcceptedProcessWhateverLateNodesHold() {
+  void row2KeepsTheAcceptedProcessEvenIfOtherNodesAreAhead() {
     master.keys(0);
     members(
         replica(REPLICA_1).restarted().loaded(7).offset(9_000), snapshotMaster(REPLICA_2, 9_000));
@@ -512,7 +512,7 @@ class MasterTableTest {
     assertWaits(DOWN_AFTER + 20_000, Row.DEMOTED);
   }
 
-  /** Each way to lift the guard: no persistence, the setting, and the departure switch. */
+  /** Lifts the guard by disabling persistence, by a setting, or by disabling a deviation. */
   private void liftGuard(String how) {
     switch (how) {
       case "cache" -> disablePersistence();
@@ -562,7 +562,7 @@ class MasterTableTest {
   }
 
   @Test
-  void guardOutlastsTheFallThrough() {
+  void guardStillAppliesAfterTheFailoverTimeout() {
     master = emptyMaster(MASTER);
     changedMillis = FAILOVER_TIMEOUT + 1;
     assertThat(decide().row()).isEqualTo(Row.GUARDED);
@@ -578,7 +578,7 @@ class MasterTableTest {
   }
 
   @Test
-  void emptyMasterSwitchesRows6And7Off() {
+  void disablingEmptyMasterDisablesRows6And7() {
     switchOff("emptyMaster");
     master = emptyMaster(MASTER);
     assertOnly(Row.RESTARTED);
@@ -587,7 +587,7 @@ class MasterTableTest {
   }
 
   @Test
-  void adoptionSwitchesRows1And9Off() {
+  void disablingAdoptionDisablesRows1And9() {
     switchOff("adoption");
     master.replicaOf(REPLICA_2).linked();
     members(replica(REPLICA_1), replica(REPLICA_2).promoted());
@@ -597,7 +597,7 @@ class MasterTableTest {
   }
 
   @Test
-  void syncedOnlySwitchesToSentinelsChoiceAndLinkLimit() {
+  void disablingSyncedOnlyRestoresSentinelsChoiceAndLinkLimit() {
     switchOff("syncedOnly");
     down = true;
     markStale(REPLICA_1);

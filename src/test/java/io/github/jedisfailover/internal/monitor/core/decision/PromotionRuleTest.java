@@ -30,7 +30,7 @@ class PromotionRuleTest {
   }
 
   @Test
-  void aCandidateExecutesCommandsAndHasAPriority() {
+  void aCandidateMustAcceptCommandsAndHaveANonZeroPriority() {
     assertThat(PromotionRule.isCandidate(replica(REPLICA_1).priority(1).status())).isTrue();
     assertThat(PromotionRule.isCandidate(replica(REPLICA_1).priority(0).status())).isFalse();
     assertThat(PromotionRule.isCandidate(replica(REPLICA_1).rejectingCommands().status()))
@@ -65,7 +65,7 @@ class PromotionRuleTest {
   }
 
   @Test
-  void theReplacementIsReplacedInTurn() {
+  void theCandidateThatIsFurthestAheadWinsOverSeveralPreferredOnes() {
     assertThat(
             best(
                 replica(REPLICA_1).priority(1),

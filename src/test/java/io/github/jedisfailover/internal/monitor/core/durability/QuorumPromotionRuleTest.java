@@ -27,12 +27,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whose word counts when a leader asks the replicas what they hold. */
+/** Tests which replicas count when a leader collects their offsets before a promotion. */
 class QuorumPromotionRuleTest {
   private final Script s = Script.with(MasterOption.COPIES, 1);
 
   @BeforeEach
-  void theMasterEndsAndThisVoterLeads() {
+  void failMasterAndElectThisVoter() {
     Witnesses.electLeader(s, 1);
     Set<String> level = Set.of(process(MASTER), process(REPLICA_1), process(REPLICA_2));
     s.give(
@@ -44,7 +44,7 @@ class QuorumPromotionRuleTest {
   }
 
   @Test
-  void whoHasMostLeadsOnceEnoughHaveAnswered() {
+  void promotesTheHighestOffsetOnceEnoughReplicasHaveAnswered() {
     assertThat(promoted()).isEmpty();
     answers(REPLICA_2, process(REPLICA_2), 900);
     assertThat(promoted()).containsExactly(REPLICA_2);
@@ -72,22 +72,22 @@ class QuorumPromotionRuleTest {
     assertThat(promoted()).doesNotContain(REPLICA_1);
   }
 
-  /** It may have lost what the process before it has confirmed. */
+  /** The new process may have lost writes that the previous process acknowledged. */
   @Test
-  void anotherProcessAtTheAddressOfAWitnessIsNone() {
+  void aRestartedReplicaDoesNotCount() {
     answers(REPLICA_2, "started-anew", 100);
     assertThat(promoted()).isEmpty();
   }
 
-  /** Leaders before this one have promoted it twice, and its INFO tells of the last time alone. */
+  /** Earlier leaders promoted the replica twice, and its INFO shows only the last promotion. */
   @Test
-  void aWitnessThatMayHaveMoreVouchesForNobodyElse() {
+  void aReplicaWithUnknownReplicationIdsThatMayBeAheadDoesNotCount() {
     answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
     assertThat(promoted()).isEmpty();
   }
 
   @Test
-  void aWitnessThatWasSeenBetweenTwoPromotionsLeads() {
+  void aReplicaThatWasObservedBetweenTwoPromotionsCanBePromoted() {
     s.data.put(REPLICA_2, continuing("one", "two", 900));
     s.info(REPLICA_2);
     answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
@@ -95,7 +95,7 @@ class QuorumPromotionRuleTest {
   }
 
   @Test
-  void whatAWitnessGotAfterItLeftTheMastersHistoryDoesNotCount() {
+  void writesAfterAReplicaDivergedFromTheMasterDoNotCount() {
     s.data.put(REPLICA_2, continuing("one", "two", 400));
     s.info(REPLICA_2);
     answers(REPLICA_2, process(REPLICA_2), continuing("two", "three", 900));
@@ -103,7 +103,7 @@ class QuorumPromotionRuleTest {
   }
 
   @Test
-  void aWitnessThatNeverCopiedThisMasterVouchesForOneThatDid() {
+  void aReplicaWithTheMastersPreviousReplicationIdCounts() {
     answers(
         REPLICA_1,
         process(REPLICA_1),
@@ -114,7 +114,7 @@ class QuorumPromotionRuleTest {
 
   @ParameterizedTest(name = "the master's previous ID: {0}")
   @ValueSource(strings = {"", "zero"})
-  void aReplicaThatHasCopiedAnotherServerDoesNotCount(String previous) {
+  void aReplicaThatHasReplicatedFromAnotherServerDoesNotCount(String previous) {
     answers(
         REPLICA_1,
         process(REPLICA_1),
@@ -127,7 +127,7 @@ class QuorumPromotionRuleTest {
 
   @ParameterizedTest(name = "restarts: {0}, history: {1}")
   @CsvSource({"0, one, true", "1, one, false", "0, another, false"})
-  void aMasterThatWasSetAsideLeadsAgainOnlyWithAllThatItTook(
+  void aDetachedMasterIsPromotedOnlyWithTheSameProcessAndReplicationId(
       int restarts, String history, boolean leads) {
     s.reportMaster.remove(MASTER);
     s.strays.put(MASTER, CoreAction.Detach.NOBODY);
@@ -140,7 +140,7 @@ class QuorumPromotionRuleTest {
   }
 
   @Test
-  void aLeaderDoesNotSetAsideWhomItHasJustOrderedToLead() {
+  void aLeaderDoesNotRedirectTheReplicaThatItHasJustPromoted() {
     answers(REPLICA_2, process(REPLICA_2), 900);
     s.silent.remove(MASTER);
     s.restarts.put(MASTER, 1);

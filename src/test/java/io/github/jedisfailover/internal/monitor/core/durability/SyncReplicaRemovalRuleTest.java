@@ -27,13 +27,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The second replica has ended; both have confirmed writes before. */
+/** Both replicas have acknowledged writes, and the second replica has since failed. */
 class SyncReplicaRemovalRuleTest {
-  private static final long TWO_LOOKS = 21_000;
+  private static final long TWO_POLLS = 21_000;
   private final Script s = Script.with(MasterOption.COPIES, 1);
 
   @BeforeEach
-  void oneOfTwoEnds() {
+  void failSecondReplica() {
     List.of(MASTER, REPLICA_1, REPLICA_2).forEach(node -> s.data.put(node, at(500)));
     s.run(1_100);
     for (NodeAddress replica : List.of(REPLICA_1, REPLICA_2)) {
@@ -45,8 +45,8 @@ class SyncReplicaRemovalRuleTest {
   }
 
   @Test
-  void itCountsUntilPeopleSayThatItIsGone() {
-    s.run(TWO_LOOKS);
+  void aFailedReplicaCountsUntilAnOperatorResetsTheGroup() {
+    s.run(TWO_POLLS);
     assertThat(attached()).containsExactlyInAnyOrder(REPLICA_1, REPLICA_2);
     assertThat(warnings()).singleElement().asString().contains("SENTINEL RESET " + GROUP);
 
@@ -58,29 +58,29 @@ class SyncReplicaRemovalRuleTest {
   }
 
   @Test
-  void itCountsUntilAnotherHasAllThatItCanHaveConfirmed() {
+  void aResetRemovesTheReplicaOnlyOnceAnotherHasCaughtUp() {
     s.data.put(MASTER, at(600));
     reset();
     assertThat(attached()).contains(REPLICA_2);
 
     s.data.put(MASTER, at(900));
     s.data.put(REPLICA_1, at(600));
-    s.run(TWO_LOOKS);
+    s.run(TWO_POLLS);
 
     assertThat(attached()).containsExactly(REPLICA_1);
   }
 
   @Test
-  void itCountsIfTheMasterDoesNotAnswer() {
+  void aResetKeepsTheReplicaIfTheMasterDoesNotAnswer() {
     s.silent.add(MASTER);
     reset();
     s.members(PEER_1, REPLICA_1);
-    s.run(TWO_LOOKS);
+    s.run(TWO_POLLS);
     assertThat(attached()).contains(REPLICA_2);
   }
 
   @Test
-  void itCountsIfTheMasterStillListsIt() {
+  void aResetKeepsTheReplicaIfTheMasterStillListsIt() {
     s.listed = List.of(REPLICA_1, REPLICA_2);
     s.actions.clear();
     reset();
@@ -88,7 +88,7 @@ class SyncReplicaRemovalRuleTest {
   }
 
   @Test
-  void aVoterThatWasNotToldDoesNotBringItBackButIsWarnedOf() {
+  void aPeerThatWasNotResetCausesAWarningButDoesNotRestoreTheReplica() {
     reset();
     peerCounts(0, REPLICA_1, REPLICA_2);
     assertThat(attached()).containsExactly(REPLICA_1);
@@ -100,17 +100,17 @@ class SyncReplicaRemovalRuleTest {
   }
 
   @Test
-  void itCountsAgainOnceItCopiesTheMaster() {
+  void aRemovedReplicaCountsAgainOnceItReplicatesFromTheMaster() {
     reset();
     s.silent.clear();
     s.listed = List.of(REPLICA_1, REPLICA_2);
-    s.run(TWO_LOOKS);
+    s.run(TWO_POLLS);
     assertThat(attached()).contains(REPLICA_2);
   }
 
   @ParameterizedTest(name = "its elector still counts it: {0}")
   @ValueSource(booleans = {false, true})
-  void aLeaderBelievesThoseWhoHaveElectedIt(boolean counted) {
+  void aLeaderWaitsForARemovedReplicaThatItsElectorStillCounts(boolean counted) {
     reset();
     Witnesses.electLeader(s, 1);
     peerCounts(0, counted ? REPLICA_2 : REPLICA_1);
@@ -122,7 +122,7 @@ class SyncReplicaRemovalRuleTest {
   private void reset() {
     s.order(new Order.Reset(List.of(GROUP)));
     s.give(new CoreInput.LinkUp(redis(MASTER)));
-    s.run(TWO_LOOKS);
+    s.run(TWO_POLLS);
   }
 
   private void peerCounts(long epoch, NodeAddress... nodes) {

@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What would stop a failover is found out before there is one, and does not stop it. */
+/** Checks that obstacles to a failover are reported in advance and avoided where possible. */
 class ReadinessRuleTest {
   private final Script s = new Script(true);
 
@@ -59,7 +59,7 @@ class ReadinessRuleTest {
         .toList();
   }
 
-  private void masterDies() {
+  private void failMasterAndWinElection() {
     s.silent.add(MASTER);
     s.run(1_700);
     s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 0));
@@ -69,7 +69,7 @@ class ReadinessRuleTest {
   }
 
   @Test
-  void asksEachNodeOnceAndAgainWhenItMayBeAnotherProcess() {
+  void probesEachNodeOnceAndAgainAfterAReconnect() {
     assertThat(asked()).containsExactlyInAnyOrder(MASTER, REPLICA_1, REPLICA_2);
     asked().forEach(a -> s.give(new CoreInput.OrdersTried(redis(a), Map.of())));
     s.run(300_000);
@@ -82,7 +82,7 @@ class ReadinessRuleTest {
   }
 
   @Test
-  void tellsWhatIsMissingAndWhatMendsIt() {
+  void reportsUnavailableCommandsAndHowToFixThem() {
     refuses(REPLICA_1, RequiredCommand.ROLE, Refusal.FORBIDDEN);
     refuses(REPLICA_2, RequiredCommand.KEPT, Refusal.UNKNOWN);
     assertThat(obstacles(s)).as("the other replica can be promoted").isEmpty();
@@ -98,7 +98,7 @@ class ReadinessRuleTest {
   }
 
   @Test
-  void aPlannedSwitchIsNoMatterOfTheNextFault() {
+  void aDeniedClientPauseAffectsOnlySwitchoverReadiness() {
     refuses(MASTER, RequiredCommand.PAUSE, Refusal.FORBIDDEN);
     Readiness readiness = s.master().readiness();
     assertThat(readiness.obstacles()).isEmpty();
@@ -110,39 +110,39 @@ class ReadinessRuleTest {
   }
 
   @Test
-  void aReplicaThatWouldNotObeyIsNotPromoted() {
+  void aReplicaThatRejectsRoleChangesIsNotPromoted() {
     s.offsets.put(REPLICA_1, 2_000L);
     refuses(REPLICA_1, RequiredCommand.ROLE, Refusal.UNKNOWN);
-    masterDies();
+    failMasterAndWinElection();
     assertThat(promoted()).containsExactly(REPLICA_2);
   }
 
   @Test
-  void oneThatRefusesOnlyThenIsReplacedByAnotherAtOnce() {
+  void aReplicaThatRejectsItsPromotionIsReplacedImmediately() {
     s.offsets.put(REPLICA_1, 2_000L);
-    masterDies();
+    failMasterAndWinElection();
     assertThat(promoted()).containsExactly(REPLICA_1);
     refuses(REPLICA_1, RequiredCommand.ROLE, Refusal.FORBIDDEN);
     assertThat(promoted()).containsExactly(REPLICA_1, REPLICA_2);
   }
 
   @Test
-  void whatAFailoverCanDoWithoutDoesNotKeepAReplicaFromIt() {
+  void aReplicaThatDeniesAnOptionalCommandIsStillPromoted() {
     s.offsets.put(REPLICA_1, 2_000L);
     refuses(REPLICA_1, RequiredCommand.CLIENTS, Refusal.FORBIDDEN);
-    masterDies();
+    failMasterAndWinElection();
     assertThat(promoted()).containsExactly(REPLICA_1);
   }
 
   @Test
-  void asSentinelItAsksNothing() {
+  void probesNoCommandsWithoutDeviationsFromSentinel() {
     Script plain = Script.discovering(Departures.NONE, GlobalSettings.DEFAULT, GROUP);
     plain.run(1_000);
     assertThat(plain.all(CoreAction.TryOrders.class)).isEmpty();
   }
 
   @Test
-  void logsALastingRemarkOnceAndItsEndOnce() {
+  void logsAPersistentProblemOnceAndItsResolutionOnce() {
     s.priorities.putAll(Map.of(REPLICA_1, 0, REPLICA_2, 0));
     s.run(60_000);
     assertThat(logged(s, "")).singleElement().asString().startsWith("mymaster: No replica may be");
@@ -210,14 +210,14 @@ class ReadinessRuleTest {
         .contains(REPLICA_1 + ", which is stale")
         .doesNotContain("Clients wait");
 
-    masterDies();
+    failMasterAndWinElection();
     s.run(30_000);
     assertThat(promoted()).isEmpty();
     assertThat(logged(s, "Clients wait")).singleElement().asString().contains("settle");
   }
 
   @Test
-  void aMonitorThatIsNotTheLeaderReportsMissingWitnesses() {
+  void aMonitorThatIsNotTheLeaderReportsMissingSyncReplicas() {
     Script durable = Script.with(MasterOption.COPIES, 1);
     durable.run(2_000);
     assertThat(obstacles(durable)).isEmpty();

@@ -17,7 +17,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A copied state directory: several voters with one identity. */
+/** Several voters have the same ID, as happens when a state directory is copied. */
 class DuplicateIdRuleTest {
   private Script s = new Script(true);
 
@@ -32,7 +32,7 @@ class DuplicateIdRuleTest {
         .toList();
   }
 
-  private void masterDies() {
+  private void failMaster() {
     s.silent.add(MASTER);
     s.give(new CoreInput.LinkDown(redis(MASTER), "reset"));
     s.run(1_100);
@@ -41,7 +41,7 @@ class DuplicateIdRuleTest {
   }
 
   @Test
-  void itIsToldOnceForEachPair() {
+  void warnsOnceForEachPairWithTheSameId() {
     hello(ME, "me");
     hello(PEER_1, "me");
     hello(PEER_1, "me");
@@ -53,19 +53,19 @@ class DuplicateIdRuleTest {
     assertThat(s.master().peers()).extracting(p -> p.instance().runId()).contains("other");
   }
 
-  /** The first of them can be elected: the votes for it are meant for nobody else. */
+  /** The first voter can be elected safely, because the others with its ID do not request votes. */
   @Test
-  void theFirstOfThemStands() {
+  void theFirstVoterWithADuplicateIdStartsAnElection() {
     hello(PEER_1, "me");
-    masterDies();
+    failMaster();
     assertThat(s.events()).contains("+try-failover");
   }
 
   @Test
-  void theOthersStandOnlyWithoutIt() {
+  void aLaterVoterWithADuplicateIdStartsAnElectionOnlyIfTheFirstIsDisconnected() {
     s = new Script(List.of(PEER_1, ME, PEER_2));
     hello(PEER_1, "me");
-    masterDies();
+    failMaster();
     assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
     s.give(new CoreInput.LinkDown(peer(PEER_1), "reset"));
     s.give(new CoreInput.PeerAnswered(peer(PEER_2), GROUP, true, "*", 0));
@@ -73,11 +73,11 @@ class DuplicateIdRuleTest {
     assertThat(s.events()).contains("+try-failover");
   }
 
-  /** What a copied state says of the others may be what was true for its owner only. */
+  /** The peer IDs in a copied state may be correct only for the voter that wrote it. */
   @Test
-  void afterAStartThoseBeforeUsMayBeTheFirstOfThem() {
+  void anElectionIsDelayedAfterStartupBecauseAnEarlierVoterMayHaveTheSameId() {
     s = new Script(List.of(PEER_1, ME, PEER_2));
-    masterDies();
+    failMaster();
     assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
     s.run(300);
     s.give(new CoreInput.PeerAnswered(peer(PEER_2), GROUP, true, "*", 0));

@@ -12,7 +12,10 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** One voter has called the master down, and the other one, which still sees it, gives its vote. */
+/**
+ * One peer has marked the master as down. The other peer still reaches the master but votes for
+ * this monitor.
+ */
 class ElectionTest {
   private final Script s = new Script(true);
 
@@ -27,23 +30,23 @@ class ElectionTest {
   }
 
   @Test
-  void itIsWonOnceTheQuorumHasVotedToo() {
+  void theElectionIsWonOnceAQuorumThatSeesTheMasterDownHasVoted() {
     assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");
     s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "another", 1));
     assertThat(s.events()).contains("+elected-leader");
   }
 
-  /** Clients may have a lease from these two. */
+  /** Clients may hold a lease from these two peers. */
   @Test
-  void notIfBothSeeTheMasterByThen() {
+  void theElectionIsNotWonIfBothPeersReachTheMasterWhenTheyVote() {
     s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, false, "me", 1));
     s.run(100);
     assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");
   }
 
-  /** Nothing in its leases tells clients of this election. */
+  /** The lease replies of such a peer do not reveal this election to clients. */
   @Test
-  void norByOneWhoseDiskTakesNoVote() {
+  void aPeerThatCannotStoreItsVoteDoesNotCompleteTheQuorum() {
     s.give(new CoreInput.PeerAnswered(peer(PEER_1), GROUP, true, "*", 1));
     s.run(100);
     assertThat(s.events()).contains("+try-failover").doesNotContain("+elected-leader");

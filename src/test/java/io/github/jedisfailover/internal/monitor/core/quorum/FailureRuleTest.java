@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A master whose process has ended is down at once; any other waits for {@code downAfter}. */
+/** A master that has exited is marked down immediately. Other failures take {@code downAfter}. */
 class FailureRuleTest {
   private static final long GRACE = 10_000;
 
@@ -35,14 +35,14 @@ class FailureRuleTest {
     }
   }
 
-  private void replicasLostIt(long secondsAgo) {
+  private void cutReplicationLinks(long secondsAgo) {
     s.linkDown.put(REPLICA_1, secondsAgo);
     s.linkDown.put(REPLICA_2, secondsAgo);
   }
 
-  private void masterEnds() {
+  private void masterExits() {
     s.silent.add(MASTER);
-    replicasLostIt(0);
+    cutReplicationLinks(0);
     see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
   }
 
@@ -54,7 +54,7 @@ class FailureRuleTest {
     return s.events().contains("+sdown");
   }
 
-  /** What the link sees: the end of the connection, and two new ones. */
+  /** Each row gives how the connection ended and the results of two attempts to reconnect. */
   @ParameterizedTest(name = "{0}")
   @CsvSource({
     "killed or shut down,                       CLOSED, REFUSED, REFUSED, lost, at once",
@@ -67,11 +67,11 @@ class FailureRuleTest {
     "the server is back before the second look, CLOSED, REFUSED, NONE,    lost, later",
     "the host was away and starts,              NONE,   REFUSED, REFUSED, lost, later",
   })
-  void isDownAtOnceOnlyIfAllSaySo(
+  void theMasterIsDownImmediatelyOnlyIfAllEvidenceShowsAnExit(
       String story, Sign end, Sign first, Sign second, String replicas, String down) {
     s.silent.add(MASTER);
     if (replicas.equals("lost")) {
-      replicasLostIt(0);
+      cutReplicationLinks(0);
     }
     see(end, first, second);
 
@@ -81,22 +81,22 @@ class FailureRuleTest {
   }
 
   @Test
-  void oneRefusalIsNotEnough() {
-    replicasLostIt(0);
+  void oneRefusedConnectionDoesNotProveAnExit() {
+    cutReplicationLinks(0);
     see(Sign.CLOSED, Sign.REFUSED);
     s.run(500);
     assertThat(isDown()).isFalse();
   }
 
   @Test
-  void oneReplicaThatStillHasItsMasterIsEnoughToWait() {
-    replicasLostIt(0);
+  void oneReplicaThatIsStillLinkedDelaysExitDetection() {
+    cutReplicationLinks(0);
     s.linkDown.remove(REPLICA_2);
     see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
     s.run(100);
     assertThat(isDown()).isFalse();
 
-    s.linkDown.put(REPLICA_2, 0L); // it was busy, and is asked again
+    s.linkDown.put(REPLICA_2, 0L); // The replica was busy and is queried again.
     s.run(50);
     assertThat(isDown()).isTrue();
   }
@@ -105,34 +105,34 @@ class FailureRuleTest {
   void aReplicaThatCannotBeReachedIsNotWaitedFor() {
     s.silent.add(REPLICA_2);
     s.give(new LinkDown(redis(REPLICA_2), "end of stream", Sign.CLOSED));
-    masterEnds();
+    masterExits();
     assertThat(isDown()).isTrue();
   }
 
   @Test
-  void withoutAnyReplicaThereIsNoEvidence() {
+  void anExitIsNotDetectedWithoutAReachableReplica() {
     s.silent.add(REPLICA_1);
     s.silent.add(REPLICA_2);
     s.give(new LinkDown(redis(REPLICA_1), "end of stream", Sign.CLOSED));
     s.give(new LinkDown(redis(REPLICA_2), "end of stream", Sign.CLOSED));
-    masterEnds();
+    masterExits();
     s.run(500);
     assertThat(isDown()).isFalse();
   }
 
   @Test
-  void replicasThatHadNoMasterBeforeProveNothing() {
-    replicasLostIt(60);
+  void replicationLinksThatWereAlreadyDownDoNotProveAnExit() {
+    cutReplicationLinks(60);
     see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
     s.run(500);
     assertThat(isDown()).isFalse();
   }
 
   @Test
-  void whatWasSeenBeforeAPauseOfOurOwnDoesNotCountAfterIt() {
-    s.silent.add(REPLICA_1); // its answer is late
+  void evidenceFromBeforeAPauseOfTheMonitorMustBeConfirmed() {
+    s.silent.add(REPLICA_1); // This replica answers late.
     s.silent.add(MASTER);
-    replicasLostIt(0);
+    cutReplicationLinks(0);
     see(Sign.CLOSED, Sign.REFUSED, Sign.REFUSED);
     s.now += 1_500;
     s.give(new CoreInput.Tick());
@@ -144,8 +144,8 @@ class FailureRuleTest {
   }
 
   @Test
-  void isReplacedWithoutAnyDelay() {
-    masterEnds();
+  void anExitLeadsToAPromotionWithoutDelay() {
+    masterExits();
     agree("*");
     assertThat(s.events()).contains("+odown", "+try-failover");
     assertThat(s.all(CalledDown.class))
@@ -155,10 +155,10 @@ class FailureRuleTest {
     assertThat(s.published().version().configEpoch()).isZero();
   }
 
-  /** Each asks as soon as it knows, which may be before the other one does. */
+  /** A monitor queries its peers as soon as it detects the exit, possibly before they detect it. */
   @Test
-  void whoeverIsAskedAsksBack() {
-    masterEnds();
+  void aPeersQueryMakesTheMonitorQueryItsPeersUntilItHasAQuorum() {
+    masterExits();
     s.actions.clear();
     s.give(new CoreInput.PeerAsked(1, MASTER, 0, "*"));
     assertThat(s.all(CoreAction.AnswerPeer.class))
@@ -172,10 +172,10 @@ class FailureRuleTest {
   }
 
   @Test
-  void theNextVoterStandsOnlyIfTheFirstOneDoesNot() {
+  void theSecondVoterWaitsBrieflyBeforeItStartsAnElection() {
     s = new Script(List.of(PEER_1, Script.ME, PEER_2));
-    s.run(2_000); // until then a voter before it may have its identity
-    masterEnds();
+    s.run(2_000); // Until then, an earlier voter in the list may have the same ID.
+    masterExits();
     agree("*");
     s.run(125);
     assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
@@ -184,17 +184,17 @@ class FailureRuleTest {
   }
 
   @Test
-  void aVoterThatIsGoneIsNotWaitedFor() {
+  void aDisconnectedVoterDoesNotDelayTheElection() {
     s = new Script(List.of(PEER_2, Script.ME, PEER_1));
     s.give(new LinkDown(peer(PEER_2), "end of stream", Sign.CLOSED));
-    masterEnds();
+    masterExits();
     agree("*");
     assertThat(s.events()).contains("+try-failover");
   }
 
   @Test
-  void aMasterThatIsBackIsNotDownAnyMore() {
-    masterEnds();
+  void aRestartedMasterIsNoLongerMarkedDown() {
+    masterExits();
     s.silent.clear();
     s.restarts.put(MASTER, 1);
     s.linkDown.clear();
@@ -204,9 +204,9 @@ class FailureRuleTest {
   }
 
   @Test
-  void theGraceDelaysTheElection() {
+  void restartGraceDelaysTheElection() {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
-    masterEnds();
+    masterExits();
     s.run(GRACE - 100);
     agree("*");
     assertThat(s.events()).contains("+odown").doesNotContain("+try-failover");
@@ -216,9 +216,9 @@ class FailureRuleTest {
   }
 
   @Test
-  void aMasterThatIsBackWithinTheGraceStays() {
+  void aMasterThatReturnsWithinRestartGraceIsNotReplaced() {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
-    masterEnds();
+    masterExits();
     s.run(GRACE / 2);
     agree("*");
     s.silent.clear();
@@ -237,7 +237,7 @@ class FailureRuleTest {
     "the server listens again at once,           REFUSED, NONE",
     "the replicas have not confirmed the exit,   REFUSED, REFUSED",
   })
-  void theGraceNeedsNoProofOfAnExit(String situation, Sign first, Sign second) {
+  void restartGraceAppliesWithoutAConfirmedExit(String situation, Sign first, Sign second) {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
     s.silent.add(MASTER);
     see(Sign.CLOSED, first, second);
@@ -250,7 +250,7 @@ class FailureRuleTest {
     see(Sign.CLOSED);
     s.give(new CoreInput.LinkUp(redis(MASTER)));
     s.run(GRACE / 2);
-    masterEnds();
+    masterExits();
     assertElectionStartsAfter(GRACE);
   }
 
@@ -267,10 +267,10 @@ class FailureRuleTest {
   }
 
   @Test
-  void theGraceStartsDuringTilt() {
+  void restartGraceStartsDuringTilt() {
     s = Script.with(MasterOption.RESTART_GRACE, 60_000);
     s.now += 2_500;
-    masterEnds();
+    masterExits();
     assertElectionStartsAfter(60_000);
     assertThat(s.events()).contains("+tilt", "-tilt");
   }
@@ -283,7 +283,7 @@ class FailureRuleTest {
                 settings
                     .with(MasterOption.RESTART_GRACE, GRACE)
                     .with(MasterOption.REBOOT_DOWN_AFTER, 3_000));
-    masterEnds();
+    masterExits();
     s.silent.clear();
     s.restarts.put(MASTER, 1);
     s.pongs.put(MASTER, "LOADING Redis is loading the dataset in memory");
@@ -292,7 +292,7 @@ class FailureRuleTest {
     s.run(2_000);
 
     s.silent.add(MASTER);
-    replicasLostIt(2);
+    cutReplicationLinks(2);
     see(Sign.CLOSED, Sign.NONE);
 
     assertElectionStartsAfter(GRACE - 2_000);
@@ -306,9 +306,9 @@ class FailureRuleTest {
     assertThat(s.events()).contains("+try-failover");
   }
 
-  /** Silence is another matter: nobody starts such a server again. */
+  /** A supervisor does not restart a server that merely stops responding. */
   @Test
-  void theGraceIsNotForSilence() {
+  void restartGraceDoesNotApplyToAnUnresponsiveMaster() {
     s = Script.with(MasterOption.RESTART_GRACE, GRACE);
     s.silent.add(MASTER);
     s.run(1_600);

@@ -12,51 +12,51 @@ import org.junit.jupiter.api.Test;
 class MasterDownReasonTest {
   private final Script s = new Script(true);
 
-  private String told() {
+  private String reason() {
     List<CoreAction.PublishTopology> all = s.all(CoreAction.PublishTopology.class);
     return all.get(all.size() - 1).trouble();
   }
 
   @Test
-  void nothingIsSaidOfAMasterThatIsWell() {
+  void noReasonIsReportedForAHealthyMaster() {
     s.run(5_000);
-    assertThat(told()).isEmpty();
+    assertThat(reason()).isEmpty();
   }
 
   @Test
-  void theReasonIsThatOfTheLastAttemptToConnect() {
+  void theReasonIncludesTheLatestConnectionError() {
     s.silent.add(MASTER);
     s.give(new CoreInput.LinkDown(Script.redis(MASTER), "Unexpected end of stream."));
-    assertThat(told()).isEqualTo("does not answer (Unexpected end of stream)");
+    assertThat(reason()).isEqualTo("does not answer (Unexpected end of stream)");
     s.give(new CoreInput.LinkDown(Script.redis(MASTER), "Connection refused"));
-    assertThat(told()).isEqualTo("does not answer (Connection refused)");
+    assertThat(reason()).isEqualTo("does not answer (Connection refused)");
   }
 
   @Test
-  void oneThatIsFrozenHasAConnection() {
+  void theReasonForAFrozenMasterHasNoEmptyParentheses() {
     s.silent.add(MASTER);
     s.run(2_500);
-    assertThat(told()).startsWith("does not answer").doesNotContain("()");
+    assertThat(reason()).startsWith("does not answer").doesNotContain("()");
   }
 
   @Test
-  void oneThatThawsAfterOurVoteIsReplacedForItsSilence() {
+  void theReasonIsKeptIfTheMasterRecoversAfterThisMonitorHasVoted() {
     s.silent.add(MASTER);
     s.run(2_500);
     s.give(new CoreInput.PeerAsked(1, MASTER, 1, "another"));
     thaw();
     s.hello(Script.PEER_1, 1, Script.REPLICA_1, 1);
-    assertThat(told()).startsWith("does not answer");
+    assertThat(reason()).startsWith("does not answer");
   }
 
   @Test
-  void whatWasOverBeforeASwitchoverIsNotItsReason() {
+  void anOutageThatEndedBeforeASwitchoverIsNotReportedAsItsReason() {
     s.silent.add(MASTER);
     s.run(2_500);
     thaw();
     s.give(new CoreInput.PeerAsked(1, MASTER, 1, "another"));
     s.hello(Script.PEER_1, 1, Script.REPLICA_1, 1);
-    assertThat(told()).isEmpty();
+    assertThat(reason()).isEmpty();
   }
 
   private void thaw() {

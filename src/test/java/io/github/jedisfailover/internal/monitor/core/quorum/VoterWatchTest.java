@@ -24,7 +24,7 @@ class VoterWatchTest {
   }
 
   @Test
-  void tooFewVotersAreToldBeforeAnythingDies() {
+  void logsTheLossAndRecoveryOfVotersWhileTheMasterIsHealthy() {
     s.silent.add(PEER_1);
     s.run(3_000);
     assertThat(warnings())
@@ -50,7 +50,7 @@ class VoterWatchTest {
   }
 
   @Test
-  void aVoterThatIsInNoListHereIsToldOnceAndForgottenWhenItIsGone() {
+  void anUnlistedVoterIsLoggedOnceAndForgottenWhenItsHellosStop() {
     s.hello(STRANGER, 0, MASTER, 0);
     s.hello(STRANGER, 0, MASTER, 0);
     s.run(100);

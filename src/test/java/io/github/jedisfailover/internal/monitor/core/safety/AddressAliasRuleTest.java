@@ -35,8 +35,8 @@ class AddressAliasRuleTest {
     return new NodeAddress(outer.host().replace("10.0.0.", "192.168.0."), outer.port());
   }
 
-  /** The seeds were named by their outer addresses, and are known as replicas. */
-  private void serversCallEachOtherByTheInnerOnes() {
+  /** The monitor already knows the nodes by their outer addresses. */
+  private void replicateOverInnerAddresses() {
     for (NodeAddress a : List.of(MASTER, REPLICA_1, REPLICA_2)) {
       s.aliases.put(inner(a), a);
       s.data.put(a, COPY);
@@ -46,7 +46,7 @@ class AddressAliasRuleTest {
     s.run(11_000);
   }
 
-  private void masterDies() {
+  private void failMasterAndWinElection() {
     s.silent.add(MASTER);
     s.silent.add(INNER_MASTER);
     s.give(new CoreInput.LinkDown(redis(MASTER), "reset"));
@@ -63,7 +63,7 @@ class AddressAliasRuleTest {
 
   @Test
   void aServerWithTwoAddressesIsListedOnce() {
-    serversCallEachOtherByTheInnerOnes();
+    replicateOverInnerAddresses();
     assertThat(shown()).containsExactlyInAnyOrder(MASTER, REPLICA_1, REPLICA_2);
     assertThat(s.master().replicas())
         .extracting(r -> r.instance().address())
@@ -76,16 +76,16 @@ class AddressAliasRuleTest {
 
   @Test
   void replicasThatReachTheirMasterByAnotherAddressAreLeftAlone() {
-    serversCallEachOtherByTheInnerOnes();
+    replicateOverInnerAddresses();
     s.run(30_000);
     assertThat(s.events()).doesNotContain("+fix-slave-config");
     assertThat(s.published().nodes()).allMatch(NodeView::linkUp);
   }
 
   @Test
-  void thePromotedOneIsNeverToldToCopyItself() {
-    serversCallEachOtherByTheInnerOnes();
-    masterDies();
+  void thePromotedReplicaIsNotMadeAReplicaOfItself() {
+    replicateOverInnerAddresses();
+    failMasterAndWinElection();
     assertThat(s.all(CoreAction.MakeMaster.class)).hasSize(1);
     NodeAddress promoted = s.all(CoreAction.MakeMaster.class).get(0).target().address();
     assertThat(promoted).isIn(REPLICA_1, REPLICA_2);
@@ -100,11 +100,11 @@ class AddressAliasRuleTest {
         .noneMatch(a -> a.target().address().equals(promoted));
   }
 
-  /** Ports of containers: the address for clients leads nowhere from inside. */
+  /** With mapped container ports, the address that clients use is unreachable from a container. */
   @Test
   void aReplicaThatCannotReachTheMasterTriesTheAddressThatServersUse() {
-    serversCallEachOtherByTheInnerOnes();
-    masterDies();
+    replicateOverInnerAddresses();
+    failMasterAndWinElection();
     NodeAddress promoted = s.all(CoreAction.MakeMaster.class).get(0).target().address();
     NodeAddress other = promoted.equals(REPLICA_1) ? REPLICA_2 : REPLICA_1;
     s.reportMaster.set(0, promoted);
@@ -117,10 +117,10 @@ class AddressAliasRuleTest {
         .contains(inner(promoted));
   }
 
-  /** A restart shows at one address first: for a moment the two differ. */
+  /** A restart is seen at one address first, so the two run IDs differ briefly. */
   @Test
-  void aRestartDoesNotMakeTwoServersOfOne() {
-    serversCallEachOtherByTheInnerOnes();
+  void aRestartedServerIsStillListedOnce() {
+    replicateOverInnerAddresses();
     s.silent.add(REPLICA_1);
     s.restarts.put(REPLICA_1, 1);
     s.info(INNER_1);
@@ -133,15 +133,15 @@ class AddressAliasRuleTest {
   }
 
   @Test
-  void anAddressThatWentToAnotherServerIsANodeOfItsOwn() {
-    serversCallEachOtherByTheInnerOnes();
+  void anAliasThatIsReassignedToAnotherServerBecomesASeparateNode() {
+    replicateOverInnerAddresses();
     s.aliases.remove(INNER_1);
     s.run(41_000);
     assertThat(shown()).containsExactlyInAnyOrder(MASTER, REPLICA_1, REPLICA_2, INNER_1);
   }
 
   @Test
-  void anotherVoterMayCallTheMasterByItsOtherAddress() {
+  void aPeerMayReferToTheMasterByAnAlias() {
     s.aliases.put(INNER_MASTER, MASTER);
     s.hello(PEER_1, 0, INNER_MASTER, 0);
     s.hello(PEER_2, 0, INNER_MASTER, 0);
@@ -155,7 +155,7 @@ class AddressAliasRuleTest {
   }
 
   @Test
-  void aStallEndsThoughAnotherVoterCallsTheMasterSo() {
+  void tiltEndsEvenIfAPeerRefersToTheMasterByAnAlias() {
     s.aliases.put(INNER_MASTER, MASTER);
     s.hello(PEER_1, 0, INNER_MASTER, 0);
     s.run(2_000);
@@ -166,9 +166,9 @@ class AddressAliasRuleTest {
     assertThat(s.events()).contains("+tilt", "-tilt");
   }
 
-  /** Behind a NAT, or where the servers have a network of their own. */
+  /** This happens behind a NAT, or if the servers have a private network. */
   @Test
-  void addressesThatCannotBeReachedFromHereAreNoReplicasOfTheirOwn() {
+  void unreachableInnerAddressesAreNotListedAsSeparateReplicas() {
     Script far = new Script(true, REPLICA_1, REPLICA_2);
     far.silent.addAll(List.of(INNER_MASTER, INNER_1, INNER_2));
     far.data.putAll(Map.of(MASTER, COPY, REPLICA_1, COPY, REPLICA_2, COPY));
@@ -182,7 +182,7 @@ class AddressAliasRuleTest {
   }
 
   @Test
-  void aLoopbackAddressMeansTheHostOfWhoSaysIt() {
+  void aLoopbackAddressRefersToTheHostOfTheReportingNode() {
     NodeAddress here = new NodeAddress("127.0.0.1", 7001);
     s.listed = List.of(REPLICA_1, here);
     s.run(11_000);
@@ -193,7 +193,7 @@ class AddressAliasRuleTest {
   }
 
   @Test
-  void asSentinelEachAddressIsANode() {
+  void eachAddressIsASeparateNodeWithoutDeviationsFromSentinel() {
     Script plain = Script.discovering(Departures.NONE, GlobalSettings.DEFAULT, GROUP);
     plain.aliases.put(INNER_1, REPLICA_1);
     plain.listed = List.of(REPLICA_1, INNER_1);

@@ -7,7 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Startup;
 import org.junit.jupiter.api.Test;
 
 class DiscardedWritesTest {
-  /** Promoted when it was at 1,000. */
+  /** The new master was promoted at offset 1,000. */
   private static final Data MASTER = data("new", 5_000, "old", 1_000);
 
   private static Data data(String history, long offset, String former, long until) {
@@ -15,18 +15,18 @@ class DiscardedWritesTest {
   }
 
   @Test
-  void whatAFrozenMasterWroteBeyondThePromotedReplica() {
+  void countsTheBytesThatTheOldMasterWroteBeyondThePromotionOffset() {
     assertThat(DiscardedWrites.of(data("old", 1_300, "", 0), MASTER)).hasValue(300);
     assertThat(DiscardedWrites.of(data("old", 900, "", 0), MASTER)).hasValue(0);
   }
 
   @Test
-  void oneThatWasRestartedFromASnapshotStillTellsItsHistory() {
+  void usesThePreviousReplicationIdAfterARestartFromASnapshot() {
     assertThat(DiscardedWrites.of(data("third", 1_500, "old", 1_200), MASTER)).hasValue(500);
   }
 
   @Test
-  void anAppendOnlyFileTellsNothing() {
+  void theLossIsUnknownAfterARestartFromAnAppendOnlyFile() {
     assertThat(DiscardedWrites.of(data("third", 40, "", 0), MASTER)).isEmpty();
   }
 }

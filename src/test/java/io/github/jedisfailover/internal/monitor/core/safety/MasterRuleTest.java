@@ -116,7 +116,7 @@ class MasterRuleTest {
   }
 
   @Test
-  void aRestartDuringTheMonitorsAbsenceIsJudgedFromTheStoredRecord() {
+  void aRestartWhileTheMonitorWasStoppedIsCheckedAgainstTheStoredRecord() {
     g = g.restartMonitor();
     g.cutReplicationLinks();
     g.script.restarts.put(MASTER, 1);
@@ -140,7 +140,7 @@ class MasterRuleTest {
   }
 
   @Test
-  void judgesALoadingMasterOnlyWhenItHasLoaded() {
+  void checksAMasterForDataLossOnlyAfterItHasLoaded() {
     g.restartMaster(new Data("empty", 0, true));
     g.run(500);
     assertThat(g.script.events()).doesNotContain("+sdown");
@@ -201,7 +201,7 @@ class MasterRuleTest {
   }
 
   @Test
-  void aPreferredReplicaWithUnknownDataIsNotPromotedBesideOneInSync() {
+  void aPreferredReplicaWithUnknownDataIsNotPromotedIfAnotherIsInSync() {
     g.script.priorities.put(REPLICA_1, 1);
     g.cutReplicationLinks();
     g.script.linkDown.put(REPLICA_1, -1L);
@@ -258,7 +258,7 @@ class MasterRuleTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void endedMasterSwitchesRow4(boolean enabled) {
+  void anExitIsDetectedEarlyOnlyIfEndedMasterIsEnabled(boolean enabled) {
     g =
         TestGroup.running(
             TestGroup.SETTINGS,
@@ -391,7 +391,7 @@ class MasterRuleTest {
   }
 
   @Test
-  void aReplicaThatWasPromotedBesideAMasterInUseIsNotAdoptedLater() {
+  void aReplicaThatWasPromotedWhileTheMasterWasInUseIsNotAdoptedLater() {
     g.script.reportMaster.add(REPLICA_1);
     g.script.info(REPLICA_1);
     g.run(2_100);

@@ -78,7 +78,7 @@ class RecordExchangeTest {
   }
 
   @Test
-  void aPeersAcceptanceOfTheRunningProcessHoldsAgainstTheOwnDecision() {
+  void aPeersAcceptanceOfTheRunningProcessOverridesTheLocalDecision() {
     g.restartMaster(EMPTY);
     reply(PEER_1, TestGroup.acceptance(0, "another-process"));
     assertThat(g.clientsWait()).isTrue();
@@ -124,7 +124,7 @@ class RecordExchangeTest {
 
   @ParameterizedTest(name = "peers name the process: {0}")
   @ValueSource(booleans = {false, true})
-  void theElectedProcessIsAcceptedEvenIfNobodyCanNameIt(boolean named) {
+  void theElectedProcessIsAcceptedEvenIfNoPeerReportsItsRunId(boolean named) {
     missTheElectionOfARestartedReplica();
     g.script.peersRecord = named ? TestGroup.acceptance(1, runId(REPLICA_1, 1)) : RecordReply.NONE;
     g.script.hello(PEER_1, 1, REPLICA_1, 1);
@@ -135,7 +135,7 @@ class RecordExchangeTest {
   }
 
   @Test
-  void anotherProcessThanTheElectedOneCountsAsRestarted() {
+  void aProcessOtherThanTheElectedOneCountsAsRestarted() {
     missTheElectionOfARestartedReplica();
     g.script.peersRecord = TestGroup.acceptance(1, "elected-process");
     g.runConfirmed(4_000, 1, REPLICA_1);
@@ -144,7 +144,7 @@ class RecordExchangeTest {
   }
 
   @Test
-  void aRecordOfAnEarlierEpochIsNotTakenOver() {
+  void aRecordOfAnEarlierEpochIsNotAdopted() {
     missTheElectionOfARestartedReplica();
     g.script.silent.addAll(List.of(PEER_1, PEER_2));
     g.script.hello(PEER_1, 1, REPLICA_1, 1);
@@ -156,7 +156,7 @@ class RecordExchangeTest {
   }
 
   @Test
-  void aProcessThatStartedEmptyIsNotTakenForTheElectedOne() {
+  void aProcessThatStartedEmptyIsNotMistakenForTheElectedOne() {
     missTheElectionOfARestartedReplica();
     g.restart(REPLICA_1, new Data("new", 3, false, 0, "", 0, new Startup(false, 0, 2)));
     g.runConfirmed(4_000, 1, REPLICA_1);

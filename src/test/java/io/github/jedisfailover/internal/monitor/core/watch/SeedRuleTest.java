@@ -22,7 +22,7 @@ import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Pods: each comes back under its name, with another address. */
+/** The nodes behave like pods, which restart with the same name and a different address. */
 class SeedRuleTest {
   private static final NodeAddress MOVED = new NodeAddress("10.0.0.12", 7000);
   private static final Data FULL = new Data("old", 7, false);
@@ -81,7 +81,7 @@ class SeedRuleTest {
   }
 
   @Test
-  void oneThatHoldsOtherDataIsLeftAlone() {
+  void aSeedWithForeignDataIsNeitherDemotedNorPublished() {
     s.reportMaster.add(MOVED);
     s.data.put(MOVED, new Data("somebody else's", 3, false));
     seeds(MASTER, REPLICA_1, REPLICA_2, MOVED);
@@ -125,9 +125,11 @@ class SeedRuleTest {
         .containsExactlyInAnyOrder(moved(MASTER), moved(REPLICA_1), moved(REPLICA_2));
   }
 
-  /** Two failover time-outs, six minutes by default, is what an election without a result costs. */
+  /**
+   * A failed election normally delays the next by two failover timeouts, six minutes by default.
+   */
   @Test
-  void itIsTakenAtOnceAlsoAfterFailoversWithoutACandidate() {
+  void aMasterAtANewSeedIsAdoptedWithoutBackoffAfterAFailoverWithoutACandidate() {
     for (NodeAddress old : List.of(MASTER, REPLICA_1, REPLICA_2)) {
       dies(old);
     }
@@ -140,16 +142,16 @@ class SeedRuleTest {
     assertThat(s.published().master().map(NodeView::address)).contains(MOVED);
   }
 
-  /** The old master may come back with all the data, and would be made a replica of this one. */
+  /** The old master may return with all the data and would become a replica of the empty node. */
   @Test
-  void anEmptyOneIsNotTakenWhileASeedThatMayHaveTheDataIsAway() {
+  void anEmptyMasterIsNotAdoptedWhileASeedThatMayHaveTheDataIsUnreachable() {
     for (NodeAddress old : List.of(MASTER, REPLICA_1, REPLICA_2)) {
       dies(old);
     }
     s.reportMaster.add(MOVED);
     s.data.put(MOVED, EMPTY);
     seeds(MASTER, MOVED);
-    s.run(12_000); // two failover time-outs and more
+    s.run(12_000); // This exceeds two failover timeouts.
     elect(1);
     assertThat(s.events()).contains("+odown").doesNotContain("+switch-master");
   }
@@ -162,9 +164,9 @@ class SeedRuleTest {
     s.run(3_000);
   }
 
-  /** The others would copy it, and what they hold would be gone. */
+  /** The replicas would resynchronize from the empty master and lose their data. */
   @Test
-  void notIfItHoldsLessThanTheOthers() {
+  void anEmptyMasterIsNotAdoptedIfItsReplicasHaveData() {
     allMove(EMPTY, FULL);
     assertThat(s.events()).contains("+odown").doesNotContain("+switch-master");
   }

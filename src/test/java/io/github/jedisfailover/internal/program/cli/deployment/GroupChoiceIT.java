@@ -11,7 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Which group is meant, for those who did not name it or named it wrongly. */
+/** Tests how commands select a group if its name is omitted or wrong. */
 class GroupChoiceIT {
   private final RedisServers servers = RedisServers.open();
   private final LocalMonitors monitors = LocalMonitors.builder(servers).start();
@@ -46,7 +46,7 @@ class GroupChoiceIT {
   }
 
   @Test
-  void aWrongNameIsAnsweredWithThoseThereAre() {
+  void theErrorForAnUnknownNameListsTheWatchedGroups() {
     RedisGroup group = watch("orders");
     assertThat(Printed.here("status", "-s", monitor, "-m", "order").ends(Exit.FINDINGS).out())
         .containsIgnoringWhitespaces("does not watch a group named 'order'. It watches orders");
@@ -61,7 +61,7 @@ class GroupChoiceIT {
   }
 
   @Test
-  void ofSeveralGroupsOneIsNamed() {
+  void aNameIsRequiredIfSeveralGroupsAreWatched() {
     watch("orders");
     RedisGroup carts = watch("carts");
     for (String command : new String[] {"status", "doctor", "switchover", "settle"}) {
@@ -75,7 +75,7 @@ class GroupChoiceIT {
   }
 
   @Test
-  void besideTheUsualGroupTheOthersAreTold() {
+  void theDefaultGroupIsSelectedAndTheOthersAreListed() {
     RedisGroup usual = watch(LocalMonitors.NAME);
     watch("orders");
     assertThat(Printed.here("status", "-s", monitor).ends(Exit.FINE).out())

@@ -14,7 +14,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 
-/** What would be lost is saved as a whole, or not at all. */
+/** Data that would be overwritten is saved completely or not at all. */
 class DataFileIT {
   @Test
   void aFileThatCannotBeFinishedIsRemoved() {
@@ -29,7 +29,7 @@ class DataFileIT {
               Map.of(),
               NodeFacts.Access.UNKNOWN);
       Path directory = servers.scratch("saved");
-      Thread.currentThread().interrupt(); // closes the file at the first write, which is the last
+      Thread.currentThread().interrupt(); // The interrupt closes the file at its only write.
       assertThatThrownBy(() -> DataFile.save(talks, facts, directory, MonotonicClock.SYSTEM))
           .hasMessageContaining("cannot be written");
       assertThat(Thread.interrupted()).isTrue();

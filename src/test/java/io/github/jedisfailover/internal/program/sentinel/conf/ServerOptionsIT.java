@@ -10,10 +10,10 @@ import io.github.jedisfailover.testing.RedisServers;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Whatever the server at hand has in its configuration may stand in a monitor's file. */
+/** A monitor's configuration file may contain any option of the installed server. */
 class ServerOptionsIT {
   @Test
-  void eachIsReadAndStaysInTheFile() throws ConfException {
+  void serverOptionsAreAcceptedAndSurviveARewrite() throws ConfException {
     try (RedisServers servers = RedisServers.open()) {
       RedisNode node = servers.start();
       List<?> settings = (List<?>) node.command("CONFIG", "GET", "*");
