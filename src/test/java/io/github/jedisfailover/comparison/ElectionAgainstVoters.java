@@ -80,7 +80,7 @@ public final class ElectionAgainstVoters {
     }
   }
 
-  private static String option(String[] args, String name, String defaultValue) {
+  static String option(String[] args, String name, String defaultValue) {
     int index = List.of(args).indexOf(name);
     return index < 0 || index + 1 == args.length ? defaultValue : args[index + 1];
   }
@@ -123,7 +123,7 @@ public final class ElectionAgainstVoters {
         ROW, killed, size, mode, median(outages, Outage::first), median(outages, Outage::last));
   }
 
-  private static String median(List<Outage> outages, ToLongFunction<Outage> millis) {
+  static String median(List<Outage> outages, ToLongFunction<Outage> millis) {
     long[] sorted = outages.stream().mapToLong(millis).sorted().toArray();
     long median = (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     return median + " [" + sorted[0] + "-" + sorted[sorted.length - 1] + "]";

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A master, two replicas, and JVMs of {@link MeasuredApplication} that monitor them. With voters,
@@ -45,6 +46,8 @@ final class Fleet implements AutoCloseable {
   private final List<NodeAddress> voters = new ArrayList<>();
   private final Map<Integer, ServingJvm> jvms = new TreeMap<>();
   private final int size;
+  private final List<String> launcher;
+  private final String detection;
   private int killedVoters;
   private long lastStartNanos;
 
@@ -53,6 +56,17 @@ final class Fleet implements AutoCloseable {
 
   /** Starts the nodes. {@link #repair()} starts the JVMs. */
   Fleet(RedisServers servers, ElectionMode mode, int size) {
+    this(servers, mode, size, ServingJvm.java(), "downAfter=1s");
+  }
+
+  /**
+   * @param launcher the command that starts a JVM
+   * @param detection the setting for failure detection, as {@code name=value}
+   */
+  Fleet(
+      RedisServers servers, ElectionMode mode, int size, List<String> launcher, String detection) {
+    this.launcher = Stream.concat(launcher.stream(), Stream.of(NO_LOG)).toList();
+    this.detection = detection;
     this.servers = servers;
     this.mode = mode;
     this.size = size;
@@ -86,7 +100,7 @@ final class Fleet implements AutoCloseable {
     Path directory = servers.scratch("jvm-" + group.nodes().get(0).port() + "-" + index);
     List<String> settings = new ArrayList<>();
     settings.add("nodes=" + join(List.of(group.addresses())));
-    settings.addAll(List.of("downAfter=1s", "callTimeout=30s", "startTimeout=90s"));
+    settings.addAll(List.of(detection, "callTimeout=30s", "startTimeout=90s"));
     settings.add(voters.isEmpty() ? "election=nodes" : "monitors=" + join(voters));
     if (index < voters.size()) {
       settings.add("listen=" + voters.get(index));
@@ -94,8 +108,7 @@ final class Fleet implements AutoCloseable {
     }
     lastStartNanos = System.nanoTime();
     Path log = directory.resolve("log");
-    return new ServingJvm(
-        ServingJvm.java(NO_LOG), MeasuredApplication.class, settings, log, System.out::println);
+    return new ServingJvm(launcher, MeasuredApplication.class, settings, log, System.out::println);
   }
 
   private static String join(List<NodeAddress> addresses) {
@@ -151,6 +164,10 @@ final class Fleet implements AutoCloseable {
             .map(TimeUnit.NANOSECONDS::toMillis)
             .summaryStatistics();
     return new Outage(millis.getMin(), millis.getMax());
+  }
+
+  Duration cpuTime() {
+    return jvms.values().stream().map(ServingJvm::cpuTime).reduce(Duration.ZERO, Duration::plus);
   }
 
   private int leaderOrVoter() {

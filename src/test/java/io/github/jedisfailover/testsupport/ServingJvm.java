@@ -121,6 +121,11 @@ public final class ServingJvm implements AutoCloseable {
     }
   }
 
+  /** Returns the CPU time of the whole JVM since its start. */
+  public Duration cpuTime() {
+    return process.info().totalCpuDuration().orElseThrow();
+  }
+
   public void freeze() {
     Signals.freeze(process);
     frozen = true;

@@ -42,6 +42,7 @@ import io.github.jedisfailover.internal.monitor.core.watch.MemberRule;
 import io.github.jedisfailover.internal.monitor.core.watch.MoveRule;
 import io.github.jedisfailover.internal.monitor.core.watch.ReportedAddressRule;
 import io.github.jedisfailover.internal.monitor.core.watch.SeedRule;
+import io.github.jedisfailover.internal.monitor.core.watch.TickRule;
 import io.github.jedisfailover.internal.monitor.core.watch.TiltRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -71,6 +72,7 @@ public final class SentinelCore implements MonitorCore {
   private final FailoverFlow flow;
   private final InfoRule infos;
   private final TiltRule tilt;
+  private final TickRule ticks;
   private final LinkRule links;
   private final MemberRule members;
   private final GroupRule groups;
@@ -152,6 +154,11 @@ public final class SentinelCore implements MonitorCore {
     return new SentinelCore(state, alone);
   }
 
+  /** When an elected monitor needs its next tick. Each step can change it. */
+  public long tickDueAt() {
+    return s.tickDueAt;
+  }
+
   /** Tells an elected monitor of a promotion that its predecessor has seen. */
   public void learnPromotion(String master, String replicationId, String former, long offset) {
     Group g = s.groups.get(master);
@@ -209,6 +216,7 @@ public final class SentinelCore implements MonitorCore {
     moves = new MoveRule(s, infos);
     reported = new ReportedAddressRule(s);
     links = new LinkRule(s, infos, hellos);
+    ticks = new TickRule(s, links, infos);
     members = new MemberRule(s, infos);
     groups = new GroupRule(s, seeds, peers);
     SettleRule settling = new SettleRule(s, election, flow, hellos, masters);
@@ -237,6 +245,9 @@ public final class SentinelCore implements MonitorCore {
     concerned.forEach(this::advance);
     attaching.holdBack();
     concerned.forEach(snapshots::publishIfChanged);
+    if (s.elected) {
+      ticks.afterInput();
+    }
     if (input instanceof CoreInput.PersistFailed) {
       s.storing = false; // nobody would tell of a second failure
     } else if (s.diskFails && s.now - s.storedAt >= Times.DISK_RETRY) {

@@ -232,7 +232,7 @@ final class Leader implements LeaderLinks.Listener {
 
   /** Does all work that is due. */
   void advance() {
-    if (context.isDue(tickedAt + STALL_MILLIS)) {
+    if (context.isDue(tickDueAt() - SentinelCore.TICK_MILLIS + STALL_MILLIS)) {
       resign(
           record == committed
               ? "this JVM was paused"
@@ -267,7 +267,7 @@ final class Leader implements LeaderLinks.Listener {
       step(new CoreInput.AwaitOperator(coreAwaitsOperator));
     } else if (links.beginJoins()) {
       record = record.next();
-    } else if (context.isDue(tickedAt + SentinelCore.TICK_MILLIS)) {
+    } else if (context.now >= nextTickAt()) {
       tickedAt = context.now;
       inbox.add(this::maintain);
       step(new CoreInput.Tick());
@@ -277,9 +277,24 @@ final class Leader implements LeaderLinks.Listener {
     } else if (!inbox.isEmpty()) {
       inbox.remove().run();
     } else {
+      context.isDue(nextTickAt()); // The steps above may have postponed it.
       return false;
     }
     return true;
+  }
+
+  private long tickDueAt() {
+    return Math.max(core.tickDueAt(), tickedAt + SentinelCore.TICK_MILLIS);
+  }
+
+  /** {@link #maintain()} follows each tick, so its pending work keeps the ticks frequent. */
+  private long nextTickAt() {
+    boolean idle =
+        tickets.isEmpty()
+            && answers.isEmpty()
+            && announcer.isSettled()
+            && !record.members().isChanging();
+    return idle ? tickDueAt() : tickedAt + SentinelCore.TICK_MILLIS;
   }
 
   /** A promoted node saves the record again if its host name becomes known after the promotion. */

@@ -86,6 +86,9 @@ public final class CoreState {
   public long tiltSince = NEVER;
   public long lastTick = NEVER;
 
+  /** When the next tick is expected. A later one shows that this monitor was paused. */
+  public long tickDueAt = NEVER;
+
   public CoreState(
       String myId,
       NodeAddress me,

@@ -61,13 +61,20 @@ public final class InfoRule {
 
   public void askIfDue(Group g) {
     for (WatchedNode n : g.nodes()) {
-      long period = period(g, n);
-      boolean due =
-          s.now - n.infoAt() >= period && s.now - n.infoAskedAt() >= Math.min(period, 1_000);
-      if (n.link.up() && due) {
+      if (n.link.up() && s.now >= dueAt(g, n)) {
         ask(g, n);
       }
     }
+  }
+
+  long dueAt(Group g, WatchedNode n) {
+    long period = period(g, n);
+    return Math.max(n.infoAt() + period, n.infoAskedAt() + Math.min(period, 1_000));
+  }
+
+  /** Whether the node is queried no more often than a healthy one. */
+  boolean isRoutine(Group g, WatchedNode n) {
+    return period(g, n) >= (n == g.master() ? Times.INFO_PERIOD_IN_TROUBLE : s.period(Period.INFO));
   }
 
   /** A refusal counts as save points, and is a line in the ACL log, so it is repeated seldom. */

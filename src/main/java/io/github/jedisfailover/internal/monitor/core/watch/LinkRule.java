@@ -127,12 +127,17 @@ public final class LinkRule {
 
   public void pingNodes(Group g) {
     long often = g.settings.downAfterMillis() / (s.departures.closerPings() ? 2 : 1);
-    // The silence of a master counts from the next PING, and writes wait for all of that time.
-    long master = s.departures.closerPings() ? g.settings.downAfterMillis() / 10 : often;
+    long master = masterPingPeriod(g);
     g.nodes().forEach(n -> pingIfDue(n.link, n.target, n == g.master() ? master : often));
+  }
+
+  long masterPingPeriod(Group g) {
+    // The silence of a master counts from the next PING, and writes wait for all of that time.
+    long period = g.settings.downAfterMillis() / (s.departures.closerPings() ? 10 : 1);
     if (g.settings.unreachableAfterMillis() > 0) {
-      pingIfDue(g.master().link, g.master().target, FailureTable.PROBE_MILLIS);
+      period = Math.min(period, FailureTable.PROBE_MILLIS);
     }
+    return Math.min(period, s.period(Period.PING));
   }
 
   public void pingPeers() {

@@ -37,22 +37,26 @@ public final class TiltRule {
    * promote one.
    */
   public void notice(boolean tick) {
-    long gap = s.lastTick == NEVER ? 0 : s.now - s.lastTick;
-    long late = gap - Times.TICK;
-    if (gap > s.period(Period.TILT_TRIGGER)) {
+    long late = s.tickDueAt == NEVER ? 0 : s.now - s.tickDueAt;
+    if (late + Times.TICK > s.period(Period.TILT_TRIGGER)) {
       enter(late);
     } else if (tick && late > Times.JITTER) {
       detection.discount(late);
     }
     if (tick) {
-      s.lastTick = s.now;
+      restartPeriod();
     }
+  }
+
+  private void restartPeriod() {
+    s.lastTick = s.now;
+    s.tickDueAt = s.now + Times.TICK;
   }
 
   private void enter(long late) {
     s.tilt = true;
     s.tiltSince = s.now;
-    s.lastTick = s.now;
+    restartPeriod();
     s.warn(null, "+tilt", "#tilt mode entered");
     if (s.departures.shortTilt()) {
       detection.discount(late);

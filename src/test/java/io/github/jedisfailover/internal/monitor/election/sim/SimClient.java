@@ -47,6 +47,9 @@ final class SimClient extends Host {
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
+  /** How often a timer has woken the participant. */
+  int wakeUps;
+
   /** The last value that the participant has sent for a register. */
   String sentRegister = "";
 
@@ -171,6 +174,7 @@ final class SimClient extends Host {
     if (at == timerAt) {
       timerAt = Long.MAX_VALUE;
       if (participant.wakeAt() - clockOffset <= clock.now) {
+        wakeUps++;
         feed(new ElectionInput.Tick());
       } else {
         setTimer();
