@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.ThreeApps;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.FailoverEvent;
 import io.github.jedisfailover.testing.RedisNode;
 import java.time.Duration;
@@ -14,14 +15,14 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** What somebody reads in the log who has never seen the library. */
+/** The log explains each fault in a few lines, to a reader who does not know the library. */
 class ToldFaultsIT {
   private static final int MOST_LINES = 8;
   private static final List<String> APPS = List.of("app-1", "app-2", "app-3");
 
-  private final ThreeApps apps = new ThreeApps();
+  private ThreeApps apps;
 
   @AfterEach
   void close() {
@@ -55,9 +56,10 @@ class ToldFaultsIT {
     assertThat(apps.others()).as("lines of nobody").isEmpty();
   }
 
-  @ParameterizedTest(name = "frozen: {0}")
-  @ValueSource(booleans = {false, true})
-  void aFailoverIsOneStory(boolean frozen) {
+  @ParameterizedTest(name = "{0}, frozen: {1}")
+  @CsvSource({"VOTERS, false", "VOTERS, true", "NODES, false", "NODES, true"})
+  void aFailoverIsSummarizedInOneLine(ElectionMode mode, boolean frozen) {
+    apps = new ThreeApps(mode);
     RedisNode old = apps.group().master();
     if (frozen) {
       old.freeze();
@@ -67,7 +69,7 @@ class ToldFaultsIT {
     RedisNode master = apps.group().awaitMasterOtherThan(old);
     apps.awaitMore();
     awaitLine("failover: " + master + " is the master now");
-    APPS.forEach(app -> assertToldInFull(app, old, master, frozen));
+    APPS.forEach(app -> assertCompleteSummary(app, old, master, frozen));
     if (frozen) {
       old.thaw();
     } else {
@@ -77,8 +79,8 @@ class ToldFaultsIT {
     assertReadable();
   }
 
-  private void assertToldInFull(String app, RedisNode old, RedisNode master, boolean frozen) {
-    ILoggingEvent story =
+  private void assertCompleteSummary(String app, RedisNode old, RedisNode master, boolean frozen) {
+    ILoggingEvent summary =
         apps.log(app).stream()
             .filter(e -> e.getFormattedMessage().contains("failover: "))
             .reduce((one, other) -> null)
@@ -89,8 +91,8 @@ class ToldFaultsIT {
             .findFirst()
             .orElseThrow();
     long millis = resumed.gap().toMillis();
-    assertThat(story.getLevel()).isEqualTo(Level.WARN);
-    assertThat(story.getFormattedMessage())
+    assertThat(summary.getLevel()).isEqualTo(Level.WARN);
+    assertThat(summary.getFormattedMessage())
         .contains(master + " is the master now (epoch " + resumed.epoch() + ")")
         .contains("since " + old + " does not answer" + (frozen ? "" : " ("))
         .contains("Writes waited " + millis + " ms")
@@ -102,13 +104,14 @@ class ToldFaultsIT {
     assertThat(apps.client(app).dump()).contains("Last write pause\n  " + millis + " ms until");
   }
 
-  /** No frozen one is replaced sooner; the last PING may have been answered just before. */
+  /** Returns the shortest possible write gap at a frozen master. */
   private static Duration silence() {
     return Stage.DOWN_AFTER.multipliedBy(9).dividedBy(10);
   }
 
   @Test
-  void aReplicaAndAVoterAreLostAndComeBack() {
+  void theLossAndReturnOfAReplicaAndAVoterAreLogged() {
+    apps = new ThreeApps(ElectionMode.VOTERS);
     RedisNode replica = apps.group().replicas().get(0);
     replica.kill();
     awaitLine("replica " + replica + " does not answer");
@@ -128,18 +131,19 @@ class ToldFaultsIT {
   }
 
   @Test
-  void allServersAreRestartedInTurn() {
+  void aRollingRestartIsLoggedInAFewLines() {
+    apps = new ThreeApps(ElectionMode.VOTERS);
     RedisNode master = apps.group().master();
     for (RedisNode replica : apps.group().replicas()) {
       replica.kill();
       replica.startAsReplicaOf(master);
       apps.group().awaitInSync(master);
-      apps.awaitWell();
+      apps.awaitHealthy();
     }
     master.kill();
-    master.start(); // without its data, so that a replica takes its place
+    master.start(); // It has no data, so a replica is promoted.
     awaitLine(master + " is back as a replica");
-    apps.awaitWell();
+    apps.awaitHealthy();
     assertReadable();
   }
 }

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.DurableStage;
+import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisNode;
 import java.io.IOException;
@@ -20,48 +22,54 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
- * Each write that was confirmed by copies is there after each fault, and none is there twice:
- * {@code -Drounds=200} for more, {@code -Dfault=NAME} for one fault, {@code -Dshared=ON} over
- * shared connections, {@code -Dconfirmed.results=FILE} adds a line for each round, so that several
- * runs add up.
+ * Each write that replicas have acknowledged survives each fault exactly once. {@code -Drounds=200}
+ * runs more rounds, {@code -Dfault=NAME} selects a fault, and {@code -Dshared=ON} uses shared
+ * connections. {@code -Dconfirmed.results=FILE} appends a line for each round.
  */
+@ParameterizedClass
+@EnumSource(ElectionMode.class)
 class ConfirmedWritesIT {
   private static final int ROUNDS = Integer.getInteger("rounds", 2);
   private static final String ONLY = System.getProperty("fault", "");
   private static final int WRITERS = 4;
 
+  @Parameter ElectionMode mode;
+
   private DurableStage stage;
   private RedisFailoverClient replicated;
   private RedisFailoverClient async;
 
-  /** What happens in a round, while clients write. */
+  /** The fault that the master has in a round, while clients write. */
   enum Fault {
-    /** The replica that is preferred stands still just before, in the end the other one too. */
+    /** The preferred replica is frozen before the crash, and then the other one too. */
     KILLED_BEHIND_A_FROZEN_ONE,
-    /** A supervisor starts it at once, with what its last snapshot has. */
+    /** A supervisor restarts the master at once from its last snapshot. */
     RESTARTED_FROM_A_SNAPSHOT,
-    /** The voters cannot log in there any more, and its clients can. */
+    /** The master rejects the credentials of the monitors, but still serves its clients. */
     REPLACED_WHILE_IT_LIVES,
-    /** With one replica, which goes on to confirm. */
+    /** The master is partitioned with one replica, which keeps acknowledging writes. */
     CUT_OFF_WITH_A_REPLICA
   }
 
-  /** What became of one round's writes of one kind. */
+  /** The results of one round's writes with one durability. */
   private record Account(int confirmed, int lost, int twice) {}
 
   @ParameterizedTest
   @EnumSource(Fault.class)
-  void confirmedIsKept(Fault fault) throws Exception {
+  void everyAcknowledgedWriteSurvivesOnce(Fault fault) throws Exception {
     assumeTrue(ONLY.isEmpty() || ONLY.equals(fault.name()), "another fault was asked for");
     assumeTrue(
         fault != Fault.CUT_OFF_WITH_A_REPLICA || Partition.missing().isEmpty(),
         Partition.missing());
-    stage = new DurableStage(1);
+    stage = new DurableStage(mode, 1);
     replicated = stage.client("replicated", Durability.REPLICATED);
     async = stage.client("async", Durability.ASYNC);
     int lost = 0;
@@ -91,7 +99,7 @@ class ConfirmedWritesIT {
         Workload fast = write(async, "plain:" + round, plain)) {
       safe.awaitMore(50);
       fast.awaitMore(50);
-      befall(fault, master);
+      inject(fault, master);
       stage.awaitWhole();
       safe.awaitMore(50);
     }
@@ -111,7 +119,7 @@ class ConfirmedWritesIT {
             others.lost(),
             others.twice());
     System.out.print(line);
-    tell(line);
+    appendResult(line);
     return kept;
   }
 
@@ -126,16 +134,16 @@ class ConfirmedWritesIT {
         });
   }
 
-  private void befall(Fault fault, RedisNode master) throws InterruptedException {
+  private void inject(Fault fault, RedisNode master) throws InterruptedException {
     List<RedisNode> replicas = stage.group().replicas();
     RedisNode preferred = replicas.get(0);
     switch (fault) {
       case KILLED_BEHIND_A_FROZEN_ONE -> {
         preferred.command("CONFIG", "SET", "replica-priority", "10");
         preferred.freeze();
-        TimeUnit.MILLISECONDS.sleep(100); // so long it misses what others confirm
+        TimeUnit.MILLISECONDS.sleep(100); // It misses the writes of this period.
         replicas.get(1).freeze();
-        TimeUnit.MILLISECONDS.sleep(30); // and so long nobody confirms
+        TimeUnit.MILLISECONDS.sleep(30); // No replica acknowledges in this period.
         master.kill();
         replicas.get(1).thaw();
         TimeUnit.MILLISECONDS.sleep(300);
@@ -146,16 +154,23 @@ class ConfirmedWritesIT {
       }
       case RESTARTED_FROM_A_SNAPSHOT -> {
         master.command("SAVE");
-        TimeUnit.MILLISECONDS.sleep(200); // these writes are not in it
+        TimeUnit.MILLISECONDS.sleep(200); // The snapshot lacks the writes of this period.
         master.kill();
         DurableStage.startAgain(master);
       }
       case REPLACED_WHILE_IT_LIVES -> {
         DurableStage.lockVotersOut(master);
-        await("a replica leads beside it")
-            .ignoreExceptionsInstanceOf(JedisException.class)
-            .until(() -> replicas.stream().anyMatch(r -> "master".equals(r.role())));
-        TimeUnit.MILLISECONDS.sleep(500); // so long both are written to
+        BooleanSupplier promoted = () -> replicas.stream().anyMatch(r -> "master".equals(r.role()));
+        if (mode == ElectionMode.NODES) {
+          assertThat(Stage.holds(Stage.DOWN_AFTER.multipliedBy(3), () -> !promoted.getAsBoolean()))
+              .as("node election keeps a master that its replicas reach")
+              .isTrue();
+        } else {
+          await("a replica leads beside it")
+              .ignoreExceptionsInstanceOf(JedisException.class)
+              .until(promoted::getAsBoolean);
+          TimeUnit.MILLISECONDS.sleep(500); // Both masters receive writes in this period.
+        }
         DurableStage.letVotersIn(master);
       }
       case CUT_OFF_WITH_A_REPLICA -> {
@@ -177,7 +192,7 @@ class ConfirmedWritesIT {
     return new Account(confirmed.size(), lost.size(), kept.size() - different.size());
   }
 
-  private static void tell(String line) throws IOException {
+  private static void appendResult(String line) throws IOException {
     String file = System.getProperty("confirmed.results");
     if (file != null) {
       Files.writeString(Path.of(file), line, StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.acceptance.fixture.DurableStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.client.routing.ReplicationStreamSize;
@@ -30,7 +31,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
-/** The master is cut off together with one of its two replicas, which goes on to confirm writes. */
+/** The master is partitioned together with one replica, which keeps acknowledging writes. */
 class TooFewWitnessesIT {
   private static final String KEY = "list";
 
@@ -58,7 +59,7 @@ class TooFewWitnessesIT {
   }
 
   @Test
-  void theVotersWaitAndSayForWhat() throws InterruptedException {
+  void theVotersWaitAndLogTheMissingReplica() throws InterruptedException {
     try (DurableStage stage = new DurableStage(1);
         LogLines log = LogLines.from(Level.WARN)) {
       NodeAddress away = stage.group().replicas().get(1).address();
@@ -83,8 +84,9 @@ class TooFewWitnessesIT {
   }
 
   @Test
-  void ifToldToPromoteTheyCountWhatIsLost() throws InterruptedException {
-    try (DurableStage stage = new DurableStage(1, WhenUncertain.PROMOTE, metrics);
+  void withWhenUncertainPromoteTheLostWritesAreCounted() throws InterruptedException {
+    try (DurableStage stage =
+            new DurableStage(ElectionMode.VOTERS, 1, WhenUncertain.PROMOTE, metrics);
         LogLines log = LogLines.from(Level.WARN)) {
       Set<String> lost =
           lostThroughCut(

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.RedisNode;
 import java.util.HashSet;
 import java.util.List;
@@ -12,16 +13,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A master that is frozen, not dead: its sockets stay open and nobody answers. */
 @Tag("alone") // measures how long a call takes
 class FrozenMasterIT {
   private static final int THREADS = 4;
 
-  @Test
-  void callersAreCutLooseAndTheOldMasterTakesNoWriteWhenItWakesUp() {
-    try (Stage stage = Stage.withShortDownAfter(2)) {
+  @ParameterizedTest
+  @EnumSource
+  void callersAreCutLooseAndTheOldMasterTakesNoWriteWhenItWakesUp(ElectionMode mode) {
+    try (Stage stage = Stage.withShortDownAfter(mode, 2)) {
       RedisNode old = stage.group().master();
       Set<String> afterSwitch = ConcurrentHashMap.newKeySet();
       Workload load =

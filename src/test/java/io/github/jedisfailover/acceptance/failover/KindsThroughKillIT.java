@@ -5,8 +5,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.event.GapListener;
-import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.time.Duration;
@@ -15,15 +15,18 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisPubSub;
@@ -34,6 +37,8 @@ import redis.clients.jedis.args.GeoUnit;
 /** Kinds of commands: which node serves them, and that they go on when the master dies or hangs. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @NeedsRedis7("functions")
+@ParameterizedClass
+@EnumSource(ElectionMode.class)
 class KindsThroughKillIT {
   private static final String LIBRARY =
       "#!lua name=kinds\n"
@@ -43,9 +48,11 @@ class KindsThroughKillIT {
 
   private static Stage stage;
 
-  @BeforeAll
-  static void open() {
-    stage = Stage.withShortDownAfter(2);
+  @Parameter ElectionMode mode;
+
+  @BeforeParameterizedClassInvocation
+  static void open(ElectionMode mode) {
+    stage = Stage.withShortDownAfter(mode, 2);
     stage.client().functionLoad(LIBRARY);
     stage.client().xgroupCreate("s", "g", new StreamEntryID(), true);
     stage.client().geoadd("geo", 13.36, 38.11, "Palermo");
@@ -55,7 +62,7 @@ class KindsThroughKillIT {
     stage.group().awaitReplicated();
   }
 
-  @AfterAll
+  @AfterParameterizedClassInvocation
   static void close() {
     stage.close();
   }
@@ -144,12 +151,9 @@ class KindsThroughKillIT {
   }
 
   private static RedisFailoverClient resp2() {
-    return RedisFailoverClient.builder()
-        .masterName(LocalMonitors.NAME)
-        .clientName("resp2")
-        .nodes(stage.group().addresses())
+    return stage
+        .builder("resp2")
         .clientConfig(DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP2).build())
-        .monitor(stage.monitors().first())
         .build();
   }
 

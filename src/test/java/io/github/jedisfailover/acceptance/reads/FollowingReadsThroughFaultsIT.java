@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.OptionalCache;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import io.github.jedisfailover.testsupport.Door;
@@ -13,16 +14,22 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Programs that are right on one server stay right while replicas go and come, and through planned
- * switches: {@code -Dfollowing.operations=10000} for more.
+ * Programs that are correct on one server stay correct through restarts of replicas and through
+ * switchovers. {@code -Dfollowing.operations=10000} runs them for longer.
  */
 @Tag("alone") // A master that gets no processor time counts as hung, which permits stale reads.
+@ParameterizedClass
+@EnumSource(ElectionMode.class)
 class FollowingReadsThroughFaultsIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 1_500);
+
+  @Parameter ElectionMode mode;
 
   private enum Fault {
     REPLICA_KILLED(redis -> killed(redis, false)),
@@ -48,8 +55,8 @@ class FollowingReadsThroughFaultsIT {
 
   @ParameterizedTest
   @EnumSource
-  void noProgramGoesWrong(Fault fault) throws Exception {
-    try (ReplicatedRedis redis = ReplicatedRedis.start();
+  void noProgramReadsStaleData(Fault fault) throws Exception {
+    try (ReplicatedRedis redis = ReplicatedRedis.builder().election(mode).start();
         RedisFailoverClient client = OptionalCache.apply(redis.clientBuilder()).build()) {
       AtomicBoolean over = new AtomicBoolean();
       FutureTask<Void> faults = new FutureTask<>(() -> strike(fault, redis, over), null);

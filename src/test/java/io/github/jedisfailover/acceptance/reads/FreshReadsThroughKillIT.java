@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.acceptance.fixture.OptionalCache;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.SequenceCheck;
@@ -13,7 +14,10 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.Response;
@@ -21,8 +25,12 @@ import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Bounds and sessions while the master dies and replicas stall for moments. */
+@ParameterizedClass
+@EnumSource(ElectionMode.class)
 class FreshReadsThroughKillIT {
   private static final Duration BOUND = Duration.ofMillis(150);
+
+  @Parameter ElectionMode mode;
 
   /** Stalls all nodes but the master in turn, for less than anybody calls down. */
   private static final class Stalls implements AutoCloseable {
@@ -81,7 +89,7 @@ class FreshReadsThroughKillIT {
 
   @Test
   void noReplicaBeyondTheBoundServesAReadThroughAKill() throws Exception {
-    try (Stage stage = Stage.withShortDownAfter(2);
+    try (Stage stage = Stage.withShortDownAfter(mode, 2);
         SequenceCheck writes = SequenceCheck.writingIf(n -> confirmedWrite(stage.client(), n))) {
       UnifiedJedis bounded = stage.client().reading(ReadFrom.REPLICA_PREFERRED.within(BOUND));
       SequenceCheck.Reading reading = writes.reading(BOUND, 2, () -> bounded.get("n"));
@@ -116,7 +124,7 @@ class FreshReadsThroughKillIT {
   void noReadMissesAWriteThatSurvived(boolean session) {
     LongAdder stale = new LongAdder();
     LongAdder lost = new LongAdder();
-    try (Stage stage = Stage.withShortDownAfter(2)) {
+    try (Stage stage = Stage.withShortDownAfter(mode, 2)) {
       UnifiedJedis atMaster = stage.client().reading(ReadFrom.MASTER);
       ThreadLocal<UnifiedJedis> own =
           ThreadLocal.withInitial(() -> session ? stage.client().session() : stage.client());

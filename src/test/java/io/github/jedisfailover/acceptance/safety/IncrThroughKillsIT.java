@@ -5,16 +5,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.acceptance.fixture.UniqueWrites;
 import io.github.jedisfailover.acceptance.fixture.Workload;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** No write is applied twice through repeated kills. {@code -Dkills=10} runs more of them. */
 class IncrThroughKillsIT {
   private static final int KILLS = Integer.getInteger("kills", 3);
 
-  @Test
-  void noWriteIsAppliedTwice() {
-    try (Stage stage = Stage.open(2)) {
+  @ParameterizedTest
+  @EnumSource
+  void noWriteIsAppliedTwice(ElectionMode mode) {
+    try (Stage stage = Stage.open(mode, Access.OPEN, 2)) {
       UniqueWrites writes = new UniqueWrites(stage.client());
       Workload load = Workload.start("push", 8, writes);
       try (load) {
