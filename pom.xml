@@ -57,8 +57,7 @@
     <unit.jvm>${test.jvm}</unit.jvm>
     <unit.excluded>slow</unit.excluded>
     <unit.brief>true</unit.brief>
-    <simulation.seeds>50</simulation.seeds>
-    <simulation.first>1</simulation.first>
+    <simulation.fullTier>false</simulation.fullTier>
     <it.groups>quick</it.groups>
     <it.excluded>alone</it.excluded>
     <it.forks>2</it.forks>
@@ -599,8 +598,7 @@
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
-            <simulation.seeds>${simulation.seeds}</simulation.seeds>
-            <simulation.first>${simulation.first}</simulation.first>
+            <simulation.fullTier>${simulation.fullTier}</simulation.fullTier>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
@@ -680,6 +678,7 @@
             <manifestEntries>
               <!-- For the module descriptor. -->
               <Multi-Release>true</Multi-Release>
+              <Build-Commit>${build.commit}</Build-Commit>
             </manifestEntries>
           </archive>
         </configuration>
@@ -704,6 +703,9 @@
                   <mainClass>io.github.jedisfailover.internal.program.sentinel.Main</mainClass>
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                 </manifest>
+                <manifestEntries>
+                  <Build-Commit>${build.commit}</Build-Commit>
+                </manifestEntries>
               </archive>
             </configuration>
           </execution>
@@ -722,6 +724,9 @@
                   <mainClass>io.github.jedisfailover.internal.program.cli.Main</mainClass>
                   <addDefaultImplementationEntries>true</addDefaultImplementationEntries>
                 </manifest>
+                <manifestEntries>
+                  <Build-Commit>${build.commit}</Build-Commit>
+                </manifestEntries>
               </archive>
             </configuration>
           </execution>
@@ -745,6 +750,29 @@
           </dependency>
         </dependencies>
         <executions>
+          <execution>
+            <!-- For the manifests and BuildCommit. Sources that were unpacked inside another repository must
+                 not get that repository's commit. -->
+            <id>commit</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <exec executable="git" dir="${project.basedir}" failifexecutionfails="false"
+                      outputproperty="git.output" errorproperty="git.error" resultproperty="git.status">
+                  <arg line="--git-dir=.git describe --always --dirty --abbrev=8 --exclude=*"/>
+                </exec>
+                <condition property="build.commit" value="${git.output}" else="unknown">
+                  <equals arg1="${git.status}" arg2="0"/>
+                </condition>
+                <echo file="${project.build.outputDirectory}/io/github/jedisfailover/internal/base/runtime/commit.txt"
+                      message="${build.commit}"/>
+              </target>
+              <exportAntProperties>true</exportAntProperties>
+            </configuration>
+          </execution>
           <execution>
             <!-- Names, types and texts of the Spring properties, out of the table of settings. -->
             <id>properties-for-editors</id>
@@ -1014,7 +1042,7 @@
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
         <unit.excluded/>
         <unit.brief>false</unit.brief>
-        <simulation.seeds>2000</simulation.seeds>
+        <simulation.fullTier>true</simulation.fullTier>
         <it.groups/>
         <it.forks>3</it.forks>
         <test.timeout>45m</test.timeout>

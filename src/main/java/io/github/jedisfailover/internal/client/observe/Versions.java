@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.observe;
 
+import io.github.jedisfailover.internal.base.runtime.BuildCommit;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
@@ -15,7 +16,8 @@ final class Versions {
 
   static List<String> all() {
     return List.of(
-        "jedis-failover " + of(Versions.class, "io.github.jedisfailover/jedis-failover"),
+        "jedis-failover "
+            + BuildCommit.after(of(Versions.class, "io.github.jedisfailover/jedis-failover")),
         "jedis " + of(UnifiedJedis.class, "redis.clients/jedis"),
         "commons-pool2 " + of(GenericObjectPool.class, "org.apache.commons/commons-pool2"),
         "Java "

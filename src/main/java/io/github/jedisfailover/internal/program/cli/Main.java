@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli;
 
+import io.github.jedisfailover.internal.base.runtime.BuildCommit;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import io.github.jedisfailover.internal.program.cli.settle.SettleCommand;
@@ -76,7 +77,9 @@ final class Main implements Runnable {
     @Override
     public String[] getVersion() {
       String version = Main.class.getPackage().getImplementationVersion();
-      return new String[] {"jedis-failover " + (version == null ? "development" : version)};
+      return new String[] {
+        "jedis-failover " + BuildCommit.after(version == null ? "development" : version)
+      };
     }
   }
 }

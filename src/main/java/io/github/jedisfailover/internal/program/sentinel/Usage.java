@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.sentinel;
 
+import io.github.jedisfailover.internal.base.runtime.BuildCommit;
 import java.util.List;
 import java.util.Set;
 
@@ -43,7 +44,7 @@ final class Usage {
         + ", bits=64, commit=00000000, modified=0, pid="
         + ProcessHandle.current().pid()
         + ", just started (jedis-failover "
-        + version()
+        + BuildCommit.after(version())
         + ")";
   }
 

@@ -228,7 +228,7 @@ class CommandLineIT {
   void theJarTellsItsVersionAndItsCommands() {
     assertThat(Printed.byJar(Map.of(), "--help").ends(Exit.FINE).out()).contains("switchover");
     assertThat(Printed.byJar(Map.of(), "--version").ends(Exit.FINE).out())
-        .matches("jedis-failover \\d+\\.\\d+\\.\\d+(-SNAPSHOT)?\\R");
+        .matches("jedis-failover \\d+\\.\\d+\\.\\d+(-SNAPSHOT)? \\(commit [\\w-]+\\)\\R");
   }
 
   private static List<JsonObject> objects(JsonObject parent, String name) {

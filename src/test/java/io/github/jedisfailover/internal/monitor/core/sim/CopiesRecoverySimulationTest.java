@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
@@ -18,8 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * acknowledged writes. {@link SimCopies} checks every promotion for lost writes.
  */
 class CopiesRecoverySimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 10);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(5, 50);
 
   @Test
   void theNewMasterCrashesJustAfterASwitchover() {

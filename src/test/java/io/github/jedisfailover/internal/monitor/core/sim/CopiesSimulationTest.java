@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -10,19 +11,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A published master has each write that replicas have confirmed, whatever breaks, also while a
- * leader stands still between its election and the promotion. A failure tells its story; {@code
+ * A published master has every write that replicas have acknowledged, also if a leader is paused
+ * between its election and the promotion. A failure prints its events, and {@code
  * -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class CopiesSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(50, 500);
   private final AtomicLong confirmations = new AtomicLong();
   private final AtomicLong promotions = new AtomicLong();
   private final AtomicLong told = new AtomicLong();
 
   @Test
-  void losesNoConfirmedWrite() {
+  void losesNoAcknowledgedWrite() {
     LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> run(seed, false));
     System.out.printf(
         "simulation of copies: %d seeds from %d, %d confirmations, %d promotions, %d left to people%n",
@@ -32,17 +33,17 @@ class CopiesSimulationTest {
   }
 
   /**
-   * A witness, or the promoted one, is started anew, with less, while its answer is on the way; in
-   * 25,662 one is promoted twice, in 87,410 the epoch is renewed while the master dies.
+   * A counted or promoted replica restarts with older data while its reply is in flight. Seed
+   * 25,662 promotes a node twice, and seed 87,410 renews the epoch while the master crashes.
    */
   @ParameterizedTest
   @ValueSource(longs = {25_662, 33_468, 46_580, 87_410, 92_656})
-  void losesNoneInSeedsThatLongRunsHaveFound(long seed) {
+  void losesNoWriteInSeedsThatLongRunsHaveFound(long seed) {
     run(seed, false);
   }
 
   @Test
-  void losesNoneThatARestartedMasterHasForgotten() {
+  void losesNoWriteThatARestartedMasterLacks() {
     for (long seed = FIRST; seed < FIRST + 50; seed++) {
       CopiesRun run = CopiesRun.of(seed, true);
       assertThatCode(run::masterReturnsWithoutItsLastWrites)
@@ -53,10 +54,10 @@ class CopiesSimulationTest {
     }
   }
 
-  /** Seeds with one copy: with two, the replicas that are left may be too few. */
+  /** Uses the seeds with {@code copies} 1, because too few replicas may remain for 2. */
   @ParameterizedTest(name = "the voters have had their time: {0}")
   @ValueSource(booleans = {false, true})
-  void losesNoneThatARemovedReplicaHasConfirmed(boolean calm) {
+  void losesNoWriteThatARemovedReplicaHasAcknowledged(boolean calm) {
     for (long seed = FIRST | 1; seed < FIRST + Math.max(2, SEEDS / 10); seed += 2) {
       CopiesRun run = CopiesRun.of(seed, calm);
       assertThatCode(run::replicaIsRemoved).as("seed %d", seed).doesNotThrowAnyException();
@@ -65,9 +66,9 @@ class CopiesSimulationTest {
     }
   }
 
-  /** If they do not come at once. */
+  /** The group recovers between the faults. */
   @Test
-  void survivesEachSingleFaultWithoutPeople() {
+  void survivesEachSingleFaultWithoutAnOperator() {
     LongStream.range(FIRST, FIRST + Math.max(1, SEEDS / 5))
         .parallel()
         .forEach(seed -> run(seed, true));

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,10 +21,10 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A failure prints its history; {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class DataSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(50, 500);
 
-  /** Fewer histories say nothing about totals. */
+  /** The totals of fewer histories are not significant. */
   private static final long ENOUGH = 500;
 
   private final Map<Verdict, Long> histories = new EnumMap<>(Verdict.class);

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,19 +13,19 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * {@link SimFence} in groups that count no copies, where nothing else keeps a replaced master's
- * writes from being confirmed. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays a
- * failure.
+ * Checks {@link SimFence} in groups without {@code copies}, where only the lease prevents the
+ * acknowledgement of a replaced master's writes. {@code -Dsimulation.first=SEED
+ * -Dsimulation.seeds=1} replays a failure.
  */
 class FenceSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Math.max(1, Long.getLong("simulation.seeds", 2_000) / 4);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(12, 250);
 
   private final AtomicLong confirmed = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
 
   @Test
-  void noWriteOfAReplacedMasterIsConfirmed() {
+  void noWriteOfAReplacedMasterIsAcknowledged() {
     List<AssertionError> failures =
         LongStream.range(FIRST, FIRST + SEEDS)
             .parallel()
@@ -77,8 +78,9 @@ class FenceSimulationTest {
   }
 
   /**
-   * A candidate stands still while the word is on its way that another voter misses the master too.
-   * That one finds it again meanwhile, and gives leases. The rest never hears the candidate.
+   * A candidate is paused while another voter's reply that the master is down is in flight. That
+   * voter then reaches the master again and grants leases. The third voter cannot reach the
+   * candidate.
    */
   private static void aVoterSeesTheMasterAgainBeforeItVotes(SimWorld w) {
     List<SimMonitor> voters = new ArrayList<>(w.monitors);

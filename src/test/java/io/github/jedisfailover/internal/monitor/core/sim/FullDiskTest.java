@@ -2,16 +2,17 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import org.junit.jupiter.api.Test;
 
-/** One voter cannot store its votes when the master dies. */
+/** One voter cannot store its votes when the master crashes. */
 class FullDiskTest {
-  /** Among so many some begin with a split vote, in which every other voter is needed. */
-  private static final int SEEDS = 200;
+  /** Some seeds begin with a split vote, in which every other voter is needed. */
+  private static final long SEEDS = Seeds.count(20, 200);
 
   @Test
-  void holdsUpNobody() {
-    for (long seed = 1; seed <= SEEDS; seed++) {
+  void theOtherVotersFailOverWithoutDelay() {
+    for (long seed = Seeds.FIRST; seed < Seeds.FIRST + SEEDS; seed++) {
       SimWorld world = new SimWorld(seed);
       world.faults = false;
       world.runFor(6_000);

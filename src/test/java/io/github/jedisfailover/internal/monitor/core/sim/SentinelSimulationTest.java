@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import java.util.Random;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
  * groups with configured voters, half to groups that sit in one quorum with Sentinels.
  */
 class SentinelSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(50, 500);
 
   /** Every seed that ever failed. */
   @ParameterizedTest(name = "seed {0}: {1}")

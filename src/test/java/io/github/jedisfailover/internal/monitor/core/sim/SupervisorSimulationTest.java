@@ -1,21 +1,22 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A supervisor starts a killed master again at once, so that it is back at any step of its own
- * failover, and for each voter at another one. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1}
+ * A supervisor restarts a killed master at once. It can return at any step of the failover, and
+ * each voter can see it at a different step. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1}
  * replays a failure.
  */
 class SupervisorSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Long.getLong("simulation.seeds", 2_000);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(50, 500);
 
   @Test
-  void nobodyWaitsForATimeOutAndEverybodyIsToldWhy() {
+  void writesResumeBeforeTheTimeoutAndEveryVoterReportsTheCause() {
     LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(SupervisorSimulationTest::run);
   }
 
@@ -46,12 +47,12 @@ class SupervisorSimulationTest {
     SimRedis old = stage.master();
     stage.kill(old);
     if (w.random.nextBoolean()) {
-      old.forgetMaster(); // it starts as a master, also where copies are counted
+      old.forgetMaster(); // It starts as a master, also with copies.
     }
     stage.pass(1, 20 + 10 * w.slowest);
     stage.start(old);
     if (w.random.nextInt(3) == 0) {
-      setThePromotedOneAside(stage, old);
+      detachThePromotedNode(stage, old);
     }
     w.runFor(w.settings.failoverTimeoutMillis() - 100);
     for (int i = 0; i < 20; i++) {
@@ -64,8 +65,8 @@ class SupervisorSimulationTest {
     }
   }
 
-  /** The order of a voter that has seen the old one start, and was held up on its way. */
-  private static void setThePromotedOneAside(Stage stage, SimRedis old) {
+  /** Applies the delayed command of a voter that has seen the former master restart. */
+  private static void detachThePromotedNode(Stage stage, SimRedis old) {
     stage.await(() -> stage.others(old).stream().anyMatch(SimRedis::master), 1_000);
     stage.pass(0, 100);
     for (SimRedis node : stage.others(old)) {

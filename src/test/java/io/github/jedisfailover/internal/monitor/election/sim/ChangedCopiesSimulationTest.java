@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -10,8 +11,8 @@ import org.junit.jupiter.api.Test;
 
 /** Deployments change {@code copies}. {@link WriteCheck} fails if an acknowledged write is lost. */
 class ChangedCopiesSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long SEEDS = Long.getLong("simulation.seeds", 10);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long SEEDS = Seeds.count(10, 100);
 
   @Test
   void theValueStaysIfAllClientsAskForMoreThanThereAreReplicas() {

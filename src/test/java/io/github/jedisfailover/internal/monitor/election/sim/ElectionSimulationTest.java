@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -18,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dsimulation.seeds=1} replays it.
  */
 class ElectionSimulationTest {
-  private static final long FIRST = Long.getLong("simulation.first", 1);
-  private static final long DEFAULT_SEEDS = 25;
-  private static final long SEEDS = Long.getLong("simulation.seeds", DEFAULT_SEEDS);
+  private static final long FIRST = Seeds.FIRST;
+  private static final long ENOUGH_FOR_TOTALS = 25;
+  private static final long SEEDS = Seeds.count(50, 500);
 
   @Test
   void staysSafeUnderFaultsAndRecoversAfterThem() {
@@ -31,12 +32,15 @@ class ElectionSimulationTest {
   void followsHostNamesToOtherAddresses() {
     Map<Tally, Long> sums = play(true);
     assertThat(sums.get(Tally.SECOND_GROUPS)).isLessThanOrEqualTo(1 + SEEDS / 1_000);
-    if (SEEDS >= DEFAULT_SEEDS) {
+    if (SEEDS >= ENOUGH_FOR_TOTALS) {
       assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
     }
   }
 
-  /** Replicas copy a stranger, founders race, or a node receives the master's address. */
+  /**
+   * Replicas replicate from an unrelated server, founders race, or a node receives the master's
+   * address.
+   */
   @ParameterizedTest
   @ValueSource(
       longs = {
@@ -69,10 +73,10 @@ class ElectionSimulationTest {
     if (!failures.isEmpty()) {
       long first = failures.firstKey();
       throw new AssertionError(
-          "seeds " + failures.keySet() + " fail. The first:\n" + story(first, names),
+          "seeds " + failures.keySet() + " fail. The first:\n" + trace(first, names),
           failures.get(first));
     }
-    if (SEEDS >= DEFAULT_SEEDS) {
+    if (SEEDS >= ENOUGH_FOR_TOTALS) {
       assertEnoughHasHappened(sums);
     }
     return sums;
@@ -104,17 +108,17 @@ class ElectionSimulationTest {
 
   @Test
   void aSeedAlwaysGivesTheSameRun() {
-    assertThat(story(FIRST, false)).isEqualTo(story(FIRST, false));
-    assertThat(story(FIRST, true)).isEqualTo(story(FIRST, true));
+    assertThat(trace(FIRST, false)).isEqualTo(trace(FIRST, false));
+    assertThat(trace(FIRST, true)).isEqualTo(trace(FIRST, true));
   }
 
-  private static String story(long seed, boolean names) {
-    StringBuilder story = new StringBuilder();
+  private static String trace(long seed, boolean names) {
+    StringBuilder trace = new StringBuilder();
     try {
-      new ElectionRun(seed, names, story).play();
+      new ElectionRun(seed, names, trace).play();
     } catch (AssertionError | RuntimeException e) {
-      story.append(e.getMessage());
+      trace.append(e.getMessage());
     }
-    return story.toString();
+    return trace.toString();
   }
 }
