@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.testsupport.ChildJvm;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -15,16 +18,16 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Each server that people have runs a few tests in the full tier, and their whole classes with
- * {@code -Pmatrix}; a table says what was run. Those that are not there are skipped; {@code
- * .ci/newer-servers} gets them.
+ * Runs selected tests on each supported server in the full tier, and whole classes with {@code
+ * -Pmatrix}. A table shows the results. Missing servers are skipped, and {@code .ci/newer-servers}
+ * downloads them.
  */
 class MatrixIT {
   private static final String HA = "io.github.jedisfailover.";
 
   /**
-   * Failover after SIGKILL, switchover, reads from replicas, transaction, subscription, copies that
-   * are counted; and whether a monitor's file may have the server's options.
+   * These tests cover a crash and a switchover with voters, replica reads, transactions,
+   * subscriptions, durable writes, and the server's options in a monitor's file.
    */
   private static final List<String> CORE =
       List.of(
@@ -41,7 +44,7 @@ class MatrixIT {
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
           HA + "internal.program.sentinel.conf.ServerOptionsIT");
 
-  /** The same at length, the data rules, and what the servers say of their commands. */
+  /** These classes add the rules that protect data, and the servers' command flags. */
   private static final List<String> ALL =
       Stream.of(
               "testing.ReplicatedRedisIT",
@@ -73,6 +76,36 @@ class MatrixIT {
           .map(HA::concat)
           .toList();
 
+  /**
+   * Node election depends on {@code ignore-warnings}, {@code CONFIG REWRITE}, {@code CLIENT LIST}
+   * and {@code CLIENT KILL}.
+   */
+  private static final List<String> ELECTION_CORE =
+      Stream.of(
+              "election.NodeElectionIT#aCrashedMasterIsReplacedAndRejoins",
+              "election.NodeElectionIT#aFollowerTakesOverIfTheLeaderAndTheMasterFailTogether",
+              "election.NodeElectionIT#aFrozenMasterIsReplacedAndFencedWritesContinue",
+              "election.NodeElectionIT#aFollowerSwitchesOver",
+              "election.NodeElectionIT#aSwitchoverIsSavedEvenIfItsClientExitsAtOnce",
+              "election.ElectionSetupIT#theLongestRegisterLeavesTheConfigurationFileUsable",
+              "failover.KilledMasterIT")
+          .map((HA + "acceptance.")::concat)
+          .toList();
+
+  private static final List<String> ELECTION_ALL =
+      Stream.of(
+              "acceptance.election.NodeElectionIT",
+              "acceptance.election.ElectionSetupIT",
+              "acceptance.election.FailureDetectionIT",
+              "acceptance.election.ElectionHostNamesIT",
+              "acceptance.failover.KilledMasterIT",
+              "released.ElectionStateIT")
+          .map(HA::concat)
+          .toList();
+
+  /** The full tier runs all of {@link #ELECTION_ALL} on these servers. */
+  private static final Set<String> NEWEST = Set.of("Redis 8.8", "Valkey 9.1");
+
   /** Tests that older servers skip, by the server that runs them. */
   private static final Map<String, List<String>> NEWER_FEATURES =
       Map.of(
@@ -87,12 +120,12 @@ class MatrixIT {
                       + "acceptance.observers.SentinelObserverIT"
                       + "#aSwitchoverLosesNothingWhereTheyCanCoordinateIt"));
 
-  private static final List<Outcome> OUTCOMES = new ArrayList<>();
+  private static final Map<Row, Outcome> OUTCOMES = new LinkedHashMap<>();
 
   @TempDir static Path scratch;
 
-  /** Each way into the library that a Jedis has; the other tests know Jedis 8 only. */
-  private static final List<String> DOORS =
+  /** These tests use each client type that a Jedis version has. The others need Jedis 8. */
+  private static final List<String> CLIENT_TYPES =
       List.of(HA + "matrix.EachDoorIT", HA + "matrix.SharingIT");
 
   private static final boolean WHOLE = Boolean.getBoolean("matrix.all");
@@ -101,7 +134,17 @@ class MatrixIT {
   Stream<DynamicTest> passesOn() {
     String classPath = ChildJvm.classPath();
     return Server.all(scratch).stream()
-        .map(server -> checked(new Row(server, classPath), testsOn(server)));
+        .map(server -> checked(new Row(server, classPath, "core"), testsOn(server)));
+  }
+
+  @TestFactory
+  Stream<DynamicTest> nodeElectionPassesOn() {
+    return Server.all(scratch).stream()
+        .map(
+            server ->
+                checked(
+                    new Row(server, ChildJvm.classPath(), "node election"),
+                    WHOLE || NEWEST.contains(server.name()) ? ELECTION_ALL : ELECTION_CORE));
   }
 
   private static List<String> testsOn(Server server) {
@@ -109,7 +152,7 @@ class MatrixIT {
     return Stream.concat((WHOLE ? ALL : CORE).stream(), additional.stream()).distinct().toList();
   }
 
-  /** On the newest server that is always there, or on all. */
+  /** Tests the other Jedis versions on Redis 7.0, or with {@code -Pmatrix} on every server. */
   @TestFactory
   Stream<DynamicTest> passesWith() {
     return Server.all(scratch).stream()
@@ -117,7 +160,9 @@ class MatrixIT {
         .flatMap(
             server ->
                 OtherJedis.classPaths()
-                    .map(classPath -> checked(new Row(server, classPath), DOORS)));
+                    .map(
+                        classPath ->
+                            checked(new Row(server, classPath, "client types"), CLIENT_TYPES)));
   }
 
   private static DynamicTest checked(Row row, List<String> tests) {
@@ -126,21 +171,24 @@ class MatrixIT {
 
   private static void check(Row row, List<String> tests) throws Exception {
     if (row.server().program().isEmpty()) {
-      OUTCOMES.add(Outcome.notRun(row.server()));
+      OUTCOMES.put(row, Outcome.notRun(row.server()));
     }
     assumeTrue(row.server().program().isPresent(), row.server().missing());
     Outcome outcome = row.run(tests);
-    OUTCOMES.add(outcome);
+    OUTCOMES.put(row, outcome);
     assertThat(outcome.failures()).isEmpty();
   }
 
   @AfterAll
-  static void table() {
+  static void table() throws IOException {
     StringBuilder table = new StringBuilder("\n");
-    String format = "%-14s %-8s %-10s %s%n";
-    table.append(String.format(format, "SERVER", "JEDIS", "RAN", "RESULT"));
+    String format = "%-14s %-8s %-14s %-10s %s%n";
+    table.append(String.format(format, "SERVER", "JEDIS", "SUBJECT", "RAN", "RESULT"));
     OUTCOMES.forEach(
-        o -> table.append(String.format(format, o.server(), o.jedis(), o.ran(), o.result())));
+        (row, o) ->
+            table.append(
+                String.format(format, o.server(), o.jedis(), row.subject(), o.ran(), o.result())));
     System.out.println(table);
+    Files.writeString(Path.of("target", "matrix.txt"), table);
   }
 }

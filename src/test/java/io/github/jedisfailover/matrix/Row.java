@@ -13,8 +13,9 @@ import java.util.concurrent.TimeUnit;
  * kit uses one server executable per JVM and a class path has one Jedis release.
  *
  * @param classPath the class path of the tests, which determines the Jedis release
+ * @param subject names the tests in the results
  */
-record Row(Server server, String classPath) {
+record Row(Server server, String classPath, String subject) {
   private static final Path REPORTS = Path.of("target", "matrix").toAbsolutePath();
   private static final Duration LONGEST = Duration.ofMinutes(20);
 
@@ -50,6 +51,6 @@ record Row(Server server, String classPath) {
 
   @Override
   public String toString() {
-    return server.name() + ", Jedis " + Outcome.jedis(classPath);
+    return server.name() + ", Jedis " + Outcome.jedis(classPath) + ", " + subject;
   }
 }
