@@ -38,7 +38,7 @@ class MatrixIT {
           HA
               + "acceptance.calls.SubscriptionIT#goesOnAtTheNextMasterWithAllChannelsAndTellsTheGap"
               + "(redis.clients.jedis.RedisProtocol)",
-          HA + "acceptance.durability.DurableWritesIT#withoutCopiesNothingIsConfirmed",
+          HA + "acceptance.durability.DurableWritesIT#anUnreplicatedWriteIsNotAcknowledged",
           HA + "acceptance.durability.DurableQueueIT",
           HA + "acceptance.cache.CachedRepliesIT",
           HA + "internal.client.routing.AlwaysReplicatedWritesIT",
@@ -50,28 +50,28 @@ class MatrixIT {
               "testing.ReplicatedRedisIT",
               "acceptance.failover.SwitchoverIT",
               "acceptance.safety.EmptiedMasterIT",
-              "acceptance.safety.ChangedByPeopleIT",
+              "acceptance.safety.ManualRoleChangesIT",
               "acceptance.failover.FailoverIT",
               "acceptance.reads.RoutingIT",
-              "acceptance.reads.FollowingReadsIT",
+              "acceptance.reads.CausalReadsIT",
               "acceptance.cache.CachedRepliesIT",
               "acceptance.cache.CacheConsistencyIT",
               "acceptance.cache.CacheFaultsIT",
               "acceptance.cache.CacheBarrierIT",
               "acceptance.cache.JedisCacheContractIT",
-              "acceptance.durability.DurableDoorsIT",
+              "acceptance.durability.DurableEntryPointsIT",
               "acceptance.durability.DurableWritesIT",
               "acceptance.durability.DurableQueueIT",
               "acceptance.safety.AtMostOnceIT",
               "acceptance.calls.PipelineIT",
-              "matrix.EachDoorIT",
+              "matrix.EachClientTypeIT",
               "acceptance.calls.TransactionIT",
               "acceptance.calls.SubscriptionIT",
               "internal.monitor.link.RoleChangeIT",
               "internal.program.sentinel.conf.ServerOptionsIT",
               "internal.client.routing.ServerFlagsIT",
               "internal.client.routing.SideEffectsIT",
-              "acceptance.pools.SharedConnectionsIT#withoutCopiesNoneOfABatchIsConfirmed",
+              "acceptance.pools.SharedConnectionsIT#noWriteOfAnUnreplicatedBatchIsAcknowledged",
               "internal.client.routing.AlwaysReplicatedWritesIT")
           .map(HA::concat)
           .toList();
@@ -126,7 +126,7 @@ class MatrixIT {
 
   /** These tests use each client type that a Jedis version has. The others need Jedis 8. */
   private static final List<String> CLIENT_TYPES =
-      List.of(HA + "matrix.EachDoorIT", HA + "matrix.SharingIT");
+      List.of(HA + "matrix.EachClientTypeIT", HA + "matrix.SharingIT");
 
   private static final boolean WHOLE = Boolean.getBoolean("matrix.all");
 

@@ -104,7 +104,7 @@ class DurableWritesIT {
 
   @Test
   @Tag("quick")
-  void withoutCopiesNothingIsConfirmed() {
+  void anUnreplicatedWriteIsNotAcknowledged() {
     try (RedisFailoverClient redis = client(Durability.REPLICATED)) {
       fill(redis);
       freezeReplicasOf(redis);

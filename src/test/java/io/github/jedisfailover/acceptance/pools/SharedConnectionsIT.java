@@ -412,7 +412,7 @@ class SharedConnectionsIT {
   }
 
   @Test
-  void withoutCopiesNoneOfABatchIsConfirmed() throws Exception {
+  void noWriteOfAnUnreplicatedBatchIsAcknowledged() throws Exception {
     startReplicated(Duration.ofSeconds(1));
     awaitStableSharing();
     stage.one.freeze();

@@ -76,7 +76,7 @@ class CopiesRecordTest {
             GROUP,
             new SyncReplicaReport(1, 0, "", Set.of(REPLICA_1, REPLICA_2), Set.of())));
     for (NodeAddress node : List.of(REPLICA_1, REPLICA_2)) {
-      g.script.give(Witnesses.detached(node, runId(node, 0), SYNCED));
+      g.script.give(SyncReplicaScripts.detached(node, runId(node, 0), SYNCED));
     }
     g.run(200);
     assertThat(g.promoted()).hasSize(stored ? 1 : 0);

@@ -127,7 +127,7 @@ class RaisedCopiesTest {
     group.loseMaster();
     group.elect(1);
     reportPeerCopies();
-    group.script.give(Witnesses.detached(REPLICA_2, runId(REPLICA_2, 0), SYNCED));
+    group.script.give(SyncReplicaScripts.detached(REPLICA_2, runId(REPLICA_2, 0), SYNCED));
     group.run(200);
     return group.promoted();
   }

@@ -6,7 +6,7 @@ import static io.github.jedisfailover.internal.monitor.core.Script.PEER_1;
 import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.monitor.core.Script.peer;
-import static io.github.jedisfailover.internal.monitor.core.Witnesses.process;
+import static io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -46,7 +46,7 @@ class RenewedEpochTest {
   @ValueSource(booleans = {false, true})
   void aLeaderUsesTheReportOfAVoterThatMissedTheEpochRenewal(boolean further) {
     s.hello(PEER_1, 1, MASTER, 1);
-    Witnesses.electLeader(s, 2);
+    SyncReplicaScripts.electLeader(s, 2);
     Set<NodeAddress> both = Set.of(REPLICA_1, REPLICA_2);
     Set<String> level = Set.of(process(REPLICA_1), process(REPLICA_2));
     s.give(
@@ -63,6 +63,6 @@ class RenewedEpochTest {
 
   private void answers(NodeAddress node) {
     Data data = new Data("one", 7, false, 500, "", 0, Startup.UNKNOWN);
-    s.give(Witnesses.detached(node, process(node), data));
+    s.give(SyncReplicaScripts.detached(node, process(node), data));
   }
 }

@@ -7,11 +7,11 @@ import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.monitor.core.Script.peer;
 import static io.github.jedisfailover.internal.monitor.core.Script.redis;
-import static io.github.jedisfailover.internal.monitor.core.Witnesses.process;
+import static io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.Script;
-import io.github.jedisfailover.internal.monitor.core.Witnesses;
+import io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
@@ -33,7 +33,7 @@ class QuorumPromotionRuleTest {
 
   @BeforeEach
   void failMasterAndElectThisVoter() {
-    Witnesses.electLeader(s, 1);
+    SyncReplicaScripts.electLeader(s, 1);
     Set<String> level = Set.of(process(MASTER), process(REPLICA_1), process(REPLICA_2));
     s.give(
         new CoreInput.CopiesTold(
@@ -54,7 +54,7 @@ class QuorumPromotionRuleTest {
   @CsvSource({"0, 500, false", "10, 500, true", "200, 500, false", "0, 501, true"})
   void thePriorityBreaksATieAndZeroIsTheWorst(int priority, long offset, boolean wins) {
     Data data = new Data("one", 7, false, offset, "", 0, Startup.UNKNOWN);
-    s.give(Witnesses.detached(REPLICA_2, process(REPLICA_2), data, priority));
+    s.give(SyncReplicaScripts.detached(REPLICA_2, process(REPLICA_2), data, priority));
     s.run(100);
 
     assertThat(promoted()).containsExactly(wins ? REPLICA_2 : REPLICA_1);
@@ -64,9 +64,9 @@ class QuorumPromotionRuleTest {
   @Test
   void aHigherOffsetUnderAnEarlierReplicationIdMayHoldAcknowledgedWrites() {
     Data lagging = new Data("one", 7, false, 500, "earlier", 500, Startup.UNKNOWN);
-    s.give(Witnesses.detached(REPLICA_1, process(REPLICA_1), lagging));
+    s.give(SyncReplicaScripts.detached(REPLICA_1, process(REPLICA_1), lagging));
     Data ahead = new Data("earlier", 7, false, 900, "", 0, Startup.UNKNOWN);
-    s.give(Witnesses.detached(REPLICA_2, process(REPLICA_2), ahead));
+    s.give(SyncReplicaScripts.detached(REPLICA_2, process(REPLICA_2), ahead));
     s.run(100);
 
     assertThat(promoted()).doesNotContain(REPLICA_1);
@@ -159,7 +159,7 @@ class QuorumPromotionRuleTest {
   }
 
   private void answers(NodeAddress node, String runId, Data data) {
-    s.give(Witnesses.detached(node, runId, data));
+    s.give(SyncReplicaScripts.detached(node, runId, data));
     s.run(100);
   }
 

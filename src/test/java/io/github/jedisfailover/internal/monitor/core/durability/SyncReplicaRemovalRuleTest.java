@@ -7,11 +7,11 @@ import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_1;
 import static io.github.jedisfailover.internal.monitor.core.Script.REPLICA_2;
 import static io.github.jedisfailover.internal.monitor.core.Script.peer;
 import static io.github.jedisfailover.internal.monitor.core.Script.redis;
-import static io.github.jedisfailover.internal.monitor.core.Witnesses.process;
+import static io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts.process;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.Script;
-import io.github.jedisfailover.internal.monitor.core.Witnesses;
+import io.github.jedisfailover.internal.monitor.core.SyncReplicaScripts;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport.Data;
@@ -112,9 +112,9 @@ class SyncReplicaRemovalRuleTest {
   @ValueSource(booleans = {false, true})
   void aLeaderWaitsForARemovedReplicaThatItsElectorStillCounts(boolean counted) {
     reset();
-    Witnesses.electLeader(s, 1);
+    SyncReplicaScripts.electLeader(s, 1);
     peerCounts(0, counted ? REPLICA_2 : REPLICA_1);
-    s.give(Witnesses.detached(REPLICA_1, process(REPLICA_1), at(500)));
+    s.give(SyncReplicaScripts.detached(REPLICA_1, process(REPLICA_1), at(500)));
     s.run(200);
     assertThat(s.all(CoreAction.MakeMaster.class)).hasSize(counted ? 0 : 1);
   }

@@ -15,14 +15,14 @@ record Scene(String name, Consumer<Stage> script) {
 
   private static final List<Scene> ALL =
       Stream.of(
-              LifeScenes.ALL,
-              AsideScenes.ALL,
+              GroupLifecycleScenes.ALL,
+              DetachedReplicaScenes.ALL,
               CandidateScenes.ALL,
-              JudgedScenes.ALL,
-              KeptScenes.ALL,
+              RestartDataLossScenes.ALL,
+              PreservedDataScenes.ALL,
               PromotionScenes.ALL,
               StartScenes.ALL,
-              StrangerScenes.ALL)
+              ForeignServerScenes.ALL)
           .flatMap(List::stream)
           .filter(s -> ONLY.isEmpty() || s.name.equals(ONLY))
           .toList();

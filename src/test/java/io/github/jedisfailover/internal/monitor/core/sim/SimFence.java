@@ -1,6 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
-import io.github.jedisfailover.internal.discovery.OwnWords;
+import io.github.jedisfailover.internal.discovery.LocalVoterStatuses;
 import io.github.jedisfailover.internal.discovery.lease.SimulatedLease;
 import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
@@ -52,7 +52,9 @@ final class SimFence {
           .view(w.now + voter.skew)
           .master(SimWorld.GROUP)
           .ifPresent(
-              group -> answer(voter, OwnWords.of(new LocalVoterStatus(group, voter.votedEpoch))));
+              group ->
+                  answer(
+                      voter, LocalVoterStatuses.of(new LocalVoterStatus(group, voter.votedEpoch))));
     }
   }
 

@@ -8,8 +8,8 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
 /** Provides the election and the replica replies for a {@link Script} with {@code copies} set. */
-public final class Witnesses {
-  private Witnesses() {}
+public final class SyncReplicaScripts {
+  private SyncReplicaScripts() {}
 
   /** Returns the run ID of a node that has never been restarted. */
   public static String process(NodeAddress node) {

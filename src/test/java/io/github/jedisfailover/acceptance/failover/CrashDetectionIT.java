@@ -27,7 +27,7 @@ import redis.clients.jedis.util.SafeEncoder;
  * {@code downAfter} is much longer than these tests, so only crash detection can cause a failover.
  * Use {@code -Dtries=50} to repeat each false alarm more often.
  */
-class EvidenceIT {
+class CrashDetectionIT {
   private static final Duration DOWN_AFTER = Duration.ofMinutes(10);
   private static final Duration WATCHED = Duration.ofSeconds(3);
   private static final int TRIES = Integer.getInteger("tries", 2);

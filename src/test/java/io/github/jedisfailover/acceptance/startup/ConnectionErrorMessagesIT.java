@@ -27,7 +27,7 @@ import redis.clients.jedis.DefaultRedisCredentials;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
 /** A client that cannot connect or authenticate reports why, at once if waiting cannot help. */
-class LastWordsIT {
+class ConnectionErrorMessagesIT {
   private static final Duration LONG = Duration.ofMinutes(5);
 
   private final RedisServers servers = RedisServers.open(Access.password("right"));

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Checks that problems with the voters are reported while the master is still healthy. */
-class VotersInTroubleIT {
+class VoterWarningsIT {
   private final LogLines lines = LogLines.from(Level.WARN);
   private final RedisServers servers = RedisServers.open();
   private final RedisGroup group = servers.group(1);

@@ -20,7 +20,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
 /** Applications authenticate on a borrowed connection, as {@code JedisPool} allows. */
-class PoolLoginsIT {
+class PoolAuthenticationIT {
   private static final String PASSWORD = "secret";
 
   @Test

@@ -3,16 +3,16 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import java.util.List;
 
 /** Scenarios in which a master loses data in a restart and is used nevertheless. */
-final class JudgedScenes {
+final class RestartDataLossScenes {
   static final List<Scene> ALL =
       List.of(
-          new Scene("beside", JudgedScenes::promotedBesideAMasterInUse),
-          new Scene("thaw", JudgedScenes::replacedMasterResumes),
-          new Scene("doubt", JudgedScenes::cleanRestartAfterDataLoss),
-          new Scene("unwritten", JudgedScenes::promotionWithoutConfigRewrite),
-          new Scene("forgotten", JudgedScenes::forgottenMaster));
+          new Scene("beside", RestartDataLossScenes::promotedBesideAMasterInUse),
+          new Scene("thaw", RestartDataLossScenes::replacedMasterResumes),
+          new Scene("doubt", RestartDataLossScenes::cleanRestartAfterDataLoss),
+          new Scene("unwritten", RestartDataLossScenes::promotionWithoutConfigRewrite),
+          new Scene("forgotten", RestartDataLossScenes::forgottenMaster));
 
-  private JudgedScenes() {}
+  private RestartDataLossScenes() {}
 
   /**
    * An operator promotes a replica by mistake. Clients continue to use the master, which restarts

@@ -20,7 +20,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** With {@code listen=auto}, each monitor finds its own address, so all share one configuration. */
-class OneFileIT {
+class IdenticalConfigurationIT {
   @Test
   void threeVotersWithTheSameUriFailOver() throws Exception {
     List<RedisFailoverClient> clients = new ArrayList<>();
@@ -38,7 +38,7 @@ class OneFileIT {
       try (var directories = Files.list(state)) {
         assertThat(directories).as("a memory for each").hasSize(3);
       }
-      await("all vote").until(() -> clients.stream().allMatch(OneFileIT::allVote));
+      await("all vote").until(() -> clients.stream().allMatch(IdenticalConfigurationIT::allVote));
 
       RedisNode old = group.master();
       old.kill();

@@ -22,7 +22,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Checks calls to nodes that are slow or whose connection pools are exhausted. */
-class SlowAndFullIT {
+class SlowNodesAndFullPoolsIT {
   private static final String HALF_A_SECOND =
       """
       local start = redis.call('TIME')

@@ -31,7 +31,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /** The state that one borrower leaves on a connection must not affect the next borrower. */
-class LeftConnectionsIT {
+class ReturnedConnectionsIT {
   private static final int ROUNDS = 10;
 
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);

@@ -6,15 +6,16 @@ import java.util.List;
  * Scenarios in which only one monitor knows that a detached replica preserves lost writes, or an
  * operator promotes a replica without the monitors.
  */
-final class KeptScenes {
+final class PreservedDataScenes {
   static final List<Scene> ALL =
       List.of(
-          new Scene("kept starts anew", KeptScenes::detachedReplicaRestarts),
-          new Scene("kept is lost", KeptScenes::detachedReplicaLosesItsData),
-          new Scene("kept is passed over", KeptScenes::masterCrashesWhileAReplicaIsDetached),
-          new Scene("night", KeptScenes::night));
+          new Scene("kept starts anew", PreservedDataScenes::detachedReplicaRestarts),
+          new Scene("kept is lost", PreservedDataScenes::detachedReplicaLosesItsData),
+          new Scene(
+              "kept is passed over", PreservedDataScenes::masterCrashesWhileAReplicaIsDetached),
+          new Scene("night", PreservedDataScenes::night));
 
-  private KeptScenes() {}
+  private PreservedDataScenes() {}
 
   /**
    * Only one monitor sees that the master has lost data. The master is used nevertheless, and a

@@ -21,7 +21,7 @@ import org.springframework.data.redis.core.SessionCallback;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Programs that are correct on a single server stay correct with Spring's templates and cache. */
-class SpringReadsFollowIT {
+class SpringReadYourWritesIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 300);
 
   private record TemplateDoor(StringRedisTemplate redis) implements Door {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * A client that is partitioned together with the old master can still reach it, but acknowledges no
  * write after a new master is promoted. Use {@code -Drounds=100} for a longer run.
  */
-class CutOffClientIT {
+class PartitionedClientIT {
   private static final int ROUNDS = Integer.getInteger("rounds", 2);
   private static final int OUR_GROUP_ID = 0; // Partitions require root.
   private static final int WRITER_GROUP_ID = 41_301;

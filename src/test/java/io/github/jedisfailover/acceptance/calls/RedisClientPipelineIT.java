@@ -18,7 +18,7 @@ import redis.clients.jedis.Response;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** A pipeline of Jedis' {@code RedisClient} uses one connection, whose master is demoted here. */
-class GenuinePipelineIT {
+class RedisClientPipelineIT {
   private final FaultStage stage = new FaultStage();
 
   @AfterEach

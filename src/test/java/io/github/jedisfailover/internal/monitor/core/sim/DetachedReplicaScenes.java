@@ -6,7 +6,7 @@ import java.util.List;
  * Scenarios in which a master restarts with data loss, and a node that would replicate from it
  * still has the lost writes.
  */
-final class AsideScenes {
+final class DetachedReplicaScenes {
   private static final int SIX = 6;
 
   /**
@@ -16,12 +16,12 @@ final class AsideScenes {
 
   static final List<Scene> ALL =
       List.of(
-          new Scene("fallback", AsideScenes::fallback),
-          new Scene("standstill", AsideScenes::standstill),
-          new Scene("latecomer", AsideScenes::latecomer),
-          new Scene("maintenance", AsideScenes::maintenance));
+          new Scene("fallback", DetachedReplicaScenes::fallback),
+          new Scene("standstill", DetachedReplicaScenes::standstill),
+          new Scene("latecomer", DetachedReplicaScenes::latecomer),
+          new Scene("maintenance", DetachedReplicaScenes::maintenance));
 
-  private AsideScenes() {}
+  private DetachedReplicaScenes() {}
 
   /**
    * Saves a snapshot on each node. Later writes are not persisted, and the replication IDs of Redis

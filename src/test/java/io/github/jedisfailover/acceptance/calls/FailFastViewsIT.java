@@ -24,7 +24,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** Checks views that have a short call timeout or fail fast. */
-class ImpatientViewsIT {
+class FailFastViewsIT {
   private static final Duration SHORT = Duration.ofMillis(500);
 
   private final FaultStage stage = new FaultStage();

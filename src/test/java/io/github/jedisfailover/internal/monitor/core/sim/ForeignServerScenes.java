@@ -3,16 +3,16 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import java.util.List;
 
 /** Scenarios in which a foreign or empty server runs at the address of a known node. */
-final class StrangerScenes {
+final class ForeignServerScenes {
   static final List<Scene> ALL =
       List.of(
-          new Scene("impostor", StrangerScenes::foreignServerLoadsSlowly),
-          new Scene("pretender", StrangerScenes::emptySeed),
-          new Scene("hindsight", StrangerScenes::hindsight),
-          new Scene("mixup", StrangerScenes::mixup),
-          new Scene("relapse", StrangerScenes::relapse));
+          new Scene("impostor", ForeignServerScenes::foreignServerLoadsSlowly),
+          new Scene("pretender", ForeignServerScenes::emptySeed),
+          new Scene("hindsight", ForeignServerScenes::hindsight),
+          new Scene("mixup", ForeignServerScenes::mixup),
+          new Scene("relapse", ForeignServerScenes::relapse));
 
-  private StrangerScenes() {}
+  private ForeignServerScenes() {}
 
   /** Another application's server with a large data set gets the address of a node. */
   private static void foreignServerLoadsSlowly(Stage s) {

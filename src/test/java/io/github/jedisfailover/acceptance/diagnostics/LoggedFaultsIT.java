@@ -18,7 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The log explains each fault in a few lines, to a reader who does not know the library. */
-class ToldFaultsIT {
+class LoggedFaultsIT {
   private static final int MOST_LINES = 8;
   private static final List<String> APPS = List.of("app-1", "app-2", "app-3");
 

@@ -10,7 +10,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** An operator or a script changes roles directly, and the monitors adopt the change. */
-class ChangedByPeopleIT {
+class ManualRoleChangesIT {
   private static final String PORT_OF = "127.0.0.1";
 
   /** Sentinel's rules would take half a minute to adopt the change. */

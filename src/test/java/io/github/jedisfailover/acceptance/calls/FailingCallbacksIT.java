@@ -24,7 +24,7 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Application code throws inside a call while all nodes are healthy. */
-class CallersCodeIT {
+class FailingCallbacksIT {
   @RegisterExtension static final SharedGroup SERVERS = new SharedGroup(2);
 
   private final FaultStage stage = new FaultStage(SERVERS);

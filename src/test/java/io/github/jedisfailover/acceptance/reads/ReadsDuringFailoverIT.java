@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.UnifiedJedis;
 
 /** While the master is replaced there is always a replica to read from. */
-class ReadsThroughSwitchIT {
+class ReadsDuringFailoverIT {
   private enum Fault {
     KILLED(RedisNode::kill),
     FROZEN(RedisNode::freeze);

@@ -4,20 +4,21 @@ import java.util.List;
 import java.util.Random;
 
 /** Scenarios that affect a whole group, such as power cuts, upgrades and replaced monitors. */
-final class LifeScenes {
+final class GroupLifecycleScenes {
   private static final int DOWN_AFTER = 1_000;
 
   static final List<Scene> ALL =
       List.of(
-          new Scene("relay", LifeScenes::relay),
-          new Scene("master alone", LifeScenes::masterAlone),
-          new Scene("empty again as it is replaced", LifeScenes::emptyAgainAsItIsReplaced),
-          new Scene("power cut", LifeScenes::powerCut),
-          new Scene("start without master", LifeScenes::startWithoutMaster),
-          new Scene("new monitors", LifeScenes::newMonitors),
-          new Scene("upgrade of the master first", LifeScenes::upgradeOfTheMasterFirst));
+          new Scene("relay", GroupLifecycleScenes::relay),
+          new Scene("master alone", GroupLifecycleScenes::masterAlone),
+          new Scene(
+              "empty again as it is replaced", GroupLifecycleScenes::emptyAgainAsItIsReplaced),
+          new Scene("power cut", GroupLifecycleScenes::powerCut),
+          new Scene("start without master", GroupLifecycleScenes::startWithoutMaster),
+          new Scene("new monitors", GroupLifecycleScenes::newMonitors),
+          new Scene("upgrade of the master first", GroupLifecycleScenes::upgradeOfTheMasterFirst));
 
-  private LifeScenes() {}
+  private GroupLifecycleScenes() {}
 
   /** Several masters crash in succession, each soon after the previous one has restarted. */
   private static void relay(Stage s) {

@@ -32,7 +32,7 @@ import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** The master is partitioned together with one replica, which keeps acknowledging writes. */
-class TooFewWitnessesIT {
+class TooFewReachableReplicasIT {
   private static final String KEY = "list";
 
   private final Set<String> confirmed = ConcurrentHashMap.newKeySet();

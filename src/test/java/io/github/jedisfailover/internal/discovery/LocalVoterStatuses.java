@@ -5,8 +5,8 @@ import io.github.jedisfailover.internal.discovery.lease.VoterStatus;
 import io.github.jedisfailover.internal.monitor.embedded.LocalVoterStatus;
 
 /** Exposes the status conversion to the simulation, which runs cores without their runtime. */
-public final class OwnWords {
-  private OwnWords() {}
+public final class LocalVoterStatuses {
+  private LocalVoterStatuses() {}
 
   /** Returns the status of an embedded monitor as a client sees it. */
   public static VoterStatus of(LocalVoterStatus stand) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.ConnectionPoolConfig;
 
 /** The master stops responding while the replicas have all of its data. */
-class SilentMasterIT {
+class UnresponsiveMasterIT {
   private final FaultStage stage = new FaultStage();
 
   @AfterEach

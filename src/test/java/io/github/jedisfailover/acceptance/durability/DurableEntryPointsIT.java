@@ -39,7 +39,7 @@ import redis.clients.jedis.Transaction;
 import redis.clients.jedis.UnifiedJedis;
 
 /** No entry point acknowledges a durable write that could be lost. */
-class DurableDoorsIT {
+class DurableEntryPointsIT {
   private final FaultStage stage = new FaultStage();
   private final Map<String, Supplier<Object>> doors = new LinkedHashMap<>();
 

@@ -24,7 +24,7 @@ import redis.clients.jedis.UnifiedJedis;
  * Uses each client type that the Jedis release on the class path supports: at startup, after a
  * switchover and after the master is killed.
  */
-class EachDoorIT {
+class EachClientTypeIT {
   private static final List<String> JEDIS_CLIENT_TYPES =
       List.of("redis.clients.jedis.RedisClient", "redis.clients.jedis.JedisPooled");
 

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Tag("alone") // A master that gets no processor time counts as hung, which permits stale reads.
 @ParameterizedClass
 @EnumSource(ElectionMode.class)
-class FollowingReadsThroughFaultsIT {
+class CausalReadsThroughFaultsIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 1_500);
 
   @Parameter ElectionMode mode;

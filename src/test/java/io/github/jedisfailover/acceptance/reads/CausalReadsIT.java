@@ -37,7 +37,7 @@ import redis.clients.jedis.UnifiedJedis;
  * Programs that are correct on one server are also correct on a master with replicas, through each
  * entry point. Use {@code -Dfollowing.operations=10000} for a longer run.
  */
-class FollowingReadsIT {
+class CausalReadsIT {
   private static final int OPERATIONS = Integer.getInteger("following.operations", 400);
 
   private static final Duration LIMIT = Duration.ofMinutes(1);
