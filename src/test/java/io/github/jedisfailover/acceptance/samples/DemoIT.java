@@ -20,12 +20,31 @@ class DemoIT {
 
   @Test
   void showsAFailoverAndFindsNothingWrong() throws Exception {
-    assertThat(run("--quick")).contains("first acknowledged write on the new master");
+    assertThat(run("--quick"))
+        .contains("first acknowledged write on the new master")
+        .containsSubsequence(
+            "election: nodes", "unreachable-after: 3s", "ELECTED this client as the leader")
+        .containsPattern("leader +has PROMOTED the replica +\\+promoted-slave")
+        .containsPattern("leader +DEMOTES the old master")
+        .doesNotContain("down-after", "voting");
   }
 
   @Test
-  void losesNoDurableWrite() throws Exception {
-    assertThat(run("--quick", "--durable"))
+  void replacesAHungMasterAfterAShortDownAfter() throws Exception {
+    assertThat(run("--quick", "--fault", "stop"))
+        .containsSubsequence(
+            "down-after: 1000ms",
+            "SIGSTOP of the master",
+            "The demo sets down-after to 1000 ms",
+            "first acknowledged write on the new master",
+            "SIGCONT",
+            "PASS  the old master rejoined as a replica");
+  }
+
+  @Test
+  void showsThreeVotersAndLosesNoDurableWrite() throws Exception {
+    assertThat(run("--quick", "--voters", "--durable"))
+        .contains("three monitors", "quorum 2 of 3", "ELECTED by a majority")
         .contains("PASS  no acknowledged durable write was lost (0)");
   }
 

@@ -85,6 +85,12 @@ final class Episode {
 
   private void breakMaster() {
     screen.title(options.fault().signal + " of the master " + oldMaster);
+    if (options.fault() == Options.Fault.STOP && options.setsDownAfter()) {
+      screen.say(
+          String.format(
+              "The demo sets down-after to %d ms. By default, a hung master is replaced after %d s.",
+              options.downAfterMillis(), Options.LIBRARY_DOWN_AFTER_MILLIS / 1_000));
+    }
     load.fault();
     timeline.fault(Instant.now());
     faultNanos = System.nanoTime();
@@ -194,14 +200,15 @@ final class Episode {
   private void figureTimes(Load.Figures figures) {
     String signal = options.fault().signal;
     outcome.figure(signal + " -> first write on new master", outcome.firstWriteMillis() + " ms");
-    outcome.figure("  SDOWN, ODOWN, elected, promoted, client switched", steps);
+    String third = options.election() ? "new epoch" : "elected";
+    outcome.figure("  SDOWN, ODOWN, " + third + ", promoted, client switched", steps);
     long write = TimeUnit.NANOSECONDS.toMillis(figures.longestWrite());
     long read = TimeUnit.NANOSECONDS.toMillis(figures.longestRead());
     outcome.longestCallMillis(Math.max(write, read));
     outcome.figure("longest call, write / read", write + " / " + read + " ms");
     outcome.figure("acknowledged writes", figures.writes());
     outcome.figure("successful reads", figures.reads());
-    long limit = options.downAfterMillis() + 1_500;
+    long limit = options.detectionMillis() + 1_500;
     outcome.expect(
         "writes resume within " + limit + " ms",
         outcome.firstWriteMillis() <= limit,

@@ -92,6 +92,9 @@ public final class FailoverDemo {
     List<RedisNode> nodes;
     try (Scene scene = Scene.open(screen, timeline, options)) {
       nodes = scene.nodes();
+      if (options.election()) {
+        scene.awaitLeader();
+      }
       scene.printTopology();
       outcome = new Episode(screen, timeline, options, scene).play();
       screen.title("The group at the end");

@@ -12,14 +12,19 @@ package io.github.jedisfailover.samples.demo;
  */
 record Options(
     long downAfterMillis, Fault fault, int runs, boolean quick, boolean durable, boolean election) {
+  static final long LIBRARY_DOWN_AFTER_MILLIS = 30_000;
+  private static final long SHORT_DOWN_AFTER_MILLIS = 1_000;
+
   static final String USAGE =
       """
-      options: --down-after-ms N    mark a node as down after N ms without a reply (default 1000)
+      options: --down-after-ms N    mark a node as down after N ms without a reply
+                                    (default 30000, or 1000 with --fault stop or --voters)
                --fault kill|stop    SIGKILL, or SIGSTOP for 10 s and then SIGCONT (default kill)
                --runs N             run N times with fresh servers, and print the median (default 1)
                --quick              skip the replica failure
                --durable            acknowledge a write only after a replica has it
-               --election           use node election instead of three voting monitors
+               --election           use node election (default)
+               --voters             use three voting monitors instead of node election
       """;
 
   enum Fault {
@@ -34,12 +39,13 @@ record Options(
   }
 
   static Options parse(String[] args) {
-    long downAfter = 1_000;
+    long downAfter = 0;
     Fault fault = Fault.KILL;
     int runs = 1;
     boolean quick = false;
     boolean durable = false;
     boolean election = false;
+    boolean voters = false;
     for (int i = 0; i < args.length; i++) {
       switch (args[i]) {
         case "--down-after-ms" -> downAfter = number(args, ++i, 100, 60_000);
@@ -48,10 +54,30 @@ record Options(
         case "--quick" -> quick = true;
         case "--durable" -> durable = true;
         case "--election" -> election = true;
+        case "--voters" -> voters = true;
         default -> throw new IllegalArgumentException("unknown option " + args[i]);
       }
     }
-    return new Options(downAfter, fault, runs, quick, durable, election);
+    if (election && voters) {
+      throw new IllegalArgumentException(
+          "--election and --voters cannot be combined. Choose one failover mode.");
+    }
+    if (downAfter == 0) {
+      downAfter =
+          voters || fault == Fault.STOP ? SHORT_DOWN_AFTER_MILLIS : LIBRARY_DOWN_AFTER_MILLIS;
+    }
+    return new Options(downAfter, fault, runs, quick, durable, !voters);
+  }
+
+  boolean setsDownAfter() {
+    return downAfterMillis != LIBRARY_DOWN_AFTER_MILLIS;
+  }
+
+  /** How long detection may take. The leader detects a crash without waiting for down-after. */
+  long detectionMillis() {
+    return election && fault == Fault.KILL
+        ? Math.min(downAfterMillis, SHORT_DOWN_AFTER_MILLIS)
+        : downAfterMillis;
   }
 
   private static Fault fault(String[] args, int i) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import redis.clients.jedis.ConnectionPoolConfig;
 
-/** The tutorial's scene: a master, two replicas, three monitors and one application. */
+/** The tutorial's scene: a master, two replicas, one application and its monitors. */
 final class Scene implements AutoCloseable {
   private static final int FIRST_NODE = 7000;
   private static final int FIRST_VOTER = 26379;
@@ -43,33 +43,39 @@ final class Scene implements AutoCloseable {
     try {
       RedisBinary server = redis.binary();
       screen.say(server.serverName() + " " + server.version() + ", " + server.origin());
-      Scene scene = new Scene(screen, redis, client(redis, timeline, options));
       if (options.election()) {
         redis.client().close(); // The application's client takes over the lead.
+        ElectionSettings.print(screen, options);
+        return new Scene(screen, redis, electionClient(redis, timeline, options));
       }
-      return scene;
+      return new Scene(screen, redis, client(redis, timeline, options));
     } catch (RuntimeException | Error e) {
       redis.close();
       throw e;
     }
   }
 
-  /**
-   * In one JVM with the first monitor, as an application that is a voter, or with node election.
-   */
+  /** Does not use the test kit's builder, which shortens some timeouts. */
+  private static RedisFailoverClient electionClient(
+      ReplicatedRedis redis, Timeline timeline, Options options) {
+    return RedisFailoverClient.builder()
+        .nodes(redis.group().addresses())
+        .settings(ElectionSettings.of(options))
+        .listener(timeline.monitors())
+        .listener(timeline.client())
+        .build();
+  }
+
+  /** In one JVM with the first monitor, as an application that is a voter. */
   private static RedisFailoverClient client(
       ReplicatedRedis redis, Timeline timeline, Options options) {
     ConnectionPoolConfig pool = new ConnectionPoolConfig();
     pool.setMaxTotal(4 * Load.THREADS);
     pool.setMaxIdle(4 * Load.THREADS);
-    RedisFailoverClient.Builder builder =
-        options.election()
-            ? redis.clientBuilder()
-            : RedisFailoverClient.builder()
-                .masterName(redis.masterName())
-                .nodes(redis.group().addresses())
-                .monitor(redis.monitors().get(0).monitor());
-    return builder
+    return RedisFailoverClient.builder()
+        .masterName(redis.masterName())
+        .nodes(redis.group().addresses())
+        .monitor(redis.monitors().get(0).monitor())
         .clientName("demo")
         .poolConfig(pool)
         .durability(options.durable() ? Durability.REPLICATED : Durability.ASYNC)
@@ -87,6 +93,14 @@ final class Scene implements AutoCloseable {
 
   List<RedisNode> nodes() {
     return redis.nodes();
+  }
+
+  void awaitLeader() {
+    Leadership lead = Leadership.awaitElected(client);
+    screen.say(
+        Screen.Style.EVENT,
+        "The nodes " + lead.nodes() + " have ELECTED this client as the leader.");
+    screen.say("The leader watches the nodes and performs the failover. No Sentinel is running.");
   }
 
   /** Who is there, as the servers themselves say. */
@@ -110,7 +124,8 @@ final class Scene implements AutoCloseable {
       rows.add(List.of("monitor", voter.toString(), "voting", quorum, "this JVM"));
     }
     if (redis.monitors().isEmpty()) {
-      rows.add(List.of("monitor", "no port", "elected", "by 2 of 3 nodes", "this JVM"));
+      String role = Leadership.of(client).isPresent() ? "leader" : "follower";
+      rows.add(List.of("client", "no port", role, "-", "this JVM"));
     }
     screen.table(rows);
   }

@@ -37,16 +37,27 @@ final class Timeline {
   private static final Map<String, String> WITH_NODE_ELECTION =
       Map.of(
           "+odown",
-          "ODOWN: the leader has confirmed it",
+          "ODOWN: confirms the failure",
           "+try-failover",
           "starts a failover",
           "+vote-for-leader",
           "",
           "+elected-leader",
-          "the nodes have stored the new epoch");
+          "stores the new epoch on the nodes",
+          "+selected-slave",
+          "chooses a replica",
+          "+promoted-slave",
+          "has PROMOTED the replica",
+          "+slave-reconf-done",
+          "has reconfigured the other replica",
+          "+failover-end",
+          "completes the failover",
+          "+switch-master",
+          "SWITCH: now watches the new master");
 
   private final Map<String, String> meanings = new HashMap<>(MEANING);
   private final Screen screen;
+  private final boolean election;
   private final Map<String, Long> first = new ConcurrentHashMap<>();
   private final List<String> switches = new CopyOnWriteArrayList<>();
   private volatile Instant zero = Instant.now();
@@ -57,6 +68,7 @@ final class Timeline {
       meanings.putAll(WITH_NODE_ELECTION);
     }
     this.screen = screen;
+    this.election = election;
   }
 
   /** Times count from here. */
@@ -104,7 +116,8 @@ final class Timeline {
         String meaning = meanings.getOrDefault(event.name(), "");
         if (!meaning.isEmpty()) {
           String what = event.name() + " " + event.payload();
-          String label = event.client().replace('-', ' ');
+          // With node election, only the leader reports these events.
+          String label = election ? "leader" : event.client().replace('-', ' ');
           mark(event.at(), event.name(), String.format("%-14s %-38s %s", label, meaning, what));
         }
       }
