@@ -7,17 +7,20 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NamedGroup;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Starts nodes from the {@code redis.conf} files of release 56bcda74; see {@link
+ * Starts nodes from the {@code redis.conf} files of releases 56bcda74 and bc0b7ca8; see {@link
  * ElectionWord#FILES}.
  */
 class ElectionStateIT {
@@ -66,6 +69,43 @@ class ElectionStateIT {
     }
   }
 
+  /** The nodes of a {@link NamedGroup} restart without a master, so the client must promote one. */
+  @Test
+  void aClientContinuesTheStoredGroupWithHostNames() throws IOException {
+    try (RedisServers servers = RedisServers.open()) {
+      NamedGroup pods = new NamedGroup(servers);
+      List<RedisNode> nodes = pods.group().nodes();
+      RedisNode master = nodes.get(1);
+      Moved moved =
+          new Moved(servers)
+              .to("127.0.0.44:17001", nodes.get(0).address())
+              .to("127.0.0.42:17001", master.address())
+              .to("127.0.0.43:17001", nodes.get(2).address());
+      for (RedisNode node : nodes) {
+        String file = "host-names/" + pods.name(node).host() + ".conf";
+        stopAndConfigure(node, ElectionWord.FILES.resolve(file), moved);
+      }
+      nodes.forEach(RedisNode::start);
+      ElectionRecord stored = ElectionStage.record(master);
+
+      try (VersionedClients clients = new VersionedClients(servers, pods, false)) {
+        await().until(clients.start(Version.PRESENT)::status, "leader []"::equals);
+        clients.awaitWrites();
+
+        for (RedisNode node : nodes) {
+          ElectionRecord record =
+              await().until(() -> ElectionStage.record(node), now -> now.term() > stored.term());
+          assertThat(record.groupId()).isEqualTo(stored.groupId());
+          assertThat(record.members()).isEqualTo(stored.members());
+          assertThat(record.group().nodes().names())
+              .containsExactlyEntriesOf(stored.group().nodes().names())
+              .isEqualTo(pods.addresses());
+          assertThat(ElectionStage.setting(node)).startsWith("ARM64-COW-BUG ");
+        }
+      }
+    }
+  }
+
   private static void restartFrom(Path directory, List<RedisNode> nodes, Moved moved)
       throws IOException {
     for (int i = 0; i < nodes.size(); i++) {
@@ -74,10 +114,15 @@ class ElectionStateIT {
     for (int i = 0; i < nodes.size(); i++) {
       Path stored =
           directory.resolve("redis-" + NodeAddress.parse(RECORDED.get(i)).port() + ".conf");
-      Path file = Path.of(nodes.get(i).info("server").get("config_file"));
-      nodes.get(i).kill();
-      Files.writeString(file, ElectionWord.move(Files.readString(stored), moved));
+      stopAndConfigure(nodes.get(i), stored, moved);
     }
     nodes.forEach(RedisNode::start);
+  }
+
+  private static void stopAndConfigure(RedisNode node, Path stored, Moved moved)
+      throws IOException {
+    Path file = Path.of(node.info("server").get("config_file"));
+    node.kill();
+    Files.writeString(file, ElectionWord.move(Files.readString(stored), moved));
   }
 }

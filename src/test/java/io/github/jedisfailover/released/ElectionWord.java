@@ -28,6 +28,9 @@ record ElectionWord(String header, String body) {
    * killed, replaced, and restarted as a replica. {@code ignore-warnings.txt} is the new master's
    * setting. The other files are the output of {@code CONFIG REWRITE} without the lines {@code dir}
    * and {@code logfile}.
+   *
+   * <p>{@code host-names} is from bc0b7ca8; see {@link ReleasedHostNamesTest}. Its files also omit
+   * {@code latency-tracking-info-percentiles}, which Redis 6.2 rejects.
    */
   static final Path FILES = Path.of("src/test/resources/released/election");
 

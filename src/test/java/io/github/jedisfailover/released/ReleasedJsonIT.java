@@ -4,17 +4,20 @@ import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.program.cli.Printed;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Scripts that read what the command line prints with {@code --json} find their fields. */
 class ReleasedJsonIT {
   private static final String NOBODY = "127.0.0.1:1";
+  private static final String KEYED_BY_ADDRESS = "status.election.registers";
 
   private final Facts facts = new Facts();
 
@@ -23,7 +26,9 @@ class ReleasedJsonIT {
     try (RedisServers servers = RedisServers.open()) {
       monitored(servers, servers.group(1));
       byHand(servers.group(1));
+      settled(servers, servers.group(1));
     }
+    withNodeElection();
     ReleasedList.of("json").check(facts);
   }
 
@@ -36,6 +41,34 @@ class ReleasedJsonIT {
       call("doctor", "-s", one, "--sample", "0");
       call("switchover", "-s", one);
       call("switchover", "-s", one, "--to", NOBODY);
+    }
+  }
+
+  private void withNodeElection() {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      stage.awaitHealthy(stage.client(Map.of("downAfter", "30s", "unreachableAfter", "20s")));
+      RedisNode master = stage.group().master();
+      await("the leader's settings")
+          .until(
+              () -> {
+                call("status", "-n", master.toString());
+                return facts.hold("status.election.settings.downAfter");
+              });
+    }
+  }
+
+  /** The new master lacks a key of the old one, so {@code settle} also reports a saved file. */
+  private void settled(RedisServers servers, RedisGroup group) {
+    try (LocalMonitors monitors =
+        LocalMonitors.start(servers, group, Duration.ofSeconds(30)).awaitVotes()) {
+      monitors.awaitAgreement(group, group.master());
+      String voter = monitors.addresses().get(0).toString();
+      group.master().command("SET", "key", "value");
+      RedisNode restored = servers.start();
+      restored.command("SET", "restored", "value");
+      String directory = servers.scratch("saved").toString();
+      call("settle", "-s", voter, "-n", NOBODY);
+      call("settle", restored.toString(), "-s", voter, "--save-to", directory);
     }
   }
 
@@ -61,7 +94,7 @@ class ReleasedJsonIT {
   private void fields(String path, JsonElement value) {
     if (value.isJsonArray()) {
       value.getAsJsonArray().forEach(part -> fields(path, part));
-    } else if (value.isJsonObject()) {
+    } else if (value.isJsonObject() && !path.equals(KEYED_BY_ADDRESS)) {
       JsonObject object = value.getAsJsonObject();
       for (String name : object.keySet()) {
         facts.add(path + "." + name);
