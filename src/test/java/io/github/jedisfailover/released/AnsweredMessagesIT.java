@@ -20,11 +20,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A present voter is asked what released voters, observers and command lines ask, in their words,
- * and answers in the form that they read.
+ * Sends the recorded requests of released voters, observers and command lines to a current voter,
+ * and checks that its replies have the released format.
  */
 class AnsweredMessagesIT {
-  /** Of a group with its first master. */
+  /** These recordings begin while the group has its first master. */
   private static final List<String> RECORDINGS =
       List.of("before-failover", "failover", "command-line");
 
@@ -38,7 +38,7 @@ class AnsweredMessagesIT {
     RedisGroup group = servers.group(2);
     monitors =
         LocalMonitors.builder(servers)
-            .downAfter(Duration.ofMinutes(1)) // a busy machine is no reason for another form
+            .downAfter(Duration.ofMinutes(1)) // a busy machine must not change the replies
             .settings(
                 (config, voter) ->
                     config.listener(
@@ -64,7 +64,7 @@ class AnsweredMessagesIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"voter", "observer", "observer-events", "jedis-failover-cli"})
-  void theAnswerHasTheReleasedForm(String who) throws IOException {
+  void repliesHaveTheReleasedFormat(String who) throws IOException {
     try (Talk talk = new Talk(monitors.addresses().get(0))) {
       for (String recording : RECORDINGS) {
         for (Exchange recorded : Recording.of(recording)) {
@@ -76,9 +76,12 @@ class AnsweredMessagesIT {
     }
   }
 
-  /** An order is answered when the switch is done, and the second one names who was first. */
+  /**
+   * The voter replies when the switchover is complete. The second request names the original
+   * master.
+   */
   @Test
-  void anOrderIsCarriedOut() throws IOException {
+  void switchoverRepliesHaveTheReleasedFormat() throws IOException {
     for (Exchange recorded : Recording.of("switchover")) {
       if (recorded.asks("SENTINEL SWITCHOVER")) {
         try (Talk talk = new Talk(monitors.addresses().get(0))) {
@@ -104,12 +107,15 @@ class AnsweredMessagesIT {
     }
   }
 
-  /** In any order: nobody promises in which one channels are left. */
+  /** Sorts the replies, because the order in which channels are unsubscribed is unspecified. */
   private static List<String> forms(List<Frame> answers) {
     return answers.stream().map(FrameReader::line).map(Form::of).sorted().toList();
   }
 
-  /** An instance, several, or INFO: the released version looks for names there. */
+  /**
+   * Whether the reply describes instances or is INFO output. The release reads those fields by
+   * name.
+   */
   private static boolean isReadByName(Frame answer) {
     return names(answer).size() > 1;
   }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What programs can do with one public type. Facts say what is allowed and never what is forbidden:
- * a change that only allows more only adds lines.
+ * Lists the permitted uses of one public type. Facts never describe a restriction, so a compatible
+ * change only adds lines.
  */
 final class ApiType {
   private static final String OPEN = " may have subtypes";
@@ -27,7 +27,7 @@ final class ApiType {
   private final boolean open;
 
   /**
-   * @param hidden whether a type has no lines of its own: its members are those of its subtypes
+   * @param hidden whether a type is unlisted, so that its members are listed with its subtypes
    */
   ApiType(Facts facts, Class<?> type, Predicate<Class<?>> hidden) {
     this.facts = facts;
@@ -70,11 +70,11 @@ final class ApiType {
     if (Modifier.isAbstract(method.getModifiers())) {
       facts.demand(fact, line(OPEN));
     } else {
-      facts.imply(fact); // who does it all the same is right
+      facts.imply(fact); // existing implementations remain valid
     }
   }
 
-  /** Whether its members are listed with this type. */
+  /** Whether the members of the declaring type are listed with this type. */
   private boolean isOurs(Class<?> declaring) {
     return declaring == type || hidden.test(declaring);
   }
@@ -105,7 +105,7 @@ final class ApiType {
     }
   }
 
-  /** The nearest that users know. */
+  /** Lists the nearest supertypes that are visible to users. */
   private void supertypes(Class<?> of) {
     for (Type supertype : Lineage.direct(of)) {
       if (hidden.test(Lineage.raw(supertype))) {
@@ -154,7 +154,7 @@ final class ApiType {
 
   private void method(Method method) {
     String whole = line(signature.of(method));
-    if (!facts.hold(whole)) { // else it only says again what a supertype says
+    if (!facts.hold(whole)) { // otherwise a supertype already declares it
       facts.add(whole);
     }
     imply(method);

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** One connection to a voter: which answer belongs to which question. Thread-safe. */
+/** Matches the replies on one connection to a voter with their requests. Thread-safe. */
 final class Conversation {
   private static final String NAMES_ITSELF = "CLIENT SETNAME ";
   private static final Set<String> SUBSCRIBING = Set.of("SUBSCRIBE", "UNSUBSCRIBE");
@@ -18,12 +18,14 @@ final class Conversation {
   private final List<Asked> all = new ArrayList<>();
   private final Deque<Asked> unanswered = new ArrayDeque<>();
 
-  /** Each has several answers; other questions may have been sent before all of them are there. */
+  /**
+   * A subscription has several replies, and other requests may be sent before all of them arrive.
+   */
   private final Deque<Asked> subscriptions = new ArrayDeque<>();
 
   private String who = "";
 
-  /** A question and its answers so far. */
+  /** A request and the replies received so far. */
   private record Asked(String request, List<String> replies) {}
 
   synchronized void asked(Frame request) {

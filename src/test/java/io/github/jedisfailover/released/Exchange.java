@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A request to a voter and what came back.
+ * A request to a voter and its replies.
  *
- * @param who asked, by the name that the connection gave itself; empty if it gave none
- * @param request its words with blanks between them; empty for what the voter told unasked
- * @param replies one, or one per channel of a subscription, as {@code Frame} prints them
+ * @param who the connection's client name; empty if it has none
+ * @param request the arguments, separated by spaces; empty for a pushed message
+ * @param replies one reply, or one per channel of a subscription, as {@code Frame} prints them
  */
 record Exchange(String who, String request, List<String> replies) {
   private static final char ASKS = '>';

@@ -6,23 +6,23 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/** What users can rely on at the moment, a fact a line. Not thread-safe. */
+/** The names and values that the current code supports, one fact per line. Not thread-safe. */
 final class Facts {
   private final Set<String> listed = new TreeSet<>();
   private final Set<String> implied = new HashSet<>();
   private final Map<String, String> demands = new TreeMap<>();
 
-  /** Something that the list should have. */
+  /** Adds a fact that the list must contain. */
   void add(String fact) {
     listed.add(fact);
   }
 
-  /** True as well, but because of something else: it may be in the list and need not. */
+  /** Adds a fact that follows from another one. The list may omit it. */
   void imply(String fact) {
     implied.add(fact);
   }
 
-  /** Something that whoever relies on another fact has to do: it may not come later than that. */
+  /** Adds a requirement for users of the fact {@code of}. Both must be released together. */
   void demand(String fact, String of) {
     listed.add(fact);
     demands.put(fact, of);
@@ -36,7 +36,7 @@ final class Facts {
     return listed;
   }
 
-  /** Those of the new ones that ask something of whoever relies on a released one. */
+  /** Returns the added facts that impose a requirement on users of a released fact. */
   Set<String> demanded(Set<String> added, Set<String> released) {
     Set<String> late = new TreeSet<>(added);
     late.removeIf(fact -> !released.contains(demands.getOrDefault(fact, "")));

@@ -1,6 +1,6 @@
 package io.github.jedisfailover.released;
 
-/** What stays of a message when addresses, identities and numbers are taken out. */
+/** Replaces the addresses, IDs and numbers in a message with placeholders. */
 final class Form {
   private Form() {}
 

@@ -6,7 +6,7 @@ import io.github.jedisfailover.sentinel.Frame;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Cuts the bytes of one direction of a connection into frames, as they come. */
+/** Splits the bytes of one direction of a connection into frames as they arrive. */
 final class FrameReader {
   private String unfinished = "";
 
@@ -25,12 +25,12 @@ final class FrameReader {
     return complete;
   }
 
-  /** The words of a request, with blanks between them. */
+  /** Returns the arguments of a request, separated by spaces. */
   static String words(Frame request) {
     return String.join(" ", request.items().stream().map(Frame::text).toList());
   }
 
-  /** A reply on one line, as recordings have it. */
+  /** Formats a reply as one line of a recording. */
   static String line(Frame reply) {
     return reply.toString().replace("\r", "\\r").replace("\n", "\\n");
   }

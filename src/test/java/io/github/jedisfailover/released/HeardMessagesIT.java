@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What released voters say, and what it makes a present voter or observer do. */
+/** Checks how a current voter or observer reacts to the recorded messages of released voters. */
 class HeardMessagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String STRANGER = "f".repeat(40);
@@ -53,7 +53,7 @@ class HeardMessagesIT {
     servers.close();
   }
 
-  /** The present voter that is left when released ones take the places of the two others. */
+  /** Replaces two voters with replays of the release, and returns the remaining voter. */
   private VoterPort aloneWithReleased(LocalMonitors monitors, List<Exchange> script) {
     monitors.watch(Recording.GROUP, group).awaitVotes().awaitAgreement(group, master);
     monitors.voters().subList(1, 3).forEach(v -> v.stop());
@@ -64,10 +64,10 @@ class HeardMessagesIT {
     return new VoterPort(monitors.addresses().get(0), null);
   }
 
-  /** The first epoch is made another one than the second, as after an election that failed. */
+  /** The hello's current epoch differs from its configuration epoch, as after a failed election. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aHelloOfALaterFailoverIsFollowed(boolean direct) {
+  void aVoterAdoptsTheMasterFromANewerHello(boolean direct) {
     try (LocalMonitors monitors =
         LocalMonitors.builder(servers).downAfter(Duration.ofMinutes(1)).start()) {
       VoterPort voter = aloneWithReleased(monitors, Recording.of("before-failover"));
@@ -97,7 +97,7 @@ class HeardMessagesIT {
         .orElseThrow();
   }
 
-  /** To a voter, or to whoever listens at the master. */
+  /** Publishes the hello to the voter if one is given, and otherwise on the master. */
   private void say(String[] hello, Optional<VoterPort> voter) {
     voter.ifPresentOrElse(
         v -> v.hello(hello),
@@ -108,9 +108,9 @@ class HeardMessagesIT {
     return told.get("port").equals("" + replica.port());
   }
 
-  /** Two of three votes come from released voters, or there is no failover. */
+  /** Two of the three voters replay the release, so the failover depends on their votes. */
   @Test
-  void votesOfReleasedVotersElect() {
+  void aFailoverSucceedsWithTheVotesOfReleasedVoters() {
     List<Exchange> script = new ArrayList<>(Recording.of("before-failover"));
     Recording.of("failover").stream()
         .filter(e -> !e.asks("SENTINEL is-master-down-by-addr") || agrees(e))
@@ -127,14 +127,14 @@ class HeardMessagesIT {
     }
   }
 
-  /** The master is down, and the vote is for who asked. */
+  /** Whether the reply reports the master as down and votes for the requesting candidate. */
   private static boolean agrees(Exchange vote) {
     String candidate = vote.request().split(" ")[5];
     return vote.replies().get(0).startsWith("*3[:1, $" + candidate);
   }
 
   @Test
-  void answersAndEventsLeadAnObserver() {
+  void anObserverGetsTheTopologyFromReleasedRepliesAndEvents() {
     List<NodeAddress> voters = new ArrayList<>();
     List<Exchange> before = new ArrayList<>(Recording.of("failover"));
     before.addAll(Recording.of("before-failover"));
@@ -157,7 +157,7 @@ class HeardMessagesIT {
       assertThat(first.master().orElseThrow().address()).isEqualTo(master.address());
       assertThat(first.replicas()).hasSize(2).allMatch(r -> r.fitForReads());
 
-      // they ask between the events, on the same connection
+      // Observers send queries between events, on the same connection.
       await("listeners")
           .atMost(PATIENCE)
           .until(() -> played.stream().anyMatch(PlayedVoter::hasListeners));

@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A type with all that it extends and implements.
+ * A type and all its supertypes.
  *
- * @param types itself first, each before its own supertypes
- * @param text as the type sees the variables of its supertypes
+ * @param types the type itself, followed by its supertypes
+ * @param text formats types with the supertypes' variables resolved
  */
 record Lineage(Set<Class<?>> types, TypeText text) {
   static Lineage of(Class<?> type) {

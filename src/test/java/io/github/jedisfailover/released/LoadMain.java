@@ -11,14 +11,16 @@ import java.util.Map;
 import java.util.function.DoubleSupplier;
 
 /**
- * An application without a voter, which writes and reads until its standard input ends, and then
- * prints what became of its calls. Uses only what every release has, except for durable writes and
- * node election.
+ * An application without a voter that writes and reads until its standard input is closed, and then
+ * prints the outcomes of its calls. It uses only the API of the first release, except for durable
+ * writes and node election.
  */
 public final class LoadMain {
   static final int WRITERS = 4;
 
-  /** One value per write, so that one that was applied twice is there twice. */
+  /**
+   * Each write appends a unique value to this list, so a duplicate shows that it was applied twice.
+   */
   static final String WRITES = "writes";
 
   /** Starts the output line of each durable write that was acknowledged; the value follows. */

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** {@link LoadMain} on the library of one version. */
+/** Runs {@link LoadMain} with one version of the library. */
 final class LoadProcess implements AutoCloseable {
   private static final int SECONDS = 60;
 
@@ -24,10 +24,10 @@ final class LoadProcess implements AutoCloseable {
   private final String prefix;
 
   /**
-   * What became of the calls of one kind.
+   * The outcomes of the calls of one kind.
    *
-   * @param unknown writes that may have been applied or not
-   * @param failures all others that threw
+   * @param unknown the number of writes that may have been applied
+   * @param failures all other exceptions
    */
   record Calls(String kind, long answered, long unknown, long longestMillis, String failures) {
     static Calls parse(String line) {
@@ -43,7 +43,7 @@ final class LoadProcess implements AutoCloseable {
 
   /**
    * @param voters empty for node election
-   * @param directory takes what it prints; its name must be unique among the clients
+   * @param directory receives the output; its name must be unique among the clients
    */
   LoadProcess(
       Version version,
@@ -75,7 +75,7 @@ final class LoadProcess implements AutoCloseable {
     return Arrays.stream(addresses).map(NodeAddress::toString).collect(Collectors.joining(","));
   }
 
-  /** Ends it in good order; first the writes, then the reads. */
+  /** Stops the client gracefully, and returns the outcomes of its writes and then of its reads. */
   List<Calls> end() {
     try {
       process.getOutputStream().close();

@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Puts the servers of this run in the places of recorded ones; no two of those share a word. */
+/** Replaces recorded addresses with those of this run. Hosts and ports are mapped separately. */
 final class Moved {
   private static final Pattern WORD = Pattern.compile("\\b(127\\.0\\.0\\.\\d+|\\d{5})\\b");
 
@@ -14,7 +14,7 @@ final class Moved {
   private final Map<String, String> words = new HashMap<>();
 
   /**
-   * @param servers whose free ports are used
+   * @param servers provides free ports
    */
   Moved(RedisServers servers) {
     this.servers = servers;
@@ -27,7 +27,7 @@ final class Moved {
     return this;
   }
 
-  /** Where nobody listens yet. */
+  /** Maps the recorded addresses to unused ports. */
   Moved away(String... recorded) {
     String host = RedisServers.LOOPBACK;
     for (String address : recorded) {

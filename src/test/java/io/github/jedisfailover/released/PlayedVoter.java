@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Answers as a voter of the released version did, from a recording. */
+/** Replays the recorded replies of a released voter. */
 final class PlayedVoter implements AutoCloseable {
   private static final String VOTE = "SENTINEL is-master-down-by-addr";
 
@@ -22,7 +22,7 @@ final class PlayedVoter implements AutoCloseable {
   private volatile List<Exchange> script;
 
   /**
-   * @param moved from the recorded addresses to those of today
+   * @param moved maps the recorded addresses to those of this run
    */
   PlayedVoter(NodeAddress address, Moved moved, List<Exchange> script) {
     this.moved = moved;
@@ -30,7 +30,7 @@ final class PlayedVoter implements AutoCloseable {
     this.server = new TcpServer(address.host(), address.port(), this::serve);
   }
 
-  /** From now on it says this. */
+  /** Replaces the recording that is replayed. */
   void play(List<Exchange> next) {
     script = List.copyOf(next);
   }
@@ -44,7 +44,7 @@ final class PlayedVoter implements AutoCloseable {
     return !subscribers.isEmpty();
   }
 
-  /** Tells an event to all that listen. */
+  /** Sends an event to all subscribers. */
   synchronized void tell(String event) {
     try {
       for (Socket subscriber : subscribers) {
@@ -83,7 +83,7 @@ final class PlayedVoter implements AutoCloseable {
     }
   }
 
-  /** The last answer that was recorded to a request of this form. */
+  /** Returns the last recorded replies to a request of this format. */
   private List<String> replies(String request) {
     if (request.startsWith("SENTINEL DOUBTS ")) {
       return List.of("-ERR unknown subcommand 'DOUBTS'. Try SENTINEL HELP.");
@@ -98,7 +98,7 @@ final class PlayedVoter implements AutoCloseable {
         .toList();
   }
 
-  /** It is for whoever the recorded one was for, in the epoch that is asked for now. */
+  /** Adapts a recorded vote to the candidate and the epoch of the current request. */
   private static String vote(String recorded, String before, String now) {
     String[] asked = now.split(" ");
     String answer = recorded.replace(before.split(" ")[5], asked[5]);

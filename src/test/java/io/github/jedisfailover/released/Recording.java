@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** What the voters, observers and command line of the released version said, and were answered. */
+/** The recorded requests of the released voters, observers and command line, with their replies. */
 final class Recording {
   static final String PASSWORD = "s3cret";
   static final String GROUP = "mymaster";
@@ -15,12 +15,12 @@ final class Recording {
   /** The master before the failover. */
   static final String FIRST_MASTER = "127.0.0.41:31743";
 
-  /** The master after it. */
+  /** The master after the failover. */
   static final String SECOND_MASTER = "127.0.0.42:24856";
 
   static final String OTHER_REPLICA = "127.0.0.43:20985";
 
-  /** The voter that says the recorded hellos. */
+  /** The voter that sent the recorded hellos. */
   static final String VOTER = "127.0.0.71:27002";
 
   private static final Path FILES = Path.of("src/test/resources/released/messages");

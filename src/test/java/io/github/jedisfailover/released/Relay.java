@@ -9,22 +9,22 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
-/** Stands where a voter is expected, passes all on to the real one, and keeps what was said. */
+/** A proxy in front of a voter that records all traffic. */
 final class Relay implements AutoCloseable {
   private final NodeAddress voter;
   private final List<Conversation> conversations = new CopyOnWriteArrayList<>();
   private final TcpServer server;
 
   /**
-   * @param announced where others look for the voter
-   * @param voter where it listens
+   * @param announced the address that clients and other voters connect to
+   * @param voter the address that the voter listens on
    */
   Relay(NodeAddress announced, NodeAddress voter) {
     this.voter = voter;
     this.server = new TcpServer(announced.host(), announced.port(), this::connect);
   }
 
-  /** All that was asked and answered so far. */
+  /** Returns all requests and replies so far. */
   List<Exchange> exchanges() {
     return conversations.stream().flatMap(c -> c.exchanges().stream()).toList();
   }
@@ -39,7 +39,7 @@ final class Relay implements AutoCloseable {
     }
   }
 
-  /** Notes each frame before it goes on, so that no answer is noted before its question. */
+  /** Records each frame before forwarding it, so that no reply is recorded before its request. */
   private static void pass(Socket from, Socket to, Consumer<Frame> note) throws IOException {
     try (to) {
       FrameReader frames = new FrameReader();

@@ -10,12 +10,12 @@ import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Three voters in this JVM, and a relay before each, so that all that is said to them is kept. */
+/** Three voters in this JVM, each behind a relay that records its traffic. */
 final class RelayedVoters implements AutoCloseable {
   private final List<Relay> relays = new ArrayList<>();
   private final LocalMonitors voters;
 
-  /** They want {@link Recording#PASSWORD}. */
+  /** Starts voters that require {@link Recording#PASSWORD}. */
   RelayedVoters(RedisServers servers) {
     List<NodeAddress> announced = new ArrayList<>();
     for (int i = 1; i <= 3; i++) {
@@ -65,7 +65,7 @@ final class RelayedVoters implements AutoCloseable {
     return voters;
   }
 
-  /** All that was asked and answered so far, voter after voter. */
+  /** Returns all requests and replies so far, ordered by voter. */
   List<Exchange> exchanges() {
     return relays.stream().flatMap(r -> r.exchanges().stream()).toList();
   }

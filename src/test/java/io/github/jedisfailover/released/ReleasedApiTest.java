@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Programs that were written against what is public compile and run. */
+/** Programs that use the released public API still compile and run. */
 class ReleasedApiTest {
   private static final String HA = "io.github.jedisfailover";
 
   @Test
-  void isKept() throws IOException, URISyntaxException {
+  void thePublicApiStaysCompatible() throws IOException, URISyntaxException {
     Facts facts = new Facts();
     classes().stream()
         .filter(ReleasedApiTest::isPublic)
@@ -50,7 +50,7 @@ class ReleasedApiTest {
         && (type.getEnclosingClass() == null || isPublic(type.getEnclosingClass()));
   }
 
-  /** What it has is seen through its public subtypes. */
+  /** Whether the type's members are visible only through its public subtypes. */
   private static boolean isHidden(Class<?> type) {
     return type.getName().startsWith(HA) && !isPublic(type);
   }

@@ -10,12 +10,12 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.PositionalParamSpec;
 
-/** Scripts that call the command line go on working. */
+/** Scripts that call the released command line still work. */
 class ReleasedCommandLineTest {
   private final Facts facts = new Facts();
 
   @Test
-  void isKept() {
+  void theCommandLineStaysCompatible() {
     command(CommandLineModel.program());
     CommandLineModel.exitStatuses()
         .forEach((meaning, status) -> facts.add("exit status " + status + " is " + meaning));
@@ -47,7 +47,7 @@ class ReleasedCommandLineTest {
     if (argument.arity().min() == 0) {
       facts.add(name);
     }
-    if (argument.completionCandidates() != null) { // all there are
+    if (argument.completionCandidates() != null) { // these are all permitted values
       argument.completionCandidates().forEach(v -> facts.add(name + " " + v.toLowerCase(ROOT)));
     }
     if (argument.defaultValue() != null) {

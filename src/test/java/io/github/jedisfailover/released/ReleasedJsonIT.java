@@ -14,7 +14,7 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Scripts that read what the command line prints with {@code --json} find their fields. */
+/** The command line's {@code --json} output still has every released field. */
 class ReleasedJsonIT {
   private static final String NOBODY = "127.0.0.1:1";
   private static final String KEYED_BY_ADDRESS = "status.election.registers";
@@ -25,7 +25,7 @@ class ReleasedJsonIT {
   void fieldsAreKept() {
     try (RedisServers servers = RedisServers.open()) {
       monitored(servers, servers.group(1));
-      byHand(servers.group(1));
+      promotedManually(servers.group(1));
       settled(servers, servers.group(1));
     }
     withNodeElection();
@@ -72,8 +72,8 @@ class ReleasedJsonIT {
     }
   }
 
-  /** The master is down: that shows what is not known then. */
-  private void byHand(RedisGroup group) {
+  /** Promotes a replica while the master is down, so that the output has {@code gapNotMeasured}. */
+  private void promotedManually(RedisGroup group) {
     RedisNode master = group.master();
     RedisNode replica = group.replicas().get(0);
     master.kill();

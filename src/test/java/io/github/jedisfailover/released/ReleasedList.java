@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** A committed list of facts that users rely on, one a line. It only grows. */
+/** A committed list of facts that users rely on, one per line. Lines are only ever added. */
 final class ReleasedList {
   private static final Path DIRECTORY = Path.of("src/test/resources/released");
   private static final String ADD = "mvn test -Dtest='Released*' -Dreleased.add=true";
@@ -20,7 +20,7 @@ final class ReleasedList {
     this.released = released;
   }
 
-  /** Has to exist: a list that was deleted would be written anew without what is gone. */
+  /** The file must exist, because a regenerated list would hide removed names. */
   static ReleasedList of(String name) {
     Path file = DIRECTORY.resolve(name + ".txt");
     try {
@@ -34,7 +34,7 @@ final class ReleasedList {
     return released;
   }
 
-  /** Fails if something released is gone, and if something new is not in the list yet. */
+  /** Fails if a released fact no longer holds, or if a new fact is not listed yet. */
   void check(Facts facts) {
     Set<String> gone = new TreeSet<>(released);
     gone.removeIf(facts::hold);

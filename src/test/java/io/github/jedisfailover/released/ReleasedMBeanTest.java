@@ -18,19 +18,19 @@ import javax.management.MBeanServer;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
-/** Consoles and scripts go on finding the client in JMX. */
+/** JMX consoles and scripts still find the client's MBean. */
 class ReleasedMBeanTest {
   private static final String OURS = "io.github.jedisfailover:name=\"released\",*";
 
   @Test
-  void isKept() throws JMException {
+  void theNameAttributesAndOperationsStayCompatible() throws JMException {
     MBeanServer server = ManagementFactory.getPlatformMBeanServer();
     Facts facts = new Facts();
     RedisFailoverClient client =
         RedisFailoverClient.builder()
             .clientName("released")
             .nodes("127.0.0.1:1")
-            .source(new Silence())
+            .source(new EmptySource())
             .startTimeout(Duration.ZERO)
             .jmx(true)
             .build();
@@ -62,8 +62,8 @@ class ReleasedMBeanTest {
     }
   }
 
-  /** Knows no node. */
-  private static final class Silence implements TopologySource {
+  /** A topology source without nodes. */
+  private static final class EmptySource implements TopologySource {
     @Override
     public void start(Consumer<TopologySnapshot> sink) {
       sink.accept(TopologySnapshot.UNKNOWN);
@@ -71,7 +71,7 @@ class ReleasedMBeanTest {
 
     @Override
     public void hint(NodeAddress node) {
-      // it knows no more than before
+      // There is no topology to refresh.
     }
 
     @Override

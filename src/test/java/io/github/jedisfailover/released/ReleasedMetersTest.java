@@ -16,12 +16,12 @@ import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.junit.jupiter.api.Test;
 
-/** Dashboards and alerts go on finding their figures. */
+/** Dashboards and alerts still find the released metrics. */
 class ReleasedMetersTest {
   private final PrometheusMeterRegistry registry =
       new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
 
-  /** Once everything that can be told to the meters of a client. */
+  /** Reports a topology change, a retry and a call, so that their meters are registered. */
   private void useAll() {
     SampleFigures figures = new SampleFigures();
     FailoverMetrics metrics =
@@ -38,7 +38,7 @@ class ReleasedMetersTest {
   }
 
   @Test
-  void areKept() {
+  void namesTypesAndTagsStayCompatible() {
     useAll();
     Facts facts = new Facts();
     for (Meter meter : registry.getMeters()) {
@@ -52,7 +52,7 @@ class ReleasedMetersTest {
       }
     }
     for (FailoverMeter meter : FailoverMeter.values()) {
-      if (registry.find(meter.meter()).meter() == null) { // it is there from its first value on
+      if (registry.find(meter.meter()).meter() == null) { // it is registered on first use
         facts.add(meter.meter() + " is a " + meter.kind());
         meter.tags().forEach(tag -> facts.add(meter.meter() + " has " + tag));
       }

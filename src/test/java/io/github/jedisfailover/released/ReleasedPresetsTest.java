@@ -5,10 +5,10 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.Preset;
 import org.junit.jupiter.api.Test;
 
-/** Who chose a preset gets the same with a later version. */
+/** A preset has the same effect in later versions. */
 class ReleasedPresetsTest {
   @Test
-  void setTheSame() {
+  void presetsKeepTheirValues() {
     Facts facts = new Facts();
     for (Preset preset : Preset.values()) {
       client(facts, preset, FailoverConfig.builder().preset(preset).nodes("a:1").build());

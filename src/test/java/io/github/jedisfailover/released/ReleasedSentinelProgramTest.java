@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Service managers that start the monitor in place of a {@code redis-sentinel} go on doing so. Its
- * other options are those of the config file.
+ * Service managers can still start the monitor instead of {@code redis-sentinel}. Its other options
+ * are those of the configuration file.
  */
 class ReleasedSentinelProgramTest {
   private static final String CONF = "sentinel.conf";
@@ -25,7 +25,7 @@ class ReleasedSentinelProgramTest {
   @TempDir private Path directory;
 
   @Test
-  void endsAsItDid() throws IOException, InterruptedException {
+  void exitStatusesStayTheSame() throws IOException, InterruptedException {
     int port = new FreePorts().any("127.0.0.1");
     Files.writeString(directory.resolve(CONF), "bind 127.0.0.1\nport " + port + "\n");
     Facts facts = new Facts();

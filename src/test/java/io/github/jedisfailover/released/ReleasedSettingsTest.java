@@ -7,11 +7,11 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /**
- * A map, properties or URI that was right stays right. The defaults are those of the Spring
+ * Maps, properties and URIs that were valid stay valid. The defaults are listed with the Spring
  * properties, which other tests compare with the code.
  */
 class ReleasedSettingsTest {
-  /** Forms that no message names. */
+  /** Value formats that cannot be derived from an error message. */
   private static final List<String> FORMS =
       List.of(
           "nodes=a:1,b:2",
@@ -44,7 +44,7 @@ class ReleasedSettingsTest {
           "rediss-sentinel://s");
 
   @Test
-  void areTaken() {
+  void releasedNamesAndValuesAreAccepted() {
     ReleasedList list = ReleasedList.of("settings");
     Facts facts = new Facts();
     for (String name : NamedSettings.names()) {
@@ -57,7 +57,7 @@ class ReleasedSettingsTest {
   }
 
   @Test
-  void areTheSameInTheUri() {
+  void urisKeepTheirMeaning() {
     Facts facts = new Facts();
     URIS.forEach(uri -> facts.add(uri + " is " + meaning(uri)));
     ReleasedList.of("uris").check(facts);

@@ -10,7 +10,7 @@ import io.opentelemetry.sdk.trace.export.SimpleSpanProcessor;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.exceptions.JedisDataException;
 
-/** Searches for spans go on finding them. */
+/** Trace queries still find the released span attributes. */
 class ReleasedSpansTest {
   @Test
   void attributesAreKept() {

@@ -20,7 +20,7 @@ import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
-/** An application's configuration is understood, and finds our beans by their names. */
+/** The released Spring properties and bean names stay valid. */
 class ReleasedSpringTest {
   private static final Path METADATA =
       Path.of("target", "classes", "META-INF", "spring-configuration-metadata.json");

@@ -8,23 +8,26 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Builds that tell the test kit something by variables and system properties go on doing so. */
+/**
+ * Builds can still configure the test kit with the released environment variables and system
+ * properties.
+ */
 class ReleasedVariablesTest {
   private static final Pattern ASKED =
       Pattern.compile("System\\.get(?:env|Property)\\(\\s*\"([^\"]+)\"");
   private static final Pattern TEXT = Pattern.compile("\"([^\"\\s]+)\"");
 
-  /** Those of the JVM and of the system. */
+  /** Names that belong to the JVM or the operating system. */
   private static final Pattern OTHERS = Pattern.compile("(java|os|user)\\..*|PATH");
 
   @Test
-  void areAskedFor() throws IOException {
+  void releasedNamesStillOccurInTheSource() throws IOException {
     Facts facts = new Facts();
     try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
       for (String source :
           files.filter(Files::isRegularFile).map(ReleasedVariablesTest::text).toList()) {
         found(ASKED, source).filter(n -> !OTHERS.matcher(n).matches()).forEach(facts::add);
-        found(TEXT, source).forEach(facts::imply); // it may be asked for by way of a constant
+        found(TEXT, source).forEach(facts::imply); // the name may be in a constant
       }
     }
     ReleasedList.of("variables").check(facts);

@@ -21,10 +21,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three voters of the released version are replaced by present ones, one by one, and those by
- * released ones again, while clients of both versions write and read. The master is killed on each
- * way. Each test also runs with {@code copies}, if the release has that setting. {@code
- * .ci/rolling-upgrade} builds the release and runs this class.
+ * Upgrades three voters from a release one by one and rolls them back, while clients of both
+ * versions write and read. The master is killed once in each direction. Each test also runs with
+ * {@code copies}, if the release has that setting. {@code .ci/rolling-upgrade} builds the release
+ * and runs this class.
  */
 class RollingUpgradeIT {
   private static final int KILLS = 2;
@@ -61,7 +61,7 @@ class RollingUpgradeIT {
 
   @ParameterizedTest(name = "copies {0}")
   @ValueSource(ints = {0, 1})
-  void nothingIsLostOnTheWayThereAndBack(int copies) throws IOException {
+  void callsKeepTheirGuaranteesDuringUpgradeAndRollback(int copies) throws IOException {
     startVoters(Version.RELEASED, copies);
     try (VersionedClients clients =
         new VersionedClients(servers, group, copies > 0, voters.addresses())) {
@@ -69,11 +69,11 @@ class RollingUpgradeIT {
       LoadProcess present = clients.start(Version.PRESENT);
       clients.awaitWrites();
       voters.replace(0, Version.PRESENT);
-      replaceWhileTheMasterDies(clients, 1, Version.PRESENT);
+      replaceDuringAMasterCrash(clients, 1, Version.PRESENT);
       voters.replace(2, Version.PRESENT);
 
       voters.replace(2, Version.RELEASED);
-      replaceWhileTheMasterDies(clients, 1, Version.RELEASED);
+      replaceDuringAMasterCrash(clients, 1, Version.RELEASED);
       voters.replace(0, Version.RELEASED);
       clients.awaitWrites();
 
@@ -131,8 +131,8 @@ class RollingUpgradeIT {
         : List.of();
   }
 
-  /** Two voters are left, one of each version: the failover needs the votes of both. */
-  private void replaceWhileTheMasterDies(VersionedClients clients, int voter, Version version) {
+  /** One voter of each version is left, so the failover needs the votes of both. */
+  private void replaceDuringAMasterCrash(VersionedClients clients, int voter, Version version) {
     long epoch = voters.awaitAgreement();
     voters.end(voter);
     RedisNode old = group.master();

@@ -24,15 +24,15 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the present voters, observers and command line say to a voter. One of the released version
- * has to understand it: each form of a request must be one that it was sent before.
+ * Checks that a released voter understands the requests of the current voters, observers and
+ * command line. The format of each request must occur in the recordings.
  */
 class SaidMessagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final String COMMAND_LINE = "io.github.jedisfailover.internal.program.cli.Main";
 
-  /** Those that name a node. Observers look at the channel alone of all others. */
+  /** The events that name a node. For all other events, observers read only the channel. */
   private static final Set<String> EVENTS = Set.of("$+switch-master", "$+promoted-slave");
 
   private RedisServers servers;
@@ -55,7 +55,7 @@ class SaidMessagesIT {
   }
 
   @Test
-  void nothingIsSaidThatTheReleasedVersionWasNeverTold() throws Exception {
+  void requestsAndEventsHaveTheReleasedFormats() throws Exception {
     failOverAndSwitchOver();
     runCommandLine("status");
     runCommandLine("doctor");
@@ -67,7 +67,7 @@ class SaidMessagesIT {
     // upgrade and HeardMessagesIT cover that case.
     fresh.remove("voter> SENTINEL DOUBTS mymaster");
     assertThat(fresh).as("never said to the released version").isEmpty();
-    // without these the two versions do nothing together
+    // The two versions cannot cooperate without these requests.
     assertThat(said)
         .contains(
             "voter> PUBLISH __sentinel__:hello <ip>,<n>,<id>,<n>,mymaster,<ip>,<n>,<n>",
@@ -95,12 +95,12 @@ class SaidMessagesIT {
     }
   }
 
-  /** It is said whatever comes of it. */
+  /** The request is recorded even if the switchover fails. */
   private static void order(Runnable switchover) {
     try {
       switchover.run();
     } catch (SwitchoverFailedException e) {
-      return; // a busy machine
+      return; // this can happen on a busy machine
     }
   }
 
@@ -138,7 +138,7 @@ class SaidMessagesIT {
         .collect(Collectors.toSet());
   }
 
-  /** Each number is another one, so that none can be taken for its neighbour. */
+  /** All numbers differ, so that swapped fields are detected. */
   @Test
   void aHelloHasItsFieldsInTheReleasedOrder() {
     RedisNode old = group.master();

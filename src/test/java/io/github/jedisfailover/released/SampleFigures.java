@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** A client with a master and a replica, without any of them. */
+/** Fixed metrics of a client with a master and a replica. No server is needed. */
 final class SampleFigures implements ClientFigures {
-  /** Part of all names that are others in each deployment. */
+  /** Marks the names that differ between deployments. */
   static final String ANY = "any";
 
   static final NodeAddress MASTER = new NodeAddress(ANY + "-master", 1);
@@ -64,7 +64,7 @@ final class SampleFigures implements ClientFigures {
 
   @Override
   public void measureLag(Duration every) {
-    // there is nobody to ask
+    // There is no server to query.
   }
 
   @Override

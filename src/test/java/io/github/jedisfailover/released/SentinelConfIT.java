@@ -24,9 +24,8 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisAccessControlException;
 
 /**
- * The stand-alone monitor goes on with a {@code sentinel.conf} that the released version or a Redis
- * Sentinel left after a failover, and loses nothing of it. The master runs, all other servers are
- * away.
+ * The standalone monitor starts from a {@code sentinel.conf} that the release or a Redis Sentinel
+ * wrote after a failover, and preserves every line. Only the master runs.
  */
 class SentinelConfIT {
   private static final Path FILES = Path.of("src/test/resources/released/conf");
@@ -86,14 +85,16 @@ class SentinelConfIT {
         .until(() -> port.ask(Jedis::ping).equals("PONG"));
   }
 
-  /** Without empty ones, and in one order: a Sentinel adds and moves them when it rewrites. */
+  /**
+   * Returns the non-blank lines sorted, because a Sentinel adds blank lines and reorders the file.
+   */
   private static List<String> lines(String text) {
     return text.lines().filter(line -> !line.isBlank()).sorted().toList();
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"written-by-monitor.conf", "written-by-redis-sentinel.conf"})
-  void allOfItIsInForceAndWrittenAgain(String name) throws Exception {
+  void theFileIsAppliedAndRewrittenWithoutLoss(String name) throws Exception {
     String released = moved.text(Files.readString(FILES.resolve(name), ISO_8859_1));
     Files.writeString(file, released, ISO_8859_1);
     start();
@@ -113,7 +114,7 @@ class SentinelConfIT {
     assertThatARedisSentinelTakesItBack(facts(released));
   }
 
-  /** The lines that a monitor tells by its port too. */
+  /** Returns the lines whose values a monitor also reports on its port. */
   private static List<String> facts(String released) {
     return released
         .lines()
@@ -157,7 +158,7 @@ class SentinelConfIT {
         .hasMessageContaining("sentinel|myid");
   }
 
-  /** The released version reads by its rules, and refuses what it refuses. */
+  /** The release parses the file by Sentinel's rules, so a real Sentinel checks the rollback. */
   private void assertThatARedisSentinelTakesItBack(List<String> facts) {
     RealSentinel.assumeVersion70();
     try (RealSentinel sentinel =

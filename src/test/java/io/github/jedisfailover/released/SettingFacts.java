@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Which values a setting takes, as {@code name=value}. It is asked with wrong ones, and what it
- * says to them names the ends of its range or all its words.
+ * Lists the values that a setting accepts, as {@code name=value}. The range or the choices are
+ * taken from the error messages for invalid values.
  */
 final class SettingFacts {
   private static final Pattern RANGE = Pattern.compile("(-?\\d+)( ms)?\\.\\.(\\d+)( ms)?");
@@ -18,7 +18,7 @@ final class SettingFacts {
 
   private SettingFacts() {}
 
-  /** Empty if any text will do, or it names something outside. */
+  /** Returns no values if the setting accepts any text or names an external resource. */
   static Stream<String> values(String setting) {
     return Stream.of(NO_WORD, TOO_LONG)
         .map(wrong -> refusal(setting, wrong))

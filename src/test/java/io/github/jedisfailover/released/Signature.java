@@ -10,9 +10,9 @@ import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /**
- * Members as a list has them: {@code #name(parameters): result}.
+ * Formats members for the API list as {@code #name(parameters): result}.
  *
- * @param text as the type sees them that has them
+ * @param text formats types with the variables of the owning type resolved
  */
 record Signature(TypeText text) {
   String of(Field field) {
@@ -23,7 +23,7 @@ record Signature(TypeText text) {
         + text.of(field.getGenericType());
   }
 
-  /** Name and parameters, which tell a method from all others. */
+  /** Returns the name and the parameters, which identify a method. */
   String call(Method method) {
     return "#" + method.getName() + parameters(method, method.isVarArgs());
   }
@@ -32,7 +32,7 @@ record Signature(TypeText text) {
     return call(method) + result(method);
   }
 
-  /** With an array in place of any number of arguments, which callers may use as well. */
+  /** Returns the signature with an array instead of varargs, which callers may also use. */
   String withArray(Method method) {
     return "#" + method.getName() + parameters(method, false) + result(method);
   }
@@ -63,7 +63,7 @@ record Signature(TypeText text) {
     return "(" + (anyNumber ? all.substring(0, all.length() - "[]".length()) + "..." : all) + ")";
   }
 
-  /** Those that callers have to catch. */
+  /** Lists the checked exceptions. */
   private String exceptions(Executable member) {
     String checked =
         Arrays.stream(member.getGenericExceptionTypes())

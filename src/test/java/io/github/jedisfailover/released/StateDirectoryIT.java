@@ -25,8 +25,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A voter goes on with the state directory of the released version, and leaves one that the
- * released version can go on with. All other servers are away: nobody else can tell it anything.
+ * A voter starts from a released state directory, and writes one that the release can read. No
+ * other server runs, so the directory is the only source of its state.
  */
 class StateDirectoryIT {
   private static final Path STATES = Path.of("src/test/resources/released/state");
@@ -68,7 +68,7 @@ class StateDirectoryIT {
     return EmbeddedMonitor.start(config, List.of(), FailoverMetrics.NONE);
   }
 
-  /** On the file as it was stored, but for the addresses; returns that. */
+  /** Starts a voter from the stored file with this run's addresses, and returns that file. */
   private StateFile startOn(String state) throws IOException {
     StateFile released = StateFile.read(STATES.resolve(state)).at(moved);
     released.write(directory);
@@ -89,7 +89,9 @@ class StateDirectoryIT {
     return new VoterPort(moved.now(SELF), null);
   }
 
-  /** The other voters' identities come with their hellos: an application lists their addresses. */
+  /**
+   * Sends the other voters' IDs in hellos, because an application configures only their addresses.
+   */
   private void hearOtherVoters(StateFile released) {
     String epoch = released.lines("current-epoch").get(0).split(" ")[2];
     for (String voter : released.lines("known-sentinel")) {
@@ -110,7 +112,7 @@ class StateDirectoryIT {
 
   @ParameterizedTest
   @ValueSource(strings = {"no-failover", "after-failover"})
-  void allOfItIsKnownAndStoredAgain(String state) throws IOException {
+  void theStateIsLoadedAndRewrittenWithoutLoss(String state) throws IOException {
     StateFile released = startOn(state);
     hearOtherVoters(released);
     assertThat(port().facts())
@@ -124,7 +126,7 @@ class StateDirectoryIT {
   }
 
   @Test
-  void itsVotesAndEpochsCount() throws IOException {
+  void storedVotesAndEpochsRestrictNewVotes() throws IOException {
     startOn("after-failover");
     NodeAddress orders = moved.now("127.0.0.43:17003");
     NodeAddress carts = moved.now("127.0.0.51:18001");
@@ -141,9 +143,9 @@ class StateDirectoryIT {
             "sentinel leader-epoch orders 9");
   }
 
-  /** While the released version still runs there, both would vote under one identity. */
+  /** If the release still used the directory, both monitors would vote under one ID. */
   @Test
-  void aDirectoryThatTheReleasedVersionHoldsIsRefused() throws IOException {
+  void aDirectoryLockedByTheReleaseIsRejected() throws IOException {
     Path lock =
         Files.copy(STATES.resolve("no-failover/monitor.lock"), directory.resolve("monitor.lock"));
     try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.WRITE);

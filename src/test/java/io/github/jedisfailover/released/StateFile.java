@@ -13,10 +13,10 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 
 /**
- * What a voter remembers, read by the rules of the released version: with another first line, one
- * line that it does not know or a wrong checksum it does not start.
+ * A voter's stored state, parsed by the rules of the release. The release does not start if the
+ * header differs, a line is unknown or the checksum is wrong.
  *
- * @param lines without the first and the last
+ * @param lines the lines between the header and the checksum
  */
 record StateFile(List<String> lines) {
   private static final String NAME = "monitor.state";
@@ -31,7 +31,7 @@ record StateFile(List<String> lines) {
               + "|known-sentinel (\\S+) \\S+ \\d+ \\S+)");
 
   /**
-   * @throws IllegalStateException if the released version refuses it
+   * @throws IllegalStateException if the released version would reject the file
    */
   static StateFile read(Path directory) throws IOException {
     String text = Files.readString(directory.resolve(NAME));
@@ -74,7 +74,7 @@ record StateFile(List<String> lines) {
     return new StateFile(lines.stream().map(moved::text).toList());
   }
 
-  /** As the released version writes it. */
+  /** Writes the file in the released format. */
   void write(Path directory) throws IOException {
     Files.writeString(directory.resolve(NAME), signed(FIRST + String.join("\n", lines) + "\n"));
   }

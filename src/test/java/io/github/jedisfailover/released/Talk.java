@@ -20,7 +20,7 @@ final class Talk implements AutoCloseable {
     socket.setSoTimeout(READ_MILLIS);
   }
 
-  /** So many answers; events that come between do not count, nor that the voter is busy. */
+  /** Returns {@code count} replies. Skips events, and retries if the voter is busy. */
   List<Frame> ask(String words, int count) throws IOException {
     List<Frame> answers = askOnce(words, count);
     for (int i = 1; i < VoterPort.ATTEMPTS && isBusy(answers.get(0)); i++) {

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Types as their users write them. Not by {@code toString()}, whose words belong to the JDK.
+ * Formats types as in source code. It avoids {@code toString()}, whose output depends on the JDK.
  *
- * @param known what stands for the variables of generic supertypes
+ * @param known the type arguments of generic supertypes
  */
 record TypeText(Map<TypeVariable<?>, Type> known) {
   String of(Type type) {
@@ -38,7 +38,7 @@ record TypeText(Map<TypeVariable<?>, Type> known) {
     return type.getCanonicalName().replaceFirst("^java\\.lang\\.(?=[A-Z])", "");
   }
 
-  /** With commas between. */
+  /** Formats the types, separated by commas. */
   String all(Type... types) {
     return Arrays.stream(types).map(this::of).collect(Collectors.joining(", "));
   }

@@ -10,7 +10,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Arrays;
 
-/** Which library a JVM runs; the programs on top of it are those of the present tests. */
+/** The library version of a child JVM. Its main class always comes from the current tests. */
 enum Version {
   RELEASED,
   PRESENT;

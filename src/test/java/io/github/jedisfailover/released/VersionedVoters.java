@@ -18,9 +18,9 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three voters, each in a JVM of its own, of the released or of the present version. */
+/** Three voters in separate JVMs, each of the released or the current version. */
 final class VersionedVoters implements AutoCloseable {
-  private static final String NAME = "mymaster"; // which MonitorMain gives the group
+  private static final String NAME = "mymaster"; // the group's name in MonitorMain
   private static final Duration PATIENCE = Duration.ofMinutes(3);
 
   private final RedisServers servers;
@@ -68,7 +68,7 @@ final class VersionedVoters implements AutoCloseable {
     return new VoterPort(address, null);
   }
 
-  /** On the directory that the version before has left. */
+  /** Starts a voter with the state directory that its previous version left. */
   void start(int voter, Version version) {
     MonitorProcess.Spec spec =
         new MonitorProcess.Spec(
@@ -116,17 +116,17 @@ final class VersionedVoters implements AutoCloseable {
   }
 
   /**
-   * What one voter tells of the group.
+   * The state of the group as one voter reports it.
    *
-   * @param usable voters, itself included
-   * @param fit replicas without a fault
+   * @param usable the usable voters, including this one
+   * @param fit the number of healthy replicas
    */
-  private record Told(int port, long epoch, String flags, String usable, long fit) {}
+  private record Report(int port, long epoch, String flags, String usable, long fit) {}
 
-  private static Told told(NodeAddress voter) {
+  private static Report report(NodeAddress voter) {
     VoterPort port = port(voter);
     Map<String, String> master = port.master(NAME);
-    return new Told(
+    return new Report(
         Integer.parseInt(master.get("port")),
         Long.parseLong(master.get("config-epoch")),
         master.get("flags"),
@@ -138,8 +138,8 @@ final class VersionedVoters implements AutoCloseable {
   }
 
   /**
-   * Waits until all voters that run tell the one master, the same epoch, and nothing that is
-   * missing but voters that were ended; returns the epoch.
+   * Waits until all running voters report the actual master, the same epoch, healthy replicas and
+   * each other as usable. Returns the epoch.
    */
   long awaitAgreement() {
     RedisNode master = group.master();
@@ -154,14 +154,14 @@ final class VersionedVoters implements AutoCloseable {
         .ignoreExceptions()
         .untilAsserted(
             () -> {
-              Told first = told(all.get(0));
+              Report first = report(all.get(0));
               assertThat(first)
                   .isEqualTo(
-                      new Told(
+                      new Report(
                           master.port(), first.epoch(), "master", "OK " + all.size(), replicas));
-              assertThat(all).extracting(VersionedVoters::told).containsOnly(first);
+              assertThat(all).extracting(VersionedVoters::report).containsOnly(first);
             });
-    return told(all.get(0)).epoch();
+    return report(all.get(0)).epoch();
   }
 
   private String transcript() {

@@ -15,7 +15,7 @@ import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Asks a monitor as any Sentinel client does. */
+/** Queries a monitor as a Sentinel client does. */
 final class VoterPort {
   static final String BUSY = "ERR the monitor is busy";
   static final int ATTEMPTS = 60;
@@ -37,7 +37,10 @@ final class VoterPort {
             .build();
   }
 
-  /** Again if the monitor is busy: it says so when a starved machine takes it longer than 1 s. */
+  /**
+   * Retries if the monitor replies that it is busy, which it does after 1 s on an overloaded
+   * machine.
+   */
   <T> T ask(Function<Jedis, T> question) {
     for (int attempt = 1; attempt < ATTEMPTS; attempt++) {
       try {
@@ -66,12 +69,12 @@ final class VoterPort {
     return ask(jedis -> jedis.sentinelSentinels(group));
   }
 
-  /** {@code SENTINEL} with these words; strings, numbers and lists of them come back. */
+  /** Sends {@code SENTINEL} with these arguments, and returns a string, a number or a list. */
   Object sentinel(String... words) {
     return ask(jedis -> SafeEncoder.encodeObject(jedis.sendCommand(Command.SENTINEL, words)));
   }
 
-  /** Asks for a vote on this master as a candidate does; returns whom it is for. */
+  /** Requests a vote as a candidate does, and returns the ID that received the vote. */
   String vote(NodeAddress master, long epoch, String candidate) {
     String port = Integer.toString(master.port());
     String question = "is-master-down-by-addr";
@@ -79,13 +82,13 @@ final class VoterPort {
     return ((List<?>) answer).get(1).toString();
   }
 
-  /** Says hello to it as another voter does, with the fields of the released version. */
+  /** Publishes a hello as another voter does, with the fields of the released version. */
   void hello(String... fields) {
     String message = String.join(",", fields);
     ask(jedis -> jedis.publish("__sentinel__:hello", message));
   }
 
-  /** What it knows of all groups, in the words in which it stores that, sorted. */
+  /** Returns the monitor's view of all groups as sorted lines in the format of its state file. */
   List<String> facts() {
     List<String> facts = new ArrayList<>();
     facts.add("sentinel myid " + ask(Jedis::sentinelMyId));

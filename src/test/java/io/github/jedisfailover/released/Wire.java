@@ -2,7 +2,7 @@ package io.github.jedisfailover.released;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-/** The lines of a recording as the bytes that they stand for. */
+/** Converts the lines of a recording to RESP bytes. */
 final class Wire {
   private static final String NEXT = ", ";
 
@@ -31,7 +31,7 @@ final class Wire {
   }
 
   /**
-   * @param end of a text that is no item of an array
+   * @param end the index at which the value ends, unless it is an array
    */
   private String next(int end) {
     char type = text.charAt(at);

@@ -1,13 +1,12 @@
 /**
- * What was released stays: programs, configuration files, dashboards and scripts that name
- * something of ours go on working, stored files open, and voters of neighbouring versions
- * understand each other. Names are held against committed lists, files and messages against what
- * the released version wrote.
+ * Tests backward compatibility. Programs, configuration files, dashboards and scripts keep working,
+ * stored files stay readable, and voters of consecutive versions work together. Names are compared
+ * with committed lists. Files and messages are compared with those that a release wrote.
  *
- * <p><b>Why</b> lists instead of a comparison with an older jar: a change of what users see stands
- * in the diff, as one fact a line, and nothing has to be downloaded.
+ * <p><b>Why</b> lists instead of a comparison with an older jar: each change that users can see
+ * appears as one line in the diff, and nothing has to be downloaded.
  *
- * <p>What the code has new is added by {@code mvn test -Dtest='Released*' -Dreleased.add=true},
- * which never takes a line away.
+ * <p>To record new names, run {@code mvn test -Dtest='Released*' -Dreleased.add=true}. It never
+ * removes a line.
  */
 package io.github.jedisfailover.released;
