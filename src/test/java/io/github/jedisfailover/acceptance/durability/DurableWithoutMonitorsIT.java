@@ -7,6 +7,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.DurableStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.WhenUncertain;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
@@ -42,7 +43,8 @@ class DurableWithoutMonitorsIT {
 
   @Test
   void theLeaseIsRequiredIfMonitorsMayPromoteWhenUncertain() {
-    try (DurableStage stage = new DurableStage(1, WhenUncertain.PROMOTE, FailoverMetrics.NONE);
+    try (DurableStage stage =
+            new DurableStage(ElectionMode.VOTERS, 1, WhenUncertain.PROMOTE, FailoverMetrics.NONE);
         RedisFailoverClient redis = observer(stage)) {
       redis.incr("n");
 
