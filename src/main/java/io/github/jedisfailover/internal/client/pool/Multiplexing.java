@@ -26,6 +26,7 @@ public final class Multiplexing {
   private final LongAdder calls = new LongAdder();
   private final LongAdder batches = new LongAdder();
   private final LongAdder pooled = new LongAdder();
+  private final QueueingAdvice advice = new QueueingAdvice();
   private volatile @Nullable DaemonThreads threads; // Null until the client starts.
   // By key hash; null until a value is large.
   private volatile @Nullable AtomicLongArray largeUntil;
@@ -33,6 +34,10 @@ public final class Multiplexing {
   Multiplexing(FailoverMetrics metrics, TimeoutWatch timeouts) {
     this.timeouts = timeouts;
     this.metrics = metrics;
+  }
+
+  public QueueingAdvice advice() {
+    return advice;
   }
 
   void use(DaemonThreads own) {

@@ -69,6 +69,8 @@ final class PoolMeter {
   }
 
   void back(NodeConnection connection) {
+    NodePool pool = NodePool.lenderOf(connection);
+    pool.sharing().advice().returned(pool, connection, clock);
     if (measures()) {
       guard.run(() -> metrics.used(clock.nanos() - connection.lentAt()));
     }

@@ -269,6 +269,9 @@ final class SharedAttempt<T> implements Exchange<T> {
       throw error;
     }
     lane.pool().evidence().served();
+    if (call.wasAtWriteLimit()) {
+      lane.pool().sharing().advice().reachedWriteLimit(lane.pool(), context.clock().nanos());
+    }
     recordAtMaster(call.reply());
     try {
       return Resp3PairReplies.of(command).getBuilder().build(call.reply());

@@ -51,6 +51,7 @@ public final class NodeConnection extends Connection {
   private CommandWriter writer; // Null before the first pipeline.
   private boolean usesWriter; // Jedis' buffer is then empty.
   private boolean inMany;
+  private boolean blocking; // Whether the last command was a blocking one.
   private boolean imported; // only touched by the borrower
   private int usualTimeout = -1; // unless the present one is shorter
   private KnownScripts scripts; // null until somebody asks
@@ -290,6 +291,11 @@ public final class NodeConnection extends Connection {
     return replied;
   }
 
+  /** Returns whether the last command succeeded, and was not a blocking command. */
+  public boolean hasServedWithoutBlocking() {
+    return replied && !blocking;
+  }
+
   @Override
   public void rollbackTimeout() {
     boolean before = replied;
@@ -429,6 +435,7 @@ public final class NodeConnection extends Connection {
       fetchEarly(); // First, because it may flush.
     }
     leftovers.sent(command);
+    blocking = command.isBlocking();
     imported |= command.getCommand() == HIMPORT;
     if (checked != null) {
       checked.sends(command, leftovers.isQueueing());

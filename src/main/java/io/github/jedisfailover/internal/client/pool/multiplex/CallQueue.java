@@ -80,7 +80,8 @@ final class CallQueue {
       }
       boolean goes = call.change(State.QUEUED, State.SENT);
       if (goes) {
-        inFlight.addAndGet(weight(call));
+        long sentWrites = inFlight.addAndGet(weight(call)) / ONE_CALL;
+        call.atWriteLimit = call.writes && sentWrites >= maxWrites && !writes.isEmpty();
         lastSent = call;
         sent.add(call);
       }

@@ -64,6 +64,7 @@ public final class SharedCall {
   private boolean replied;
   boolean resuming; // Whether ResumingCallers wakes the caller once the call is answered.
   volatile boolean large;
+  boolean atWriteLimit;
   int batchSize; // Only set in the first call of a batch.
   long queuedNanos; // Only set in the first call of a batch.
 
@@ -186,6 +187,11 @@ public final class SharedCall {
   /** Returns whether the deadline for sending has passed. */
   public boolean isOverdue(long now) {
     return now - sendBy >= 0;
+  }
+
+  /** Returns whether this write reached the limit for writes in flight while others were queued. */
+  public boolean wasAtWriteLimit() {
+    return atWriteLimit;
   }
 
   /** Returns whether the reply was large enough to delay other calls. */
