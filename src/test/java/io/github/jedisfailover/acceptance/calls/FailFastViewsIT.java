@@ -16,9 +16,14 @@ import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testsupport.SlowLink;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -82,6 +87,33 @@ class FailFastViewsIT {
       stage.one.promote();
       stage.source.say(stage.one, stage.two);
       assertThat(eager.incr("n")).isPositive();
+    }
+  }
+
+  @Test
+  void aFailFastCallLeavesTheQueueOfAFrozenMaster() {
+    stage.source.say(stage.master);
+    try (RedisFailoverClient redis =
+            stage.client(b -> b.settings(Map.of("pool.maxTotal", 1, "pool.maxWait", "10m")));
+        AbstractTransaction holder = redis.transaction(false)) {
+      holder.get("key");
+      FailoverView eager = redis.failingFast();
+      FailoverPipeline pipeline = eager.pipelined();
+      pipeline.incr("n");
+      stage.master.freeze();
+      List<Future<Throwable>> calls =
+          Stream.<Runnable>of(
+                  () -> eager.incr("n"), () -> eager.get("n"), pipeline::sync, eager::multi)
+              .map(call -> stage.callers.submit(() -> catchThrowable(call::run)))
+              .toList();
+      assertThat(calls)
+          .allSatisfy(
+              call ->
+                  assertThat(Waits.resultOf(call))
+                      .isInstanceOfAny(
+                          MasterUnavailableException.class, ReplicaUnavailableException.class));
+      stage.master.thaw();
+      assertThat(stage.master.calls("incr")).isZero();
     }
   }
 

@@ -2,18 +2,22 @@ package io.github.jedisfailover.acceptance.reads;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testing.Partition;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.Waits;
 import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Replicas hang, no monitor reports it, and the socket timeout outlasts the test. */
 class HungReplicaIT {
@@ -25,7 +29,7 @@ class HungReplicaIT {
   }
 
   @ParameterizedTest
-  @CsvSource({"QUICK, off", "QUICK, on", "VARIABLE, off", "PIPELINE, off", "ITERATION, off"})
+  @CsvSource({"QUICK, off", "QUICK, on", "PIPELINE, off"})
   void readsMoveToOtherNodesAndReturn(ReadKind read, String shared) throws Exception {
     try (RedisFailoverClient redis =
         client(Map.of("sharedConnections", shared, "retry.maxAttempts", 1))) {
@@ -48,25 +52,49 @@ class HungReplicaIT {
     }
   }
 
-  @Test
-  void aShortRunOfAnExpensiveCommandLeavesAReplicaThatHangsUnderTraffic() throws Exception {
+  /**
+   * The pool's only connection stays with the first read, so a later read must not queue for it.
+   */
+  @ParameterizedTest
+  @EnumSource(names = {"VARIABLE", "ITERATION"})
+  void aSentReadOfVariableCostStaysWhileLaterReadsAvoidTheReplica(ReadKind read) throws Exception {
     stage.source.say(stage.master, stage.one);
-    try (RedisFailoverClient redis = client(Map.of())) {
-      await()
-          .until(
-              () -> {
-                return IntStream.range(0, 1_000)
-                    .allMatch(
-                        run -> {
-                          long start = System.nanoTime();
-                          redis.uncached().sinter("a", "b");
-                          return System.nanoTime() - start < 200_000_000;
-                        });
-              });
-      stage.one.command("CLIENT", "PAUSE", "60000");
+    try (RedisFailoverClient redis =
+        client(Map.of("pool.maxTotal", 1, "pool.maxWait", "10m", "retry.maxAttempts", 1))) {
+      await().until(() -> read.finds(redis.uncached()) && runs(stage.one) > 0);
+      long before = runs(stage.one);
+      stage.one.freeze();
+      Future<Boolean> first = stage.callers.submit(() -> read.finds(redis.uncached()));
+      Future<Boolean> second = stage.callers.submit(() -> read.finds(redis.uncached()));
+      await().until(() -> first.isDone() || second.isDone());
+      Future<Boolean> sent = first.isDone() ? second : first;
 
-      readEverywhere(() -> redis.uncached().sinter("c", "d").isEmpty());
+      readEverywhere(() -> ReadKind.QUICK.finds(redis));
+      readEverywhere(() -> read.finds(redis));
+      stage.callers.stayBlocked(sent);
+
+      stage.one.thaw();
+      assertThat(Waits.resultOf(first)).isTrue();
+      assertThat(Waits.resultOf(second)).isTrue();
+      assertThat(runs(stage.one)).isEqualTo(before + 1);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"VARIABLE", "ITERATION"})
+  void aSentReadLeavesAReplicaWhoseHostIsLost(ReadKind read) throws Exception {
+    assumeTrue(Partition.missing().isEmpty(), Partition::missing);
+    stage.source.say(stage.master, stage.one);
+    try (RedisFailoverClient redis = client(Map.of());
+        Partition partition = Partition.open()) {
+      await().until(() -> read.finds(redis.uncached()) && runs(stage.one) > 0);
+      partition.around(stage.one.address());
+      readEverywhere(() -> read.finds(redis.uncached()));
+    }
+  }
+
+  private static long runs(RedisNode node) {
+    return node.calls("bitcount") + node.calls("scan");
   }
 
   @Test

@@ -4,7 +4,10 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Predicate;
@@ -88,6 +91,19 @@ public final class Dialer {
       }
     }
     return false;
+  }
+
+  /** Returns whether {@link #connect} has failed without any answer from the host. */
+  public static boolean isUnreachable(Throwable failure) {
+    return hasCause(
+        failure,
+        cause ->
+            Stream.of(cause.getSuppressed())
+                .anyMatch(
+                    e ->
+                        e instanceof SocketTimeoutException
+                            || e instanceof NoRouteToHostException
+                            || e instanceof UnknownHostException));
   }
 
   /** Adds TLS if the configuration enables it. A failed handshake closes the socket. */

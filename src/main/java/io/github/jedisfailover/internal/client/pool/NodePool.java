@@ -53,6 +53,7 @@ public final class NodePool {
   private final NodeDialler rawDialler;
   private final NodeConnectionFactory factory;
   private final NodeProbe probe;
+  private final LongReads longReads;
   private final TimeoutWatch timeouts;
   private final MonotonicClock clock;
   private final Multiplexing sharing;
@@ -114,6 +115,7 @@ public final class NodePool {
     rawDialler = new NodeDialler(this, factory, live);
     this.clock = clock;
     this.timeouts = timeouts;
+    longReads = new LongReads(live.evidence(), clock);
     probe = new NodeProbe(this, live, timeouts, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
     shared = new SharedSlot(this, factory, live, sharing, clock, false);
@@ -167,7 +169,12 @@ public final class NodePool {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection borrow() {
-    return checked(borrowWithin(pool.getMaxWaitDuration(), null));
+    return borrowWhile(null);
+  }
+
+  /** Works like {@link #borrow(Duration, BooleanSupplier)} with the pool's own limit. */
+  public NodeConnection borrowWhile(BooleanSupplier worth) {
+    return checked(borrowWithin(pool.getMaxWaitDuration(), worth));
   }
 
   /**
@@ -361,6 +368,10 @@ public final class NodePool {
 
   public NodeEvidence evidence() {
     return live.evidence();
+  }
+
+  public LongReads longReads() {
+    return longReads;
   }
 
   public NodeProbe probe() {

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
+import io.github.jedisfailover.topology.NodeRole;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
@@ -38,12 +39,18 @@ public final class NodeProbe implements TimeoutWatch.Timer {
    */
   private static final int CALM_DELAY_MILLIS = 80;
 
+  /** The delay at a replica, where only reads that may be slow ask for a probe. */
+  private static final int REPLICA_DELAY_MILLIS = 120;
+
   private static final long CALM_NANOS = 5_000_000_000L;
 
   private static final int TIMEOUT_MILLIS = 80;
 
   /** The timeout until a round trip has been measured. */
   private static final int FIRST_TIMEOUT_MILLIS = 480;
+
+  /** The timeout of a second attempt to connect, because one lost packet must not abort a read. */
+  private static final int CONFIRMATION_MILLIS = 200;
 
   /** The timeout while the node is unresponsive. Short ones would fill its listen queue. */
   private static final int RECOVERY_TIMEOUT_MILLIS = 2_000;
@@ -81,11 +88,23 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     dueAt = clock.nanos() - CALM_NANOS;
   }
 
+  /** Probes the node soon, unless it sends something. */
+  public void expectReply() {
+    expectReply(clock.nanos());
+  }
+
   void expectReply(long now) {
     long known = expectedAt.get();
     if ((known == 0 || evidence.heardAt() - known > 0) && expectedAt.getAndSet(now | 1) == 0) {
-      watch.expect(now + DELAY_MILLIS * 1_000_000L);
+      watch.expect(now + delayMillis(now) * 1_000_000L);
     }
+  }
+
+  private int delayMillis(long now) {
+    if (pool.role() != NodeRole.MASTER) {
+      return REPLICA_DELAY_MILLIS;
+    }
+    return now - dueAt < CALM_NANOS ? CALM_DELAY_MILLIS : DELAY_MILLIS;
   }
 
   @Override
@@ -95,14 +114,18 @@ public final class NodeProbe implements TimeoutWatch.Timer {
       return Long.MAX_VALUE;
     }
     long heardAfter = evidence.heardAt() - expected;
-    int millis = now - dueAt < CALM_NANOS ? CALM_DELAY_MILLIS : DELAY_MILLIS;
+    int millis = delayMillis(now);
     long delay = evidence.plusRoundTrip(millis, millis) * 1_000_000L;
     long left = expected + Math.max(0, heardAfter) + delay - now;
     if (left > 0 && heardAfter < INTERVAL_NANOS) {
       return left;
     }
     // The time of the last input is not exact, and that input may have been for another call.
-    if (left <= 0 && (live.awaitReplies() || pool.waiting() > 0 || heardAfter < -1_000_000)) {
+    if (left <= 0
+        && (live.awaitReplies()
+            || pool.longReads().areInFlight()
+            || pool.waiting() > 0
+            || heardAfter < -1_000_000)) {
       start();
     }
     return expectedAt.compareAndSet(expected, 0) ? Long.MAX_VALUE : delay;
@@ -188,8 +211,11 @@ public final class NodeProbe implements TimeoutWatch.Timer {
   private void run(CountDownLatch result) {
     try {
       // Open connections do not depend on DNS, so the first probe must not either.
-      ping(timeoutMillis(), !pool.needsNewConnection());
+      boolean reached = ping(timeoutMillis(), !pool.needsNewConnection());
       failingSince = clock.nanos() | 1;
+      if (!reached && pool.longReads().areInFlight()) {
+        abortReadsIfUnreachable();
+      }
       while (evidence.isUnresponsive() && !pool.isRetired()) {
         result.countDown();
         requested = true;
@@ -203,6 +229,19 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     }
   }
 
+  /**
+   * The kernel of a busy server still accepts connections. Later probes prove less, because its
+   * listen queue fills during a long command.
+   */
+  private void abortReadsIfUnreachable() {
+    long heardAt = evidence.heardAt();
+    requested = true;
+    if (!ping(evidence.plusRoundTrip(CONFIRMATION_MILLIS, FIRST_TIMEOUT_MILLIS), true)
+        && evidence.heardAt() == heardAt) {
+      pool.longReads().abort();
+    }
+  }
+
   private void end(CountDownLatch result) {
     requested = false;
     failingSince = 0;
@@ -210,12 +249,14 @@ public final class NodeProbe implements TimeoutWatch.Timer {
     result.countDown();
   }
 
-  private void ping(int millis, boolean atKnownAddress) {
+  /** Returns false if not even the host has answered. */
+  private boolean ping(int millis, boolean atKnownAddress) {
     evidence.probeBegins();
 
     try {
       pool.ping(millis, atKnownAddress);
       answered();
+      return true;
     } catch (RuntimeException e) {
       if (Dialer.hasCause(e, SocketTimeoutException.class::isInstance)) {
         evidence.probeUnanswered(clock.nanos() - TIMEOUT_MILLIS * 1_000_000L);
@@ -224,6 +265,7 @@ public final class NodeProbe implements TimeoutWatch.Timer {
       } else if (requested && !pool.isRetired()) {
         evidence.probeRefused();
       }
+      return !Dialer.isUnreachable(e);
     }
   }
 

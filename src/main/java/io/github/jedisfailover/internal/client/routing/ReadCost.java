@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.routing;
 
+import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
@@ -10,7 +11,7 @@ import redis.clients.jedis.Protocol;
  */
 @NullMarked
 public enum ReadCost {
-  /** The read takes constant time, like {@code GET}. */
+  /** The read is small and takes constant time, like {@code GET}. */
   QUICK,
   /** The read is slow only for a very large value, like {@code HGETALL}. */
   VARIABLE,
@@ -19,9 +20,13 @@ public enum ReadCost {
   /** The read runs code or works through many keys. */
   EXPENSIVE;
 
+  /** A server looks up this many keys or members in about a millisecond. */
+  private static final int MOST_QUICK_ARGUMENTS = 1_000;
+
   public static ReadCost of(CommandArguments read) {
-    if (CommandTraits.has(read, Trait.QUICK_READ)) {
-      return QUICK;
+    if (CommandTraits.has(read, Trait.QUICK_READ)
+        || SharedCommands.contain(read) && SideEffects.of(read) == SideEffect.READ) {
+      return QUICK.withArguments(read.size() - 1);
     }
     // A script whose flags declare it read-only is routed as a read under these names too.
     boolean script =
@@ -30,6 +35,11 @@ public enum ReadCost {
       return EXPENSIVE;
     }
     return read.isBlocking() ? BLOCKING : VARIABLE;
+  }
+
+  /** Returns the cost of a command or pipeline that has this many arguments in total. */
+  public ReadCost withArguments(long count) {
+    return count > MOST_QUICK_ARGUMENTS ? and(VARIABLE) : this;
   }
 
   /** Returns the cost of a pipeline that contains both reads. */

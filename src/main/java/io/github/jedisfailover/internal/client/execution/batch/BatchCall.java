@@ -54,7 +54,7 @@ final class BatchCall {
   private final DurableWrite write; // null if no reply need last
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
-  private long lastAttemptNanos;
+
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
   private UnconfirmedWrite doubt; // null unless there are replies that may not last
@@ -132,9 +132,7 @@ final class BatchCall {
       if (trace != null) {
         trace.at(lane.pool());
       }
-      long begun = context.clock().nanos();
       BatchAttempt attempt = BatchAttempt.run(lane, pending, scripts, rounds, write);
-      lastAttemptNanos = context.clock().nanos() - begun;
       error = attempt.error();
       if (attempt.failure() instanceof TooStaleException) {
         rounds.skip(lane);
@@ -162,10 +160,6 @@ final class BatchCall {
       pending = pending();
     }
     settle(fatal);
-  }
-
-  long lastAttemptNanos() {
-    return lastAttemptNanos;
   }
 
   private BatchLedger ledger() {

@@ -9,7 +9,6 @@ import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.CallTrace;
-import io.github.jedisfailover.internal.client.execution.stats.ReadHistory;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -113,25 +112,23 @@ public final class BatchExecutor {
     long start = context.clock().nanos();
     ReadGuard guard = intent == CommandIntent.ANY_NODE ? guards.apply(policy) : null;
     ReadCost cost = ReadCost.QUICK;
+    long arguments = 0;
     List<CommandArguments> reads = new ArrayList<>(guard == null ? 0 : commands.size());
     if (wanted == CommandIntent.ANY_NODE) {
       for (QueuedCommand<?> queued : commands) {
         CommandArguments read = queued.command().getArguments();
         cost = cost.and(ReadCost.of(read));
+        arguments += read.size() - 1;
         if (guard != null) {
           reads.add(read);
         }
       }
     }
-    ReadHistory history = context.watch().reads().history();
-    CommandArguments first =
-        cost == ReadCost.QUICK ? null : commands.get(0).command().getArguments();
-    ReadCost expected = history.costOf(first, commands.size(), cost);
-    ReadGuard.Call proof = guard == null ? null : guard.call(reads, cost.and(expected), start);
+    ReadGuard.Call proof = guard == null ? null : guard.call(reads, cost, start);
     CandidateRounds rounds =
         new CandidateRounds(context, retry, intent, turn, table, start, proof, () -> "PIPELINE");
     if (wanted == CommandIntent.ANY_NODE) {
-      rounds.ofRead(expected);
+      rounds.ofRead(cost.withArguments(arguments));
     }
     if (guarded && commands.stream().anyMatch(QueuedCommand::reads)) {
       rounds.ofMasterReads(session != null);
@@ -140,7 +137,7 @@ public final class BatchExecutor {
       BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
       prepare.accept(call);
       run(call, commands);
-      history.ran(first, commands.size(), cost, call.lastAttemptNanos());
+
     } finally {
       if (session != null && wanted == CommandIntent.MASTER_ONLY) {
         session.wrote();

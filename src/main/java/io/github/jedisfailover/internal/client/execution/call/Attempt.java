@@ -18,6 +18,7 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.routing.ReadTable;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
 import java.util.function.BooleanSupplier;
@@ -35,7 +36,7 @@ public final class Attempt {
    * is.
    *
    * @param cost {@code null} if the call is for the master
-   * @param patience for a replica, in milliseconds; 0 for the usual timeouts
+   * @param mayLeave whether this is a read at a replica that another node could serve
    * @param proof that a replica has what the read must see; {@code null} if it needs none
    * @throws TooStaleException if the connection leads to another process than the one that is known
    */
@@ -45,10 +46,11 @@ public final class Attempt {
       CommandObject<T> command,
       long start,
       ReadCost cost,
-      int patience,
+      boolean mayLeave,
       Proofs.Standing proof) {
     FailoverConfig config = context.config();
-    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience);
+    int patience = mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
+    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience, mayLeave);
     if (proof != null && !ReadGuard.speaksFor(proof, connection)) {
       connection.close(); // once: a second time would end it
       lane.answered();
@@ -60,20 +62,16 @@ public final class Attempt {
     if (!command.getArguments().isBlocking()) {
       connection.limit(Deadline.replyMillis(config, false, context.clock().nanos() - start));
     }
-    if (patience == 0 || !ReplicaPatience.limitsReply(cost)) {
-      boolean expensive =
-          cost == ReadCost.EXPENSIVE || cost == ReadCost.VARIABLE && mayOccupy(lane, command);
-      return answer(lane, connection, command, expensive, null, null);
+    if (mayLeave && ReadTable.of(cost).mayOccupyNode()) {
+      lane.pool().longReads().begin(connection);
+    }
+    if (patience == 0 || !ReadTable.of(cost).limitsReply()) {
+      return answer(lane, connection, command, cost == ReadCost.EXPENSIVE, null, null);
     }
     connection.limit(patience);
     T reply = answer(lane, connection, command, false, null, null);
     lane.pool().evidence().measured(context.clock().nanos() - start);
     return reply;
-  }
-
-  /** At the master, an expensive command explains a silence also if its last run was short. */
-  private static boolean mayOccupy(Lane lane, CommandObject<?> read) {
-    return !lane.isReplica() && ReadCost.of(read.getArguments()) == ReadCost.EXPENSIVE;
   }
 
   /** One that is to wait at the server waits for other things than the master. */
@@ -98,9 +96,7 @@ public final class Attempt {
       limit(lane, connection, rounds);
     }
     try {
-      boolean expensive =
-          rounds.isExpensiveRead() || rounds.hasReadLimits() && mayOccupy(lane, command);
-      return answer(lane, connection, command, expensive, rounds.guard(), write);
+      return answer(lane, connection, command, rounds.isExpensiveRead(), rounds.guard(), write);
     } catch (JedisConnectionException e) {
       throw rounds.explained(e);
     }
@@ -114,6 +110,9 @@ public final class Attempt {
     int left = rounds.patienceMillis();
     int replica = rounds.replicaReplyMillis(lane);
     connection.limit(replica == 0 || left > 0 && left < replica ? left : replica);
+    if (rounds.isLongRead(lane)) {
+      lane.pool().longReads().begin(connection);
+    }
   }
 
   /** Of a call that may have less time than its node usually has. */
@@ -131,13 +130,18 @@ public final class Attempt {
     patience = lane.isReplica() ? rounds.replicaMillis(lane) : patience;
     int left = rounds.patienceMillis();
     patience = patience == 0 || left > 0 && left < patience ? left : patience;
+    WaitDecision queued =
+        worth == null
+            ? NodeChecks.whileQueued(lane.pool(), rounds.mayLeave(lane), rounds.failsFast())
+            : null;
     ConnectLimit.set(rounds.sendBy(), patience);
     try {
-      NodeConnection connection = lane.pool().borrow(rounds.remaining(), worth);
+      NodeConnection connection =
+          lane.pool().borrow(rounds.remaining(), worth == null ? queued : worth);
       if (rounds.needsRoleCheck(lane)) {
         lane.pool().requireMaster(connection);
       } else if (rounds.needsPing(lane)) {
-        ReplicaPatience.ping(connection, patience);
+        NodeChecks.ping(connection, patience);
       }
       return connection;
     } catch (LeaseFailedException e) {
@@ -149,7 +153,7 @@ public final class Attempt {
       if (rounds.remaining().toMillis() <= 1 && FailureClassifier.isTimeout(e)) {
         lane.pool().probe().connectInBackground();
       }
-      throw rounds.explained(e);
+      throw rounds.explained(NodeChecks.explain(e, lane.pool(), queued));
     } catch (Error e) {
       lane.released();
       throw e;
@@ -159,10 +163,13 @@ public final class Attempt {
   }
 
   /** No thread or no memory may be left. */
-  private static NodeConnection borrow(Lane lane, long sendBy, int patience) {
+  private static NodeConnection borrow(Lane lane, long sendBy, int patience, boolean mayLeave) {
+    WaitDecision queued = NodeChecks.whileQueued(lane.pool(), mayLeave, false);
     try {
       ConnectLimit.set(sendBy, patience);
-      return lane.pool().borrow();
+      return lane.pool().borrowWhile(queued);
+    } catch (LeaseFailedException e) {
+      throw NodeChecks.explain(e, lane.pool(), queued);
     } catch (Error e) {
       lane.released();
       throw e;

@@ -113,35 +113,47 @@ public final class CandidateRounds {
     return confirmsRole && !lane.isReplica() && !lane.pool().evidence().wasMasterSince(masterSince);
   }
 
+  /** Returns whether this is a read at a replica that another node could serve. */
+  boolean mayLeave(Lane lane) {
+    return read != null && hasChoice && lane.isReplica();
+  }
+
+  boolean isLongRead(Lane lane) {
+    return mayLeave(lane) && read.table().mayOccupyNode();
+  }
+
+  boolean failsFast() {
+    return context.failsFast();
+  }
+
   /** Returns how long a replica gets to connect and to answer a check; 0 for the usual timeouts. */
   int replicaMillis(Lane lane) {
-    return read != null && hasChoice ? read.patienceMillis(lane, round.candidates(intent)) : 0;
+    return mayLeave(lane) ? read.patienceMillis(lane, round.candidates(intent)) : 0;
   }
 
   /** Works like {@link #replicaMillis} for the read's own reply. */
   int replicaReplyMillis(Lane lane) {
-    return read != null && read.limitsReply() ? replicaMillis(lane) : 0;
+    return read != null && read.table().limitsReply() ? replicaMillis(lane) : 0;
   }
 
   boolean needsPing(Lane lane) {
-    return replicaMillis(lane) > 0 && read.needsPing(lane);
+    return replicaMillis(lane) > 0
+        && ReadLimits.needsPing(read.table(), lane, context.clock().nanos());
   }
 
   boolean isExpensiveRead() {
-    return read != null && read.mayBeLong();
+    return read != null && read.table().cost() == ReadCost.EXPENSIVE;
   }
 
   /** Returns whether the next attempt must not use a shared connection. */
   boolean needsOwnConnection(Lane lane) {
     return guard != null && guard.needsProbe(lane)
-        || needsPing(lane)
         || needsRoleCheck(lane)
-        || isExpensiveRead()
         || read != null && read.hasLostConnection();
   }
 
   private boolean waitsFor(Lane lane) {
-    return read != null && read.waitsFor(lane);
+    return read != null && read.waitsFor(lane, tried.contains(lane));
   }
 
   long sendBy() {
@@ -362,7 +374,7 @@ public final class CandidateRounds {
 
   /** A long read at a node that has not answered in time. */
   boolean mayStillRun() {
-    return read != null && read.mayStillRun();
+    return read != null && read.table().mayStillRun();
   }
 
   /**

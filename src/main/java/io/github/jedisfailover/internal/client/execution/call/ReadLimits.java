@@ -6,14 +6,15 @@ import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.routing.ReadTable;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Limits how often one read runs, if the read itself may be the cause of its failures, and how long
- * it waits for each replica. Not thread-safe.
+ * Records the failures of one read, and applies {@link ReadTable} to them and to what is known
+ * about the nodes. Not thread-safe.
  */
 @NullMarked
 final class ReadLimits {
@@ -23,46 +24,45 @@ final class ReadLimits {
    */
   private static final int MAX_CLOSES = 2;
 
+  /** The round trip that is assumed until one has been measured. */
+  private static final int FIRST_ROUND_TRIP_MILLIS = 150;
+
   private final CallContext context;
-  private final ReadCost cost;
   private final List<Lane> missed = new ArrayList<>();
   private final List<Lane> closedBy = new ArrayList<>();
   private int closes;
-  private int timeouts;
-  private boolean
-      abandoned; // Whether a run that may be long was given up before its socket timeout.
+  private ReadTable table;
 
   ReadLimits(CallContext context, ReadCost cost) {
     this.context = context;
-    this.cost = cost;
+    this.table = ReadTable.of(cost);
   }
 
-  /** Returns whether the read is expected to be slow, or has been slow at one node. */
-  boolean mayBeLong() {
-    return cost == ReadCost.EXPENSIVE || abandoned;
+  ReadTable table() {
+    return table;
   }
 
   /**
    * Returns how long the replica gets to connect and to answer a check; 0 for the usual timeouts.
    */
   int patienceMillis(Lane lane, int candidates) {
-    // If every other node has missed its limit too, they are more likely busy than hung.
-    int doublings =
-        Collections.frequency(missed, lane)
-            + (!missed.isEmpty() && missed.size() >= candidates - 1 ? 2 : 0);
-    return ReplicaPatience.millis(context, lane, abandoned ? ReadCost.QUICK : cost, doublings);
+    return patienceMillis(
+        context,
+        lane,
+        Collections.frequency(missed, lane),
+        !missed.isEmpty() && missed.size() >= candidates - 1);
   }
 
-  /**
-   * Returns whether that limit applies to the read too. A read of variable cost is given up once.
-   */
-  boolean limitsReply() {
-    return ReplicaPatience.limitsReply(cost) && !abandoned;
+  static int patienceMillis(CallContext context, Lane lane, int misses, boolean othersMissed) {
+    return ReadTable.briefMillis(
+        lane.pool().evidence().plusRoundTrip(0, FIRST_ROUND_TRIP_MILLIS),
+        misses,
+        othersMissed,
+        context.config().clientConfig().getSocketTimeoutMillis());
   }
 
-  boolean needsPing(Lane lane) {
-    return abandoned
-        || cost == ReadCost.EXPENSIVE && ReplicaPatience.isQuiet(lane, context.clock().nanos());
+  static boolean needsPing(ReadTable table, Lane lane, long now) {
+    return lane.isReplica() && table.needsPing(now - lane.pool().evidence().heardAt());
   }
 
   /**
@@ -70,11 +70,11 @@ final class ReadLimits {
    */
   boolean gaveUpOn(Lane lane, RuntimeException failure) {
     boolean sent = FailureClassifier.classify(failure, null) != Failure.NOT_SENT;
-    if (!FailureClassifier.isTimeout(failure) || sent && !limitsReply()) {
+    if (!FailureClassifier.isTimeout(failure) || sent && !table.limitsReply()) {
       return false;
     }
     missed.add(lane);
-    abandoned |= sent && cost != ReadCost.QUICK;
+
     return true;
   }
 
@@ -83,12 +83,15 @@ final class ReadLimits {
     if (FailureClassifier.classify(failure, null) != Failure.UNKNOWN) {
       return true;
     }
-    if (why == NodeFault.SLOW && cost != ReadCost.QUICK) {
-      // It continues at that node. One other node may try, if not too many reads do so.
-      timeouts++;
-      return timeouts == 1 && !abandoned && context.watch().reads().mayRunAgain();
+    if (why == NodeFault.SLOW) {
+      table = table.afterTimeout();
+      return switch (table.retry()) {
+        case ALWAYS -> true;
+        case WITHIN_BUDGET -> context.watch().reads().mayRunAgain();
+        case NEVER -> false;
+      };
     }
-    if (why == NodeFault.GONE && cost != ReadCost.BLOCKING && !lane.pool().isRetired()) {
+    if (why == NodeFault.GONE && table.cost() != ReadCost.BLOCKING && !lane.pool().isRetired()) {
       closes += closedBy.contains(lane) ? 1 : 0;
       closedBy.add(lane);
     }
@@ -96,21 +99,21 @@ final class ReadLimits {
   }
 
   /**
-   * Returns whether the read waits for this replica instead of burdening the master. That holds for
-   * a replica that is busy, but not for one that hangs.
+   * Returns whether the read waits for this replica instead of using the master.
+   *
+   * @param tried whether the read has tried it in the current round
    */
-  boolean waitsFor(Lane lane) {
+  boolean waitsFor(Lane lane, boolean tried) {
     NodeEvidence replica = lane.pool().evidence();
-    if (cost == ReadCost.QUICK || !lane.isReplicaThatIsThere()) {
-      return false;
-    }
-    return timeouts > 0 && cost != ReadCost.BLOCKING
-        || cost == ReadCost.EXPENSIVE && replica.mayBeBusy()
-        || !replica.isUnresponsive() && !missed.contains(lane);
-  }
-
-  boolean mayStillRun() {
-    return timeouts > 0;
+    // A read ends after its reply was noted. In this order, its end cannot look like a hang.
+    boolean occupied = lane.pool().longReads().areInFlight() || replica.hasAbandonedRead();
+    return table.waitsFor(
+        new ReadTable.Replica(
+            occupied,
+            !lane.isReplicaThatIsThere(),
+            replica.isUnresponsive(),
+            tried && missed.contains(lane),
+            context.clock().nanos() - replica.heardAt()));
   }
 
   /**

@@ -113,7 +113,6 @@ final class RepeatedCall<T> {
           rounds.deadline().extend(context.clock().nanos() - attemptStart);
         }
         rounds.succeeded(lane);
-        noteDuration();
         return reply;
       } catch (TooStaleException e) {
         last = e;
@@ -224,9 +223,7 @@ final class RepeatedCall<T> {
       }
     }
     if (!rounds.failed(lane, failure, why)) {
-      if (rounds.mayStillRun()) {
-        noteDuration();
-      }
+
       throw givenUp();
     }
     context.watch().metrics().retried(reason, category());
@@ -251,16 +248,6 @@ final class RepeatedCall<T> {
           lane.pool().address());
     }
     return retries;
-  }
-
-  private void noteDuration() {
-    if (rounds.hasReadLimits()) {
-      context
-          .watch()
-          .reads()
-          .history()
-          .ran(command.getArguments(), context.clock().nanos() - attemptStart);
-    }
   }
 
   private String category() {

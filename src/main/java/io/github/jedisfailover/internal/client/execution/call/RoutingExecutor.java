@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
 import io.github.jedisfailover.internal.client.routing.DataWrites;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
+import io.github.jedisfailover.internal.client.routing.ReadTable;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -167,7 +168,7 @@ public final class RoutingExecutor implements CommandExecutor {
     RouteTable<Lane> table = context.routes().table();
     int turn = intent == CommandIntent.ANY_NODE && table.takesTurns() ? turns.getAndIncrement() : 0;
     Lane lane = impatient ? null : table.candidate(intent, turn, 0);
-    ReadCost cost = intent == CommandIntent.ANY_NODE ? costOf(command) : null;
+    ReadCost cost = intent == CommandIntent.ANY_NODE ? ReadCost.of(command.getArguments()) : null;
     if (lane == null
         || needsPing(lane, cost, start)
         || needsRoleCheck(command, intent)
@@ -201,7 +202,7 @@ public final class RoutingExecutor implements CommandExecutor {
     long since = lane == null ? 0 : guard.since(command.getArguments());
     boolean any = lane != null && guard.needsNoProof(lane, since);
     Proofs.Standing proof = any || lane == null ? null : guard.proof(lane, since);
-    ReadCost cost = costOf(command);
+    ReadCost cost = ReadCost.of(command.getArguments());
     if (!any && proof == null || needsPing(lane, cost, start) || !lane.admits()) {
       return guarded(command, turn, table, start, trace).run();
     }
@@ -220,12 +221,8 @@ public final class RoutingExecutor implements CommandExecutor {
     }
   }
 
-  private ReadCost costOf(CommandObject<?> read) {
-    return context.watch().reads().history().costOf(read.getArguments());
-  }
-
   private static boolean needsPing(Lane lane, ReadCost cost, long now) {
-    return cost == ReadCost.EXPENSIVE && ReplicaPatience.isQuiet(lane, now);
+    return cost != null && ReadLimits.needsPing(ReadTable.of(cost), lane, now);
   }
 
   /**
@@ -248,24 +245,14 @@ public final class RoutingExecutor implements CommandExecutor {
       ReadCost cost,
       Proofs.Standing proof) {
     CommandIntent intent = cost == null ? CommandIntent.MASTER_ONLY : CommandIntent.ANY_NODE;
-    int patience =
-        cost != null && table.candidates(intent) > 1
-            ? ReplicaPatience.millis(context, lane, cost, 0)
-            : 0;
+    boolean mayLeave = lane.isReplica() && table.candidates(intent) > 1;
     SharedAttempt<T> shared =
         SharedAttempt.of(context, session, lane, command, intent, start, null);
-    T reply =
-        shared == null
-            ? Attempt.first(context, lane, command, start, cost, patience, proof)
-            : shared.waitingFor(patience).run(proof);
-    if (cost != null && cost != ReadCost.QUICK) {
-      context
-          .watch()
-          .reads()
-          .history()
-          .ran(command.getArguments(), context.clock().nanos() - start);
-    }
-    return reply;
+    return shared == null
+        ? Attempt.first(context, lane, command, start, cost, mayLeave, proof)
+        : shared
+            .waitingFor(mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0)
+            .run(proof);
   }
 
   private <T> RepeatedCall<T> guarded(
@@ -293,7 +280,7 @@ public final class RoutingExecutor implements CommandExecutor {
             read,
             () -> CommandNames.name(command.getArguments()));
     if (intent == CommandIntent.ANY_NODE) {
-      rounds.ofRead(costOf(command));
+      rounds.ofRead(ReadCost.of(command.getArguments()));
     } else if (needsRoleCheck(command, intent)) {
       rounds.ofMasterReads(session != null);
     }

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.lag.Need;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandTraits;
 import io.github.jedisfailover.internal.client.routing.CommandTraits.Trait;
+import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -121,7 +122,7 @@ public final class CachedReads {
         PATIENCE_NANOS,
         start,
         start + settings.get().callTimeout().toNanos(),
-        !CommandTraits.has(read, Trait.QUICK_READ),
+        ReadCost.of(read) != ReadCost.QUICK,
         expensive,
         expensive ? master::whileBusy : Supplier::get);
   }

@@ -25,6 +25,7 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
   public void answered() {
     if (breaker != null) {
       breaker.answered();
+      pool.evidence().ranCommand();
     }
   }
 
@@ -43,7 +44,7 @@ public record Lane(NodePool pool, NodeBreaker breaker) {
 
   /** Returns whether nothing but its breaker speaks against the node. */
   public boolean seemsFree() {
-    return !pool.evidence().isUnresponsive() && !pool.evidence().mayBeBusy();
+    return !pool.evidence().isUnresponsive() && !pool.evidence().hasAbandonedRead();
   }
 
   public boolean isReplica() {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ReadCounts {
-  private final ReadHistory history = new ReadHistory();
+
   private final FailoverMetrics metrics;
   private final LongAdder all = new LongAdder();
   private volatile BooleanSupplier masterIsSilent = () -> false;
@@ -69,9 +69,5 @@ public final class ReadCounts {
             unproven.sum(),
             100.0 * unproven.sum() / Math.max(1, reads),
             withoutReplica.sum());
-  }
-
-  public ReadHistory history() {
-    return history;
   }
 }

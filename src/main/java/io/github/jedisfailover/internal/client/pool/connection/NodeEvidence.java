@@ -9,7 +9,6 @@ import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -39,7 +38,7 @@ public final class NodeEvidence {
   private final AtomicReference<Service> service = new AtomicReference<>(Service.AVAILABLE);
   private final AtomicInteger expensiveReads = new AtomicInteger();
   private volatile long unansweredSince;
-  private volatile long abandonedAt;
+  private volatile boolean abandoned;
   private volatile long lackedReplicasAt;
   private volatile LongConsumer onExpected = now -> {};
 
@@ -50,7 +49,7 @@ public final class NodeEvidence {
     masterAt = new AtomicLong(never);
     replicaAt = new AtomicLong(never);
     unansweredSince = never;
-    abandonedAt = never;
+
     lackedReplicasAt = never;
   }
 
@@ -84,6 +83,14 @@ public final class NodeEvidence {
   public void served() {
     if (service.get() != Service.AVAILABLE) {
       service.set(Service.AVAILABLE);
+    }
+    ranCommand();
+  }
+
+  /** Records that the node has run a command, so that an abandoned read has ended. */
+  public void ranCommand() {
+    if (abandoned) {
+      abandoned = false;
     }
   }
 
@@ -127,9 +134,7 @@ public final class NodeEvidence {
     expensiveReads.incrementAndGet();
     try {
       return read.get();
-    } catch (JedisConnectionException e) {
-      abandonedAt = clock.nanos();
-      throw e;
+
     } finally {
       expensiveReads.decrementAndGet();
     }
@@ -140,9 +145,14 @@ public final class NodeEvidence {
     return expensiveReads.get() > 0;
   }
 
-  /** Works like {@link #isBusy}, but includes a read that has timed out. */
-  public boolean mayBeBusy() {
-    return isBusy() || abandonedAt - heardAt.get() > 0;
+  /** Records that a caller has stopped waiting for a read that may be slow. */
+  public void readAbandoned() {
+    abandoned = true;
+  }
+
+  /** Returns whether such a read may still run, because the node has served nothing since. */
+  public boolean hasAbandonedRead() {
+    return abandoned;
   }
 
   /** Records the role in a reply that has just arrived, to a request sent after {@code askedAt}. */

@@ -1,0 +1,111 @@
+package io.github.jedisfailover.acceptance.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Waits;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.AbstractPipeline;
+
+/** A read that is only slow runs once. */
+class SlowReadsIT {
+  private static final String ENDLESS_WITH_ARGUMENT = "while ARGV[1] do end return 1";
+
+  private final FaultStage stage = new FaultStage();
+
+  @BeforeEach
+  void useOneReplica() {
+    stage.source.say(stage.master, stage.one);
+  }
+
+  @AfterEach
+  void close() {
+    stage.close();
+  }
+
+  static Stream<Arguments> reads() {
+    String[] many = IntStream.range(0, 2_000).mapToObj(Integer::toString).toArray(String[]::new);
+    return Stream.of(
+        read("zrangebyscore", 1, redis -> redis.zrangeByScore("events", 0, System.nanoTime())),
+        read("zmscore", 1, redis -> redis.zmscore("events", many)),
+        read("hgetall", 1, redis -> redis.within(Waits.DEFAULT).hgetAll("settings")),
+        read(
+            "strlen",
+            many.length,
+            redis -> {
+              try (AbstractPipeline pipeline = redis.pipelined()) {
+                Stream.of(many).forEach(pipeline::strlen);
+              }
+            }));
+  }
+
+  private static Arguments read(String command, int runs, Consumer<RedisFailoverClient> call) {
+    return Arguments.of(command, runs, call);
+  }
+
+  /** For the client, a paused replica looks like one that runs the read. */
+  @ParameterizedTest(name = "{0}")
+  @MethodSource("reads")
+  void aReadThatWasFastBeforeIsNotRepeated(
+      String command, int runs, Consumer<RedisFailoverClient> read) {
+    try (RedisFailoverClient redis = stage.client()) {
+      await()
+          .until(
+              () -> {
+                read.accept(redis);
+                return stage.one.calls(command) > 0;
+              });
+      long atMaster = stage.master.calls(command);
+      long atReplica = stage.one.calls(command);
+
+      stage.one.command("CLIENT", "PAUSE", "900");
+      read.accept(redis);
+
+      assertThat(stage.master.calls(command)).isEqualTo(atMaster);
+      assertThat(stage.one.calls(command)).isEqualTo(atReplica + runs);
+    }
+  }
+
+  @ParameterizedTest(name = "socketTimeout {0}")
+  @ValueSource(strings = {"10m", "300ms"})
+  @NeedsRedis7("EVAL_RO")
+  void expensiveReadsWaitBehindAnOwnScriptWhileOthersUseTheMaster(String socketTimeout)
+      throws Exception {
+    stage.one.command("CONFIG", "SET", "busy-reply-threshold", "1000");
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.settings(Map.of("socketTimeout", socketTimeout)))) {
+      await().until(() -> script(redis) != null && stage.one.calls("eval_ro") > 0);
+      long atMaster = stage.master.calls("eval_ro");
+      stage.callers.submit(() -> script(redis, "endless"));
+      await()
+          .untilAsserted(
+              () ->
+                  assertThatThrownBy(() -> stage.one.command("PING")).hasMessageContaining("BUSY"));
+
+      stage.callers.stayBlocked(stage.callers.submit(() -> script(redis)));
+      assertThat(redis.get("key")).isNull();
+      assertThat(redis.hgetAll("hash")).isEmpty();
+      stage.callers.stayBlocked(stage.callers.submit(() -> script(redis)));
+
+      assertThat(stage.master.calls("eval_ro")).isEqualTo(atMaster);
+    }
+  }
+
+  private static Object script(RedisFailoverClient redis, String... arguments) {
+    return redis.evalReadonly(ENDLESS_WITH_ARGUMENT, List.of("key"), List.of(arguments));
+  }
+}
