@@ -214,7 +214,7 @@ public final class ClientRuntime implements AutoCloseable {
     pools.start(threads);
     source.start(hub::offer);
     new Startup(config, protocol.connections(), source, hub, threads, clock)
-        .await(protocol.spentMillis(), observation.calls());
+        .await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
     if (cache != null) {
       cache.start(config.startTimeout().minusMillis(clock.millis() - began));
     }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
@@ -35,6 +36,7 @@ final class Startup {
 
   private static final long POLL_MILLIS = 100;
   private static final int LOGIN_MILLIS = 1_000;
+  private static final long LOGIN_RETRY_MILLIS = 250;
 
   private final FailoverConfig config;
   private final JedisClientConfig connections;
@@ -62,13 +64,17 @@ final class Startup {
    * Returns at once if {@code startTimeout} is zero.
    *
    * @param spentMillis how much of {@code startTimeout} has been used already
+   * @param onLogin runs if the master has accepted the login
    */
-  void await(long spentMillis, CallWatch calls) {
+  void await(long spentMillis, CallWatch calls, Runnable onLogin) {
     boolean fixedPassword = LoginFailures.hasFixedPassword(connections);
     if (!config.startTimeout().isZero()) {
-      NodeAddress master = master(config.startTimeout().toMillis() - spentMillis);
+      long deadline = clock.millis() + config.startTimeout().toMillis() - spentMillis;
+      NodeAddress master = master(deadline - clock.millis());
       if (fixedPassword || connections.getDatabase() != 0) {
-        logIn(master);
+        while (!logIn(master, deadline, onLogin)) {
+          master = master(deadline - clock.millis());
+        }
       }
     } else if (fixedPassword) {
       StartupChecks servers = checks();
@@ -77,8 +83,13 @@ final class Startup {
     }
   }
 
-  /** The connections that have found the master select no database, and may have another user. */
-  private void logIn(NodeAddress master) {
+  /**
+   * The connections that have found the master select no database, and may have another user.
+   *
+   * @return false after a pause if the password was rejected, because a job may still create the
+   *     user
+   */
+  private boolean logIn(NodeAddress master, long deadline, Runnable onLogin) {
     try (BriefTalks talks =
         new BriefTalks(
             DefaultJedisClientConfig.builder()
@@ -86,11 +97,19 @@ final class Startup {
                 .timeoutMillis(LOGIN_MILLIS)
                 .build())) {
       talks.ask(master, Connection::isConnected);
+      onLogin.run();
     } catch (JedisException e) {
+      long pause = Math.min(LOGIN_RETRY_MILLIS, deadline - clock.millis());
+      if (LoginFailures.isRejectedPassword(e, connections)
+          && pause > 0
+          && DaemonThreads.pause(pause)) {
+        return false;
+      }
       if (LoginFailures.isLasting(e, connections)) {
         throw failed(LoginFailures.explain(e, master, connections), e);
       }
     }
+    return true;
   }
 
   /** With a wrong password, the source finds no master that could reject the calls. */
@@ -121,7 +140,8 @@ final class Startup {
         long spent = clock.millis() - start;
         StartupDiagnosis diagnosis = servers.diagnosis();
         String refusal = source instanceof BuiltInSource builtIn ? builtIn.refusal() : "";
-        if (!refusal.isEmpty()) {
+        boolean mayPass = spent < limitMillis && refusal.contains(ServerError.WRONGPASS.name());
+        if (!refusal.isEmpty() && !mayPass) {
           throw failed(refusal + ".", null);
         }
         if (spent >= limitMillis || diagnosis.isPermanent()) {

@@ -62,7 +62,12 @@ class ConnectionErrorMessagesIT {
     assertTimeoutPreemptively(
         Waits.DEFAULT,
         () ->
-            assertThatThrownBy(() -> builder(password("wrong")).staticNodes().build())
+            assertThatThrownBy(
+                    () ->
+                        builder(password("wrong"))
+                            .staticNodes()
+                            .startTimeout(Duration.ofSeconds(3))
+                            .build())
                 .isInstanceOf(MasterUnavailableException.class)
                 .hasMessageContaining(node.address() + ": WRONGPASS")
                 .hasRootCauseInstanceOf(JedisAccessControlException.class));
@@ -70,13 +75,19 @@ class ConnectionErrorMessagesIT {
 
   @Test
   void aWrongOrUnneededPasswordFailsStartupEvenIfTheMasterIsKnown() {
-    assertThatThrownBy(builder(password("wrong")).source(HandFedSource.of(node))::build)
+    assertThatThrownBy(
+            builder(password("wrong"))
+                    .startTimeout(Duration.ofSeconds(1))
+                    .source(HandFedSource.of(node))
+                ::build)
         .isInstanceOf(MasterUnavailableException.class)
         .hasMessageContaining("WRONGPASS");
     node.command("CONFIG", "SET", "requirepass", "");
     DefaultJedisClientConfig.Builder needless = password("needless");
     JedisFeatures.withoutHandshake(needless);
-    assertThatThrownBy(builder(needless).source(HandFedSource.of(node))::build)
+    assertThatThrownBy(
+            builder(needless).startTimeout(Duration.ofSeconds(1)).source(HandFedSource.of(node))
+                ::build)
         .hasMessageContaining("without any password configured");
   }
 

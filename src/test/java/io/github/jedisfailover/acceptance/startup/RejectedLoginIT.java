@@ -21,7 +21,9 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A wrong password stops the start, or fails each call without waiting. */
+/**
+ * A wrong password stops the start after {@code startTimeout}, or fails each call without waiting.
+ */
 class RejectedLoginIT {
   private final ElectionStage stage = new ElectionStage(2);
 
@@ -33,6 +35,7 @@ class RejectedLoginIT {
   private RedisFailoverClient.Builder wrongPassword() {
     return stage
         .builder()
+        .startTimeout(Duration.ofSeconds(3))
         .callTimeout(Duration.ofMinutes(5))
         .settings(Map.of("user", "app", "password", "hush"));
   }
@@ -77,7 +80,7 @@ class RejectedLoginIT {
               .sentinels(monitors.addresses().toArray(NodeAddress[]::new))
               .callTimeout(Duration.ofMinutes(5))
               .settings(Map.of("user", "app", "password", "hush"));
-      assertRejected(() -> builder.startTimeout(Duration.ofMinutes(5)).build().close());
+      assertRejected(() -> builder.startTimeout(Duration.ofSeconds(3)).build().close());
       assertCallsFailUntilTheUserExists(builder);
     }
   }

@@ -267,7 +267,9 @@ class StartupErrorsIT {
 
       assertThat(startFailure(builder(mode, node)))
           .contains(node + ": NOAUTH", "Check the user and password");
-      assertThat(startFailure(builder(mode, node).clientConfig(wrong)))
+      assertThat(
+              startFailure(
+                  builder(mode, node).clientConfig(wrong).startTimeout(Duration.ofSeconds(3))))
           .contains(node + ": WRONGPASS", "Check the user and password")
           .doesNotContain("hush");
       awaitWarning(mode, node + ": NOAUTH");

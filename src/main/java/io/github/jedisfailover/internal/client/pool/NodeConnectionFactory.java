@@ -37,6 +37,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   private final RunIdGate gate; // null for replicas
   private final ReplicaSyncGate copies; // for those
   private final MasterHistory history;
+  private final LoginHistory logins;
   private final Supplier<JedisClientConfig> settings;
   private final LiveConnections live;
   private final MonotonicClock clock;
@@ -50,6 +51,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       HostAndPort node,
       RunIdGate gate,
       MasterHistory history,
+      LoginHistory logins,
       Supplier<JedisClientConfig> config,
       LiveConnections live,
       MonotonicClock clock,
@@ -58,6 +60,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.node = node;
     this.gate = gate;
     this.history = history;
+    this.logins = logins;
     this.copies = new ReplicaSyncGate(history, clock);
     this.settings = config;
     this.live = live;
@@ -130,6 +133,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       }
       Progress.parse(made.server().knownReplication().text())
           .ifPresent(said -> reported(said, askedAt));
+      logins.accepted();
       made.socket().becomeReady();
       made.openedAt(clock.nanos());
       made.witnessedBy(witness);

@@ -54,6 +54,7 @@ public final class NodePool {
   private final NodeConnectionFactory factory;
   private final NodeProbe probe;
   private final LongReads longReads;
+  private final LoginHistory logins;
   private final TimeoutWatch timeouts;
   private final MonotonicClock clock;
   private final Multiplexing sharing;
@@ -81,6 +82,7 @@ public final class NodePool {
       NodeRole role,
       RunIdGate gate,
       MasterHistory history,
+      LoginHistory logins,
       long generation,
       Supplier<JedisClientConfig> connections,
       GenericObjectPoolConfig<Connection> config,
@@ -90,6 +92,7 @@ public final class NodePool {
       TimeoutWatch timeouts,
       Multiplexing sharing) {
     this.sharing = sharing;
+    this.logins = logins;
     this.meter = meter;
     this.live = new LiveConnections(role == NodeRole.MASTER ? new EndWatch(clock) : null, timeouts);
     this.address = address;
@@ -102,6 +105,7 @@ public final class NodePool {
             node,
             role == NodeRole.MASTER ? gate : null,
             history,
+            logins,
             connections,
             live,
             clock,
@@ -368,6 +372,10 @@ public final class NodePool {
 
   public NodeEvidence evidence() {
     return live.evidence();
+  }
+
+  public LoginHistory logins() {
+    return logins;
   }
 
   public LongReads longReads() {

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
@@ -56,6 +57,7 @@ public final class NodePools implements AutoCloseable {
   private final RetiredPools retired;
   private final Multiplexing sharing;
   private final MasterHistory history = new MasterHistory();
+  private final AtomicBoolean hasLoggedIn = new AtomicBoolean();
   private final TimeoutWatch timeouts = new TimeoutWatch();
   private final Semaphore tokenRenewed = new Semaphore(0);
   // One reference for the client's life: a method reference made anew is never found again.
@@ -194,6 +196,7 @@ public final class NodePools implements AutoCloseable {
             node.role(),
             gate,
             history,
+            new LoginHistory(hasLoggedIn),
             ++lastGeneration,
             () -> connections,
             sizes,
@@ -349,5 +352,10 @@ public final class NodePools implements AutoCloseable {
       tokens.removePostAuthenticationHook(tokenHook);
     }
     retired.close(last);
+  }
+
+  /** Records that the password has worked on a connection outside the pools. */
+  public void loginAccepted() {
+    hasLoggedIn.set(true);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.startup;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
 import java.util.ArrayList;
@@ -34,10 +35,15 @@ public final class StartupDiagnosis {
 
   /** Whether the start cannot succeed with the present settings. */
   public boolean isPermanent() {
-    return areNodesUnusable()
-        || areMonitorsUnusable()
-        || isMasterNameWrong()
-        || rejectedMasters().findAny().isPresent();
+    return areNodesUnusable() && !mayAcceptPasswordLater(nodes)
+        || areMonitorsUnusable() && !mayAcceptPasswordLater(monitors)
+        || isMasterNameWrong();
+  }
+
+  /** A job may create the user after the application has started. */
+  private static boolean mayAcceptPasswordLater(List<ServerDiagnosis> servers) {
+    return servers.stream()
+        .anyMatch(server -> server.text().contains(ServerError.WRONGPASS.name()));
   }
 
   /** The monitors that report a master which rejects the client's fixed password. */

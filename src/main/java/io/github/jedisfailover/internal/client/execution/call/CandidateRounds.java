@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -309,9 +310,13 @@ public final class CandidateRounds {
 
   /** Open connections outlive a change of the password, so a call can wait for one of them. */
   private boolean isLockedOut(NodePool node, RuntimeException failure) {
-    boolean loggedIn =
-        LoginFailures.hasFixedPassword(context.config().clientConfig()) && node.hasOpenConnection();
-    return !loggedIn && LoginFailures.isLasting(failure, context.config().clientConfig());
+    JedisClientConfig login = context.config().clientConfig();
+    boolean waits =
+        LoginFailures.hasFixedPassword(login) && node.hasOpenConnection()
+            || LoginFailures.isRejectedPassword(failure, login)
+                && node.logins()
+                    .retriesAfterRejection(context.clock().nanos(), context.config().callTimeout());
+    return !waits && LoginFailures.isLasting(failure, login);
   }
 
   private int replicas() {

@@ -43,6 +43,14 @@ public final class LoginFailures {
     return isLasting(failure, config) && !Causes.root(failure).startsWith(NEEDLESS_PASSWORD);
   }
 
+  /**
+   * Returns whether a server has rejected the password, which it may accept once the user exists.
+   */
+  public static boolean isRejectedPassword(Throwable failure, JedisClientConfig config) {
+    return hasFixedPassword(config)
+        && Dialer.hasCause(failure, cause -> isAboutCredentials(cause.getMessage()));
+  }
+
   /** Returns whether the client logs in with a password that cannot change. */
   public static boolean hasFixedPassword(JedisClientConfig config) {
     return areFixed(config) && config.getPassword() != null;
