@@ -59,8 +59,7 @@ class HungReplicaIT {
   @EnumSource(names = {"VARIABLE", "ITERATION"})
   void aSentReadOfVariableCostStaysWhileLaterReadsAvoidTheReplica(ReadKind read) throws Exception {
     stage.source.say(stage.master, stage.one);
-    try (RedisFailoverClient redis =
-        client(Map.of("pool.maxTotal", 1, "pool.maxWait", "10m", "retry.maxAttempts", 1))) {
+    try (RedisFailoverClient redis = client(Map.of("pool.maxTotal", 1, "pool.maxWait", "10m"))) {
       await().until(() -> read.finds(redis.uncached()) && runs(stage.one) > 0);
       long before = runs(stage.one);
       stage.one.freeze();

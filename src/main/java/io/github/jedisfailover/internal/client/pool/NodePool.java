@@ -173,12 +173,7 @@ public final class NodePool {
    * @throws JedisException if interrupted; the flag stays set
    */
   public NodeConnection borrow() {
-    return borrowWhile(null);
-  }
-
-  /** Works like {@link #borrow(Duration, BooleanSupplier)} with the pool's own limit. */
-  public NodeConnection borrowWhile(BooleanSupplier worth) {
-    return checked(borrowWithin(pool.getMaxWaitDuration(), worth));
+    return checked(borrowWithin(pool.getMaxWaitDuration(), null));
   }
 
   /**

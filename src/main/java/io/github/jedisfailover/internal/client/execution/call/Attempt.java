@@ -50,7 +50,7 @@ public final class Attempt {
       Proofs.Standing proof) {
     FailoverConfig config = context.config();
     int patience = mayLeave ? ReadLimits.patienceMillis(context, lane, 0, false) : 0;
-    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience, mayLeave);
+    NodeConnection connection = borrow(lane, Deadline.sendBy(config, start), patience);
     if (proof != null && !ReadGuard.speaksFor(proof, connection)) {
       connection.close(); // once: a second time would end it
       lane.answered();
@@ -131,9 +131,7 @@ public final class Attempt {
     int left = rounds.patienceMillis();
     patience = patience == 0 || left > 0 && left < patience ? left : patience;
     WaitDecision queued =
-        worth == null
-            ? NodeChecks.whileQueued(lane.pool(), rounds.mayLeave(lane), rounds.failsFast())
-            : null;
+        worth == null && rounds.failsFast() ? NodeChecks.untilDown(lane.pool()) : null;
     ConnectLimit.set(rounds.sendBy(), patience);
     try {
       NodeConnection connection =
@@ -163,13 +161,10 @@ public final class Attempt {
   }
 
   /** No thread or no memory may be left. */
-  private static NodeConnection borrow(Lane lane, long sendBy, int patience, boolean mayLeave) {
-    WaitDecision queued = NodeChecks.whileQueued(lane.pool(), mayLeave, false);
+  private static NodeConnection borrow(Lane lane, long sendBy, int patience) {
     try {
       ConnectLimit.set(sendBy, patience);
-      return lane.pool().borrowWhile(queued);
-    } catch (LeaseFailedException e) {
-      throw NodeChecks.explain(e, lane.pool(), queued);
+      return lane.pool().borrow();
     } catch (Error e) {
       lane.released();
       throw e;

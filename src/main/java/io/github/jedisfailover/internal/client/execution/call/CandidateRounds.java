@@ -115,7 +115,7 @@ public final class CandidateRounds {
   }
 
   /** Returns whether this is a read at a replica that another node could serve. */
-  boolean mayLeave(Lane lane) {
+  private boolean mayLeave(Lane lane) {
     return read != null && hasChoice && lane.isReplica();
   }
 

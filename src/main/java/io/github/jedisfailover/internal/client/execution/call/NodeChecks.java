@@ -19,20 +19,14 @@ final class NodeChecks {
   private NodeChecks() {}
 
   /**
-   * Returns whether a call should stay in the queue of a full pool. The calls that hold the
-   * connections to a silent node keep them until their socket timeout.
-   *
-   * @param mayLeave whether another node could serve the call
-   * @return null if the call always stays
+   * Lets a call that fails fast wait at a full pool only until the node is down. The calls that
+   * hold the connections keep them until their socket timeout.
    */
-  static @Nullable WaitDecision whileQueued(NodePool pool, boolean mayLeave, boolean failsFast) {
-    if (!mayLeave && !failsFast) {
-      return null;
-    }
+  static WaitDecision untilDown(NodePool pool) {
     return new WaitDecision(
         () -> {
           pool.probe().expectReply();
-          return !(mayLeave ? pool.evidence().isUnresponsive() : pool.probe().isDown());
+          return !pool.probe().isDown();
         });
   }
 
