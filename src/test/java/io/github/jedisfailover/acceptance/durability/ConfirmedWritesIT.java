@@ -110,7 +110,8 @@ class ConfirmedWritesIT {
     Account others = account("plain:" + round, plain);
     String line =
         String.format(
-            "%s: replicated %d confirmed, %d lost, %d twice; async %d confirmed, %d lost, %d twice%n",
+            "%s, %s: replicated %d confirmed, %d lost, %d twice; async %d confirmed, %d lost, %d twice%n",
+            mode,
             fault,
             kept.confirmed(),
             kept.lost(),

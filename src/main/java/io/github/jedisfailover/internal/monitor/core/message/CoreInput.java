@@ -24,7 +24,10 @@ public sealed interface CoreInput {
     }
   }
 
-  /** Time passed. Expected every {@code SentinelCore.TICK_MILLIS}, later ones are noticed. */
+  /**
+   * Time passed. Expected every {@code SentinelCore.TICK_MILLIS} or at {@code tickDueAt()}, later
+   * ones are noticed.
+   */
   record Tick() implements CoreInput {}
 
   /**

@@ -9,8 +9,8 @@ import org.jspecify.annotations.NullMarked;
 
 /**
  * Decides when an elected monitor needs its next tick. In a healthy group, it sleeps until the
- * master's next {@code PING} or {@code INFO} is due, so it detects a failure no later than with
- * constant ticks.
+ * master's next {@code PING} or {@code INFO} is due, so it detects the master's failure no later
+ * than with constant ticks.
  */
 @NullMarked
 public final class TickRule {

@@ -22,10 +22,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DataSimulationTest {
   private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(50, 500);
 
   /** The totals of fewer histories are not significant. */
   private static final long ENOUGH = 500;
+
+  private static final long SEEDS = Seeds.count(50, ENOUGH);
 
   private final Map<Verdict, Long> histories = new EnumMap<>(Verdict.class);
   private final Map<Verdict, Long> exceptions = new EnumMap<>(Verdict.class);

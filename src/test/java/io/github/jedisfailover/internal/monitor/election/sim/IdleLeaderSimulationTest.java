@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -53,6 +54,35 @@ class IdleLeaderSimulationTest {
           assertThat(leader.master).isSameAs(s.node(0));
           s.await("the failover", () -> leader.master != s.node(0) && leader.hasWritableMaster());
           assertThat(s.clock.now - stoppedAt).isLessThan(31_400);
+        });
+  }
+
+  @Test
+  void theLeaderStaysAwakeWhileTheMasterIsSilent() {
+    play(
+        Setup.Naming.NONE,
+        0,
+        0,
+        (s, leader) -> {
+          s.stop(s.node(0));
+          s.clock.run(1_500);
+          int before = leader.wakeUps;
+          s.clock.run(1_000);
+          assertThat(leader.wakeUps - before).isGreaterThan(35);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 100, 200})
+  void aShortDownAfterShortensTheSleep(int phase) {
+    Scene.play(
+        new Setup(3, 0, 200, 1, 1, true, true, ""),
+        s -> {
+          SimClient leader = s.startLeader();
+          s.clock.run(15_000 + phase);
+          s.stop(s.node(0));
+          s.clock.run(300);
+          assertThat(leader.master).isIn(s.node(1), s.node(2));
         });
   }
 
