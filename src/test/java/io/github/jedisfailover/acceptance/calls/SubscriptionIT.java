@@ -166,9 +166,8 @@ class SubscriptionIT {
       stage.master.freeze();
       await().until(() -> stage.source.hints.contains(stage.master.address()));
       stage.master.thaw();
-      await().until(() -> !heard.gaps.isEmpty());
-      assertThat(heard.gaps.get(0)).isGreaterThan(Duration.ofMillis(900));
       hear(heard, stage.master, "a", "1");
+      assertThat(heard.gaps).isEmpty();
     }
   }
 

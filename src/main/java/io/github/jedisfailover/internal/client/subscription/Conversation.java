@@ -105,6 +105,16 @@ final class Conversation {
     }
   }
 
+  /** Returns whether the listener has unsubscribed from everything. */
+  boolean wantsNothing() {
+    lock.lock();
+    try {
+      return channels.wantsNothing();
+    } finally {
+      lock.unlock();
+    }
+  }
+
   /** Without a connection: prepares the end if there is nothing to listen to any more. */
   boolean endsHere(boolean closed) {
     lock.lock();

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.LongPredicate;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -13,18 +14,41 @@ final class Heartbeat {
   private static final byte[] WORD = "jedis-failover".getBytes(StandardCharsets.ISO_8859_1);
 
   private boolean asked;
+  private boolean overdue;
+  private long overdueSince;
+  private boolean answeredElsewhere;
 
   void reset() {
     asked = false;
+    overdue = false;
   }
 
-  /** After each silence; throws if the node is none to listen to any more. */
-  void silence(PubSubLink link, boolean routed) {
+  /**
+   * After each silence; throws if the connection is to be given up.
+   *
+   * @param outlastsStall whether to keep the connection while the whole node is silent
+   * @param answeredSince checks whether the node has answered on another connection since a time
+   */
+  void silence(
+      PubSubLink link,
+      boolean routed,
+      boolean outlastsStall,
+      long now,
+      LongPredicate answeredSince) {
     if (!routed) {
       throw new JedisConnectionException("the node is no longer eligible for subscriptions");
     }
     if (asked) {
-      throw new JedisConnectionException("no answer to PING");
+      if (overdue && answeredElsewhere || !outlastsStall) {
+        throw new JedisConnectionException("no answer to PING");
+      }
+      if (!overdue) {
+        overdue = true;
+        overdueSince = now; // Earlier input may have left the node before the stall.
+      }
+      // The stall may just have ended, so the reply gets one more timeout.
+      answeredElsewhere = answeredSince.test(overdueSince);
+      return;
     }
     asked = true;
     link.send(new CommandArguments(Protocol.Command.PING).add(WORD));
@@ -38,14 +62,15 @@ final class Heartbeat {
                 && parts.size() == 2
                 && parts.get(1) instanceof byte[] echo
                 && Arrays.equals(echo, WORD);
-    asked = false; // any word is a sign of life
+    asked &= !pong; // After a stall, messages can precede the reply, which may be an error.
+    overdue = false; // any word is a sign of life
     return pong;
   }
 
   /** An error may be the answer to our question: a user who may not PING. */
   boolean isRefused() {
     boolean was = asked;
-    asked = false;
+    reset();
     return was;
   }
 }

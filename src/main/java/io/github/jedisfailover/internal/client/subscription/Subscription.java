@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.pool.PubSubLink;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import redis.clients.jedis.CommandArguments;
@@ -30,6 +31,7 @@ public final class Subscription extends Connection {
   private static final Log log = Log.of(Subscription.class);
   private static final CommandArguments BORROW = new CommandArguments(Protocol.Command.PING);
   private static final int SHORTEST_SILENCE_MILLIS = 1_000;
+  private static final long PROBE_WAIT_NANOS = 250_000_000;
 
   private final CallContext context;
   private final NodeSearch search;
@@ -76,7 +78,7 @@ public final class Subscription extends Connection {
     int silence =
         Math.max(SHORTEST_SILENCE_MILLIS, context.config().clientConfig().getSocketTimeoutMillis());
     try {
-      made.onSilence(silence, () -> heartbeat.silence(made, isRouted(node)));
+      made.onSilence(silence, () -> onSilence(node, made));
     } catch (JedisConnectionException e) {
       made.close();
       throw e;
@@ -86,6 +88,27 @@ public final class Subscription extends Connection {
     heardAt = context.clock().nanos();
     protocol = made.protocol();
     conversation.continueOn(made);
+  }
+
+  /**
+   * A stalled master delivers the waiting messages only to the connections that it already has, and
+   * no other node receives them earlier. While a replica stalls, the other nodes do.
+   */
+  private void onSilence(Lane node, PubSubLink link) {
+    boolean master = node.pool().role() == NodeRole.MASTER;
+    heartbeat.silence(
+        link,
+        master ? !node.pool().isRetired() : isRouted(node),
+        master && !conversation.wantsNothing(),
+        context.clock().nanos(),
+        since -> answersElsewhere(node, since));
+  }
+
+  /** Reports the silence to the topology source, and probes the node. */
+  private boolean answersElsewhere(Lane node, long since) {
+    context.trouble().accept(node.pool().address());
+    return node.pool().probe().responds(PROBE_WAIT_NANOS)
+        && node.pool().evidence().heardAt() - since > 0;
   }
 
   /** A replica that lost its master hears nothing any more, and says nothing of it. */
