@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
@@ -48,6 +49,14 @@ class CachedHashFieldsIT {
           "hlen", UnifiedJedis::hlen,
           "large hmget", (r, key) -> r.hmget(key, MANY),
           "large hgetall", (r, key) -> r.hgetAll(key).size());
+  private static final Map<String, BiFunction<UnifiedJedis, String, Object>> LISTPACK_READS =
+      Map.of(
+          "listpack hgetall",
+          UnifiedJedis::hgetAll,
+          "listpack hvals",
+          (r, key) -> r.hvals(key).size(),
+          "listpack hmget",
+          (r, key) -> r.hmget(key, MANY));
 
   private final RedisServers servers = RedisServers.open();
   private final RedisNode master = servers.start();
@@ -73,6 +82,9 @@ class CachedHashFieldsIT {
 
   private static void fill(UnifiedJedis client, String key) {
     Stream<String> fields = key.startsWith("large") ? Stream.of(MANY) : Stream.of("f0", "token");
+    if (key.startsWith("listpack")) {
+      fields = Stream.of(MANY).skip(MANY.length - 100);
+    }
     client.hset(key, fields.collect(Collectors.toMap(field -> field, field -> "v")));
   }
 
@@ -105,9 +117,49 @@ class CachedHashFieldsIT {
     }
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "RESP2, false, -object",
+    "RESP3, false, -object",
+    "RESP2, true, +object",
+    "RESP3, true, +object"
+  })
+  void ttlsAreNotQueriedIfNoFieldCanExpire(
+      RedisProtocol protocol, boolean otherHashHasTtl, String rule) {
+    assumeFieldTtls();
+    master.command("ACL", "SETUSER", "default", rule);
+    try (RedisFailoverClient client = client(protocol)) {
+      if (otherHashHasTtl) {
+        addHashWithTtl(client);
+        assumeTrue(!"listpack".equals(client.objectEncoding("other")), "The encoding hides TTLs");
+      }
+      assertThatTheyStayCached(client, LISTPACK_READS);
+      assertThat(master.calls("hpttl") + master.calls("hkeys")).isZero();
+    }
+  }
+
+  @Test
+  void withoutObjectEncodingTheTtlsAreQueried() {
+    assumeFieldTtls();
+    master.command("ACL", "SETUSER", "default", "-object");
+    try (LogLines log = LogLines.from(Level.WARN);
+        RedisFailoverClient client = client(RedisProtocol.RESP3)) {
+      addHashWithTtl(client);
+      assertThatTheyStayCached(client, LISTPACK_READS);
+      assertThatTheyStayCached(client, READS);
+      assertThat(log.with("rejects")).isEmpty();
+    }
+  }
+
+  private static void addHashWithTtl(UnifiedJedis client) {
+    fill(client, "other");
+    client.hexpire("other", 3_600, "token");
+  }
+
   private void assertThatFieldsExpire(RedisProtocol protocol) {
     Duration ttl = Duration.ofSeconds(2);
     Map<String, BiFunction<UnifiedJedis, String, Object>> reads = new HashMap<>(READS);
+    reads.putAll(LISTPACK_READS);
     reads.put("hexpiretime", (r, key) -> r.hexpireTime(key, "token"));
     reads.put("hpexpiretime", (r, key) -> r.hpexpireTime(key, "token"));
     try (RedisFailoverClient client = client(protocol)) {
@@ -131,15 +183,20 @@ class CachedHashFieldsIT {
   @EnumSource(RedisProtocol.class)
   void fieldsWithoutATtlStayCached(RedisProtocol protocol) {
     try (RedisFailoverClient client = client(protocol)) {
-      READS.keySet().forEach(key -> fill(client, key));
-      eventually(
-          () -> {
-            READS.forEach((key, read) -> read.apply(client, key));
-            awaitAge(BOUND);
-            READS.forEach(
-                (key, read) ->
-                    assertThat(isHit(client, () -> read.apply(client, key))).as(key).isTrue());
-          });
+      assertThatTheyStayCached(client, READS);
     }
+  }
+
+  private static void assertThatTheyStayCached(
+      UnifiedJedis client, Map<String, BiFunction<UnifiedJedis, String, Object>> reads) {
+    reads.keySet().forEach(key -> fill(client, key));
+    eventually(
+        () -> {
+          reads.forEach((key, read) -> read.apply(client, key));
+          awaitAge(BOUND);
+          reads.forEach(
+              (key, read) ->
+                  assertThat(isHit(client, () -> read.apply(client, key))).as(key).isTrue());
+        });
   }
 }

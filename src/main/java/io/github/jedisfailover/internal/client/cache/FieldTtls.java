@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -30,6 +31,12 @@ final class FieldTtls {
 
   /** One {@code HPTTL} names about this many bytes of fields, so that it delays no other miss. */
   private static final int BATCH_BYTES = 16 << 10;
+
+  /** Up to this many fields, {@code HPTTL} costs no more than a check that could avoid it. */
+  private static final int FEW_FIELDS = 16;
+
+  private static final CommandArguments KEYSPACE =
+      new CommandArguments(Command.INFO).add("keyspace");
 
   private static final int FIELD_FRAME_BYTES = 16;
   private static final long NO_TTL = -1;
@@ -78,6 +85,16 @@ final class FieldTtls {
     return at == null || clock.nanos() - at > RETRY_NANOS;
   }
 
+  /** Returns the reply of a check that only saves work, so that its rejection needs no warning. */
+  private @Nullable Object optional(Command command, @Nullable Object reply) {
+    if (reply instanceof JedisDataException e
+        && (ServerError.of(e) == ServerError.NOPERM
+            || ServerError.of(e) == ServerError.UNKNOWN_COMMAND)) {
+      rejectedAt.put(command, clock.nanos());
+    }
+    return reply;
+  }
+
   /** Returns the elements of a reply, or null for an error. */
   private @Nullable List<?> elements(Command command, @Nullable Object reply) {
     if (reply instanceof JedisDataException e && ServerError.of(e) == ServerError.NOPERM) {
@@ -95,8 +112,13 @@ final class FieldTtls {
 
   /**
    * Queries the TTLs for one entry. If the read names a few fields, {@code HPTTL} precedes it in
-   * the same packet. Otherwise it follows the reply, and no caller waits for it. Until all TTLs are
-   * known, the entry lasts at most {@code maxStaleness}. One thread at a time uses an instance.
+   * the same packet. For many fields that is the last resort, because the server scans a listpack
+   * once for each. {@code INFO keyspace} then precedes the read, and usually shows that no field
+   * can expire. If not, the encoding and the TTLs are queried after the reply, and no caller waits
+   * for them. Until all TTLs are known, the entry lasts at most {@code maxStaleness}.
+   *
+   * <p>The steps need not be atomic. The server tracks the key from the miss's {@code PTTL} on, so
+   * any change between them invalidates the entry. One thread at a time uses an instance.
    */
   final class Query {
     private final PipelinedConnection connection;
@@ -122,15 +144,15 @@ final class FieldTtls {
 
     /** Adds the command that must directly precede the read, if there is one. */
     void addTo(List<CommandArguments> commands) {
-      if (!isAllowed(Command.HPTTL)) {
-        return;
-      }
-      if (name.equals("HVALS") && isAllowed(Command.HKEYS)) {
-        ahead = Command.HKEYS;
-        commands.add(onHash(Command.HKEYS));
-      } else if (!named.isEmpty() && endOfBatch(named, 0) == named.size()) {
+      if (!named.isEmpty()
+          && named.size() <= FEW_FIELDS
+          && endOfBatch(named, 0) == named.size()
+          && isAllowed(Command.HPTTL)) {
         ahead = Command.HPTTL;
         commands.add(ttlsOf(named));
+      } else if (isAllowed(Command.INFO)) {
+        ahead = Command.INFO;
+        commands.add(KEYSPACE);
       }
     }
 
@@ -138,20 +160,59 @@ final class FieldTtls {
     void limit(CachedReply reply, long keyLifetime, List<@Nullable Object> replies) {
       lifetime = keyLifetime;
       expire(reply, false);
-      List<?> before = ahead == null ? null : elements(ahead, replies.get(replies.size() - 2));
-      if (before != null && ahead == Command.HPTTL) {
-        shorten(before, load.sentAt, false);
+      Object before = ahead == null ? null : replies.get(replies.size() - 2);
+      if (ahead == Command.HPTTL) {
+        List<?> ttls = elements(Command.HPTTL, before);
+        if (ttls != null) {
+          shorten(ttls, load.sentAt, false);
+          expire(reply, true);
+        }
+      } else if (FieldTtlSigns.noneInServer(optional(Command.INFO, before))) {
         expire(reply, true);
-      } else if (before != null) {
-        ask(reply, before, 0);
-      } else if (ahead == null
-          && !name.equals("HVALS")
-          && replies.get(replies.size() - 1) instanceof List<?> parts) {
-        ask(reply, fieldsIn(parts), 0);
+      } else if (replies.get(replies.size() - 1) instanceof List<?> parts) {
+        askEncoding(reply, fieldsIn(parts));
       }
     }
 
-    /** Returns the fields that exist according to the read's reply. */
+    private void askEncoding(CachedReply reply, List<?> fields) {
+      if (fields.size() <= FEW_FIELDS || !isAllowed(Command.OBJECT)) {
+        askFields(reply, fields);
+        return;
+      }
+      CommandArguments encoding =
+          new CommandArguments(Command.OBJECT).add("ENCODING").add(load.keys.get(0).array());
+      followUp(
+          reply,
+          List.of(new CommandArguments(Command.HELLO), encoding),
+          replies -> {
+            if (FieldTtlSigns.noneInHash(
+                replies.get(0), optional(Command.OBJECT, replies.get(1)))) {
+              expire(reply, true);
+            } else {
+              askFields(reply, fields);
+            }
+          });
+    }
+
+    private void askFields(CachedReply reply, List<?> fields) {
+      if (!name.equals("HVALS") || fields.isEmpty()) {
+        ask(reply, fields, 0);
+      } else if (isAllowed(Command.HKEYS) && isAllowed(Command.HPTTL)) {
+        followUp(
+            reply,
+            List.of(onHash(Command.HKEYS)),
+            replies -> {
+              List<?> names = elements(Command.HKEYS, replies.get(0));
+              if (names != null && names.size() == fields.size()) {
+                ask(reply, names, 0);
+              } else if (names != null) {
+                reply.expireAt(load.sentAt); // A field has expired since the read.
+              }
+            });
+      }
+    }
+
+    /** Returns the fields that exist according to the read's reply, or the values of HVALS. */
     private List<?> fieldsIn(List<?> parts) {
       List<Object> fields = new ArrayList<>();
       for (int i = 0; i < parts.size(); i++) {
@@ -163,7 +224,7 @@ final class FieldTtls {
           fields.add(named.get(i));
         } else if (part instanceof KeyValue<?, ?> pair) {
           fields.add(pair.getKey());
-        } else if (i % 2 == 0 || name.equals("HKEYS")) {
+        } else if (i % 2 == 0 || !name.equals("HGETALL")) {
           fields.add(part);
         }
       }
@@ -177,15 +238,28 @@ final class FieldTtls {
       }
       int to = endOfBatch(fields, from);
       long sentAt = clock.nanos();
-      connection.send(
+      followUp(
+          reply,
           List.of(ttlsOf(fields.subList(from, to))),
-          new PendingResult<Boolean>(sentAt),
           replies -> {
-            List<?> ttls = replies.isEmpty() ? null : elements(Command.HPTTL, replies.get(0));
-            Entry stored = store.find(load.request);
-            if (ttls != null && stored != null && stored.reply == reply) {
+            List<?> ttls = elements(Command.HPTTL, replies.get(0));
+            if (ttls != null) {
               shorten(ttls, sentAt, true);
               ask(reply, fields, to);
+            }
+          });
+    }
+
+    /** Sends the commands, and passes their replies on if the entry is still stored. */
+    private void followUp(
+        CachedReply reply, List<CommandArguments> commands, Consumer<List<@Nullable Object>> next) {
+      connection.send(
+          commands,
+          new PendingResult<Boolean>(clock.nanos()),
+          replies -> {
+            Entry stored = store.find(load.request);
+            if (!replies.isEmpty() && stored != null && stored.reply == reply) {
+              next.accept(replies);
             }
             return true;
           });
