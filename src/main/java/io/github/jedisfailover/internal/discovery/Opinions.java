@@ -54,10 +54,10 @@ public record Opinions(
   /**
    * Describes node election with one address.
    *
-   * @param refusal why the client does not use the server; empty if it does
+   * @param problem why the client refuses the server or warns about it; empty if it does neither
    */
-  public static Opinions ofSingleServer(String refusal) {
-    List<String> obstacles = refusal.isEmpty() ? List.of() : List.of(refusal);
+  public static Opinions ofSingleServer(String problem) {
+    List<String> obstacles = problem.isEmpty() ? List.of() : List.of(problem);
     return new Opinions(SINGLE_SERVER, 0, List.of(), List.of(), new Outlook(obstacles, List.of()));
   }
 

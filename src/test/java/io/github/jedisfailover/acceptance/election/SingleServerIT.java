@@ -291,7 +291,8 @@ class SingleServerIT {
     await().until(() -> server.isInSyncWith(master.address()));
     assertRefused(builder(), "it is a replica of " + master.address());
     assertRefused(withoutPermissions("resp2"), "it is a replica");
-    assertRefused(builder().nodes(master.address()), "it has the replicas [" + server.address());
+    master.command("CONFIG", "SET", Register.SETTING, STATE);
+    assertRefused(builder().nodes(master.address()), "it holds the election state");
   }
 
   @Test
@@ -364,21 +365,73 @@ class SingleServerIT {
     }
   }
 
+  private RedisNode attachReplica() {
+    RedisNode replica = servers.start();
+    replica.replicaOf(server);
+    await().until(() -> replica.isInSyncWith(server.address()));
+    return replica;
+  }
+
   @Test
-  void stopsWhileTheServerHasAReplica() {
-    try (RedisFailoverClient client = builder().build()) {
-      client.incr("key");
-      RedisNode replica = servers.start();
-      replica.replicaOf(server);
-      String reason = REFUSED + "it has the replicas";
-      awaitHealth(client, HealthStatus.DOWN, reason);
-      client.settings().callTimeout(Duration.ofMillis(100));
-      assertThatThrownBy(() -> client.incr("key")).hasMessageContaining(reason);
-      assertThatThrownBy(() -> client.get("key")).hasMessageContaining(reason);
+  void aReplicaOnlyDegradesHealth() {
+    NodeAddress named = new NodeAddress("localhost", server.port());
+    try (LogLines log = LogLines.from(Level.WARN);
+        RedisFailoverClient client = builder().nodes(named).build()) {
+      RedisNode replica = attachReplica();
+      awaitHealth(client, HealthStatus.DEGRADED, "has the replicas [" + replica.address());
+      assertThat(client.incr("key")).isEqualTo(1);
+      assertThat(client.get("key")).isEqualTo("1");
+      await().until(() -> server.calls("pubsub") + server.calls("pubsub|numsub") > 3);
+      assertThat(log.with("has the replicas")).hasSize(1);
+      try (RedisFailoverClient restarted = builder().build()) {
+        assertThat(restarted.incr("key")).isEqualTo(2);
+      }
+
+      Printed.here("status", "--uri", uri(server));
+      Printed.here("doctor", "--sample=0", "--uri", uri(server));
+      assertThat(server.calls("subscribe")).as("a subscriber would count as a monitor").isZero();
 
       replica.kill();
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"__sentinel__:hello,resp2", "__jedis_failover__:leader,resp3"})
+  void aReplicaWithAMonitorStopsTheClient(String channel, String protocol) {
+    String reason = "it has the replicas [" + attachReplica().address() + "] and monitors";
+    try (RedisFailoverClient client = builder().settings(Map.of("protocol", protocol)).build()) {
+      client.incr("key");
+      try (Jedis monitor = new Jedis(server.address().host(), server.port())) {
+        monitor.sendCommand(Command.SUBSCRIBE, channel);
+        await().until(() -> client.health().status() == HealthStatus.DOWN);
+        client.settings().callTimeout(Duration.ofMillis(100));
+        assertThatThrownBy(() -> client.incr("key")).hasMessageContaining(REFUSED + reason);
+        assertThatThrownBy(() -> client.get("key")).hasMessageContaining(REFUSED + reason);
+        assertRefused(builder(), reason);
+      }
       client.settings().callTimeout(Waits.DEFAULT);
       assertThat(client.incr("key")).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void aReplicaStopsOnlyTheStartIfMonitorsCannotBeCounted() {
+    server.command("ACL", "SETUSER", "app", "on", ">secret", "~*", "+@all", "-pubsub");
+    Map<String, String> login = Map.of("user", "app", "password", "secret");
+    try (RedisFailoverClient client = builder().settings(login).build()) {
+      String replicas = "has the replicas [" + attachReplica().address() + "]";
+      awaitHealth(client, HealthStatus.DEGRADED, replicas);
+      server.command("CLIENT", "KILL", "USER", "app");
+      assertThat(client.get("key")).isNull();
+      awaitHealth(client, HealthStatus.DEGRADED, replicas);
+
+      assertRefused(builder().settings(login), "it " + replicas + " and denies PUBSUB NUMSUB");
+      try (RedisFailoverClient lazy =
+          builder().settings(login).startTimeout(Duration.ZERO).build()) {
+        await().until(() -> lazy.health().reasons().toString().contains("+pubsub|numsub"));
+        assertThat(lazy.health().status()).isEqualTo(HealthStatus.DOWN);
+      }
     }
   }
 

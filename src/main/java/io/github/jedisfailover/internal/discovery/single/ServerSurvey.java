@@ -22,7 +22,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /**
  * Finds and checks the servers behind one configured address. It keeps a connection to each IP
  * address of the name. These connections also distinguish a restart from a second server behind a
- * load balancer, because they do not survive a restart. Only {@link #close} is thread-safe.
+ * load balancer, because they do not survive a restart. Only {@link #isStarting} and {@link #close}
+ * are thread-safe.
  */
 @NullMarked
 final class ServerSurvey {
@@ -32,6 +33,7 @@ final class ServerSurvey {
   private final JedisClientConfig login;
   private final List<Contact> contacts = new CopyOnWriteArrayList<>();
   private volatile boolean closed;
+  private volatile boolean starting = true;
   private String failure = "";
 
   /**
@@ -47,10 +49,11 @@ final class ServerSurvey {
       @Nullable String runId,
       String trouble,
       String objection,
+      List<NodeAddress> replicas,
       boolean moved,
       StandaloneCheck check) {
     static Result unavailable(String trouble, boolean moved) {
-      return new Result(null, trouble, "", moved, new StandaloneCheck());
+      return new Result(null, trouble, "", List.of(), moved, new StandaloneCheck());
     }
   }
 
@@ -107,7 +110,17 @@ final class ServerSurvey {
     }
     Contact first = contacts.get(0);
     String trouble = first.last.loading() ? "is loading its data" : "";
-    return new Result(first.last.runId(), trouble, objection(), moved, first.check);
+    String objection = objection();
+    if (objection.isEmpty()) {
+      starting = false;
+    }
+    return new Result(
+        first.last.runId(), trouble, objection, first.last.replicas(), moved, first.check);
+  }
+
+  /** Returns whether no survey has accepted a server yet. */
+  boolean isStarting() {
+    return starting;
   }
 
   /** If the lookup or the application's address mapper fails, the open connections remain valid. */
@@ -123,7 +136,7 @@ final class ServerSurvey {
   /** Drops the contact if the query fails, and adds its address to the set after a timeout. */
   private boolean query(Contact contact, Set<InetAddress> frozen) {
     try {
-      contact.last = contact.connection.ask(contact.check::run);
+      contact.last = contact.connection.ask(c -> contact.check.run(c, starting));
     } catch (JedisException e) {
       if (!LateLogin.isAwaited(login, e)) {
         failure = Connections.reason(e);

@@ -47,6 +47,7 @@ public final class SingleServerSource implements SwitchoverSource {
 
   // Only the survey's thread uses these:
   private TopologySnapshot offered = TopologySnapshot.UNKNOWN;
+  private List<NodeAddress> warned = List.of(); // A replica that reconnects is not logged again.
   private boolean startupWaits; // A master in a snapshot ends that wait, even if it is unreachable.
 
   /** Opens no connection. */
@@ -85,6 +86,14 @@ public final class SingleServerSource implements SwitchoverSource {
     boolean thorough = gate.call(this::takeRequests);
     NodeAddress address = node;
     ServerSurvey.Result found = survey.run(address, thorough);
+    if (isUsedWithReplicas(found) && !warned.containsAll(found.replicas())) {
+      warned = found.replicas();
+      log.warn(
+          "[{}] {} has the replicas {}, but is the only address in 'nodes'. This client would miss a failover to them",
+          threads.owner(),
+          address,
+          warned);
+    }
     gate.change(() -> latest = found);
     startupWaits &= found.runId() == null;
     boolean refused = !found.objection().isEmpty();
@@ -96,6 +105,10 @@ public final class SingleServerSource implements SwitchoverSource {
           List.of(new NodeView(address, NodeRole.MASTER, found.trouble().isEmpty(), true, false)),
           sink);
     }
+  }
+
+  private static boolean isUsedWithReplicas(ServerSurvey.Result found) {
+    return found.objection().isEmpty() && !found.replicas().isEmpty();
   }
 
   private boolean takeRequests() {
@@ -118,7 +131,7 @@ public final class SingleServerSource implements SwitchoverSource {
   public void admit(Connection connection) {
     StandaloneCheck.Result found;
     try {
-      found = latest.check().run(connection);
+      found = latest.check().run(connection, survey.isStarting());
     } catch (JedisDataException e) {
       return; // The application may need this connection for SCRIPT KILL or AUTH.
     }
@@ -163,7 +176,14 @@ public final class SingleServerSource implements SwitchoverSource {
 
   @Override
   public Opinions opinions() {
-    return Opinions.ofSingleServer(refusal());
+    ServerSurvey.Result now = latest;
+    return Opinions.ofSingleServer(
+        isUsedWithReplicas(now)
+            ? node
+                + " has the replicas "
+                + now.replicas()
+                + ", but is the only address in 'nodes', so this client would miss a failover. A backup or a migration needs no action. Otherwise list all nodes in 'nodes', or use 'staticNodes' instead of 'election' for a managed service"
+            : refusal());
   }
 
   @Override

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -17,8 +18,9 @@ import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
- * Checks that a server belongs to no group, as far as the application's user may see that. A denied
- * command is not sent again, because each denial appears in the server's ACL log. Thread-safe.
+ * Checks that a server cannot be failed over, as far as the application's user may see that. A
+ * denied command is not sent again, because each denial appears in the server's ACL log.
+ * Thread-safe.
  */
 @NullMarked
 final class StandaloneCheck {
@@ -35,23 +37,51 @@ final class StandaloneCheck {
    *
    * @param runId empty if the server does not reveal it
    * @param objection why the server must not be used, and the next step; empty if it may be used
+   * @param replicas omits a backup with {@code redis-cli --rdb}, which announces no port
    */
-  record Result(String runId, boolean loading, String objection) {
-    static final Result UNKNOWN = new Result("", false, "");
+  record Result(String runId, boolean loading, String objection, List<NodeAddress> replicas) {
+    static final Result UNKNOWN = new Result("", false, "", List.of());
   }
 
   /**
    * Runs the check in RESP2 or RESP3.
    *
+   * @param starting whether the client has not accepted a server yet
    * @throws JedisDataException if the server is busy or requires authentication
    */
-  Result run(Connection connection) {
+  Result run(Connection connection, boolean starting) {
     NodeInfo info =
         query(connection, Command.INFO)
             .map(Connections::text)
             .map(NodeInfo::parse)
             .orElse(NodeInfo.NONE);
-    return new Result(info.runId(), info.loading(), objection(connection, info));
+    List<NodeAddress> replicas =
+        info.replicas().stream().map(NodeInfo.Replica::address).sorted().toList();
+    String objection = objection(connection, info);
+    if (objection.isEmpty() && !replicas.isEmpty()) {
+      objection = objectionToReplicas(connection, replicas, starting);
+    }
+    return new Result(info.runId(), info.loading(), objection, replicas);
+  }
+
+  /** Backups and migrations attach replicas too, so only a monitor makes them a group. */
+  private String objectionToReplicas(
+      Connection connection, List<NodeAddress> replicas, boolean starting) {
+    String[] arguments = ElectionChannels.COUNT_SUBSCRIBERS.stream().skip(1).toArray(String[]::new);
+    Optional<Object> counts = query(connection, Command.PUBSUB, arguments);
+    String found = "it has the replicas " + replicas;
+    if (counts.isEmpty()) {
+      return starting
+          ? found
+              + " and denies PUBSUB NUMSUB, which would show its monitors. "
+              + LIST_ALL
+              + ". If the replicas serve a backup or a migration, grant +pubsub|numsub to the Redis user and restart the client"
+          : "";
+    }
+    return ElectionChannels.showsManager(counts.get())
+            || ElectionChannels.participants(counts.get()) > 0
+        ? found + " and monitors that may promote one. " + LIST_ALL
+        : "";
   }
 
   private String objection(Connection connection, NodeInfo info) {
@@ -66,11 +96,6 @@ final class StandaloneCheck {
           + info.masterAddress().map(m -> " of " + m).orElse("")
           + ". "
           + LIST_ALL;
-    }
-    // A backup with redis-cli --rdb announces no port, so it is not in this list.
-    List<NodeAddress> replicas = info.replicas().stream().map(NodeInfo.Replica::address).toList();
-    if (!replicas.isEmpty()) {
-      return "it has the replicas " + replicas + ". " + LIST_ALL;
     }
     String setting =
         query(connection, Command.CONFIG, "GET", Register.SETTING)
