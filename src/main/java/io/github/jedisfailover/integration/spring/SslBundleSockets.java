@@ -14,15 +14,21 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.NestedExceptionUtils;
 
-/** Makes new connections use the latest valid version of one of Boot's SSL bundles. */
+/**
+ * Makes new connections use the latest valid version of one of Boot's SSL bundles. They resume only
+ * the TLS sessions of that version.
+ */
 @NullMarked
 final class SslBundleSockets {
   private static final Logger log = LoggerFactory.getLogger(SslBundleSockets.class);
 
   private volatile Supplier<SSLContext> contexts;
+  private final CurrentSocketFactory factory;
 
-  private SslBundleSockets(SslBundle bundle) {
-    contexts = load(bundle);
+  private SslBundleSockets(Supplier<SSLContext> first) {
+    contexts = first;
+    factory = new CurrentSocketFactory(() -> contexts.get());
+    factory.startResuming();
   }
 
   /**
@@ -33,13 +39,13 @@ final class SslBundleSockets {
       // Boot's connection details provide the bundle without its name.
       for (String name : registry.getBundleNames()) {
         if (bundle.equals(registry.getBundle(name))) {
-          SslBundleSockets sockets = new SslBundleSockets(bundle);
+          SslBundleSockets sockets = new SslBundleSockets(load(bundle));
           registry.addBundleUpdateHandler(name, updated -> sockets.update(name, updated));
-          return new CurrentSocketFactory(() -> sockets.contexts.get());
+          return sockets.factory;
         }
       }
     }
-    return bundle.createSslContext().getSocketFactory();
+    return new SslBundleSockets(bundle::createSslContext).factory;
   }
 
   private static Supplier<SSLContext> load(SslBundle bundle) {
@@ -54,6 +60,7 @@ final class SslBundleSockets {
   private void update(String name, SslBundle bundle) {
     try {
       contexts = load(bundle);
+      factory.startResuming();
       log.info("Reloaded SSL bundle '{}'. New connections use it", name);
     } catch (RuntimeException e) {
       log.warn(

@@ -11,6 +11,7 @@ import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -106,8 +107,24 @@ public final class Dialer {
                             || e instanceof UnknownHostException));
   }
 
-  /** Adds TLS if the configuration enables it. A failed handshake closes the socket. */
-  public static Socket secure(Socket plain, HostAndPort target, JedisClientConfig config) {
+  /**
+   * Connects, and adds TLS if the configuration enables it. A failed handshake closes the socket.
+   *
+   * @param plain connects a socket; it is called again if the server rejects a resumed session
+   */
+  public static Socket secure(
+      Supplier<Socket> plain, HostAndPort target, JedisClientConfig config) {
+    try {
+      return handshake(plain.get(), target, config);
+    } catch (JedisConnectionException e) {
+      if (!TlsLayer.stopResumingAfter(e, config)) {
+        throw e;
+      }
+      return handshake(plain.get(), target, config);
+    }
+  }
+
+  private static Socket handshake(Socket plain, HostAndPort target, JedisClientConfig config) {
     try {
       return TlsLayer.isAskedFor(config) ? TlsLayer.over(plain, target, config) : plain;
     } catch (IOException | GeneralSecurityException e) {

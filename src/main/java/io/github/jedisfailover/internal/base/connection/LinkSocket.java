@@ -9,6 +9,7 @@ import java.net.Socket;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
@@ -91,8 +92,10 @@ public final class LinkSocket {
       given = true;
       try {
         HostAndPort target = Dialer.target(address, config);
-        Socket raw = Dialer.connect(target, config, this);
-        return outlet.isPresent() ? secure(outlet.get(), raw) : Dialer.secure(raw, target, config);
+        Supplier<Socket> raw = () -> Dialer.connect(target, config, this);
+        return outlet.isPresent()
+            ? secure(outlet.get(), raw.get())
+            : Dialer.secure(raw, target, config);
       } catch (JedisConnectionException e) {
         throw e;
       } catch (RuntimeException e) { // from the application's mapper or TLS settings

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.base.connection;
 
+import io.github.jedisfailover.internal.base.jedis.CurrentSocketFactory;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
+import java.util.Locale;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
@@ -26,6 +28,21 @@ public final class TlsLayer {
     return config.isSsl() || config.getSslOptions() != null;
   }
 
+  /**
+   * Stops resuming sessions if that may have failed this handshake, and returns whether to retry.
+   * Redis with mutual TLS and {@code tls-session-caching no} issues session tickets, but answers
+   * them with the alert {@code internal_error}. The JDK shows an alert only in the message.
+   */
+  @SuppressWarnings("deprecation") // The settings that SslOptions replaces still apply.
+  static boolean stopResumingAfter(Throwable failure, JedisClientConfig config) {
+    if (config.getSslSocketFactory() instanceof CurrentSocketFactory ours
+        && String.valueOf(failure.getCause()).toLowerCase(Locale.ROOT).contains("internal_error")) {
+      ours.stopResuming();
+      return true;
+    }
+    return false;
+  }
+
   /** Performs the handshake within the socket's timeout. */
   @SuppressWarnings("deprecation") // The settings that SslOptions replaces still apply.
   public static Socket over(Socket plain, HostAndPort node, JedisClientConfig config)
@@ -38,6 +55,8 @@ public final class TlsLayer {
       parameters = options.getSslParameters();
     } else if (factory == null) {
       factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
+    } else if (factory instanceof CurrentSocketFactory ours) {
+      factory = ours.resuming();
     }
     if (parameters == null) {
       parameters = new SSLParameters();

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 public final class CurrentSocketFactory extends SSLSocketFactory {
   private final Supplier<SSLContext> context;
+  private volatile @Nullable SSLContext shared;
 
   public CurrentSocketFactory(Supplier<SSLContext> context) {
     this.context = context;
@@ -38,6 +39,24 @@ public final class CurrentSocketFactory extends SSLSocketFactory {
     } catch (GeneralSecurityException e) {
       throw new IllegalArgumentException("TLS cannot be initialized: " + e.getMessage(), e);
     }
+  }
+
+  /** Starts an empty session cache for {@link #resuming}. Call it again after each renewal. */
+  public void startResuming() {
+    shared = context.get();
+  }
+
+  public void stopResuming() {
+    shared = null;
+  }
+
+  /**
+   * Returns a factory that resumes sessions, if that is enabled. The caller must reconnect if the
+   * server aborts such a handshake, which Jedis' own connections do not.
+   */
+  public SSLSocketFactory resuming() {
+    SSLContext sessions = shared;
+    return sessions == null ? this : sessions.getSocketFactory();
   }
 
   private SSLSocketFactory current() {

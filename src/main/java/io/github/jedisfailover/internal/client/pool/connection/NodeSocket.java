@@ -63,7 +63,8 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
         known == null
             ? target
             : new HostAndPort(known.getAddress().getHostAddress(), known.getPort());
-    Socket made = Dialer.secure(Dialer.connect(server, config, this::newSocket), target, config);
+    Socket made =
+        Dialer.secure(() -> Dialer.connect(server, config, this::newSocket), target, config);
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
       Dialer.close(made);
