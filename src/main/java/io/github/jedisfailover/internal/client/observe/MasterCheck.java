@@ -93,7 +93,7 @@ final class MasterCheck implements AutoCloseable {
       }
     }
     return new Result(
-        rejection, connected, master.evidence().lackedReplicasWithin(RECENT_NANOS), NodeInfo.NONE);
+        rejection, connected, master.evidence().writeErrorsWithin(RECENT_NANOS).contains(ServerError.NOREPLICAS), NodeInfo.NONE);
   }
 
   private Result examine(NodePool master, Connection connection, String rejection) {
@@ -130,7 +130,7 @@ final class MasterCheck implements AutoCloseable {
         deniedAt = master.generation();
       }
     }
-    return master.evidence().lackedReplicasWithin(RECENT_NANOS);
+    return master.evidence().writeErrorsWithin(RECENT_NANOS).contains(ServerError.NOREPLICAS);
   }
 
   @Override

@@ -2,11 +2,15 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -39,7 +43,7 @@ public final class NodeEvidence {
   private final AtomicInteger expensiveReads = new AtomicInteger();
   private volatile long unansweredSince;
   private volatile boolean abandoned;
-  private volatile long lackedReplicasAt;
+  private final Map<ServerError, Long> writeErrorAt = new ConcurrentHashMap<>();
   private volatile LongConsumer onExpected = now -> {};
 
   public NodeEvidence(MonotonicClock clock) {
@@ -49,8 +53,6 @@ public final class NodeEvidence {
     masterAt = new AtomicLong(never);
     replicaAt = new AtomicLong(never);
     unansweredSince = never;
-
-    lackedReplicasAt = never;
   }
 
   private static long later(long one, long other) {
@@ -170,16 +172,22 @@ public final class NodeEvidence {
 
   /** Records an error reply. A script can imitate {@code READONLY}, which costs one role check. */
   public void sawError(JedisDataException error) {
+    ServerError kind = ServerError.of(error);
     if (String.valueOf(error.getMessage()).contains("READONLY ")) {
       sawReplica();
-    } else if (ServerError.of(error) == ServerError.NOREPLICAS) {
-      lackedReplicasAt = clock.nanos();
+    } else if (kind == ServerError.NOREPLICAS
+        || kind == ServerError.OOM
+        || kind == ServerError.MISCONF) {
+      writeErrorAt.put(kind, clock.nanos());
     }
   }
 
-  /** Returns whether a call has received {@code NOREPLICAS} this recently. */
-  public boolean lackedReplicasWithin(long nanos) {
-    return clock.nanos() - lackedReplicasAt < nanos;
+  /** Returns the errors with which the node has rejected the writes of calls this recently. */
+  public Set<ServerError> writeErrorsWithin(long nanos) {
+    return writeErrorAt.entrySet().stream()
+        .filter(seen -> clock.nanos() - seen.getValue() < nanos)
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
   }
 
   /** Returns whether the node was seen as a replica, and not as a master since. */
