@@ -6,8 +6,8 @@ public enum HealthStatus {
   UP,
   /**
    * The next failure may cause an outage, for example because a replica is down, no failover is
-   * possible, or the master rejects new connections. Also for the first 0.5 s without a master (3 s
-   * at startup).
+   * possible, or the master rejects new connections, or writes with {@code OOM} or {@code MISCONF}.
+   * Also for the first 0.5 s without a master (3 s at startup).
    */
   DEGRADED,
   /**

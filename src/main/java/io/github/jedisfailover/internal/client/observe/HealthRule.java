@@ -5,6 +5,7 @@ import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.health.NodeHealth;
 import io.github.jedisfailover.health.VoterHealth;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -163,7 +164,19 @@ final class HealthRule {
               + checked.rejection()
               + ".");
     }
-    if (checked.lacksReplicas()) {
+    if (checked.writeErrors().contains(ServerError.OOM)) {
+      degraded.add(
+          "Master "
+              + master
+              + " rejects writes (OOM), because it has reached maxmemory. Delete keys, raise maxmemory or change maxmemory-policy.");
+    }
+    if (checked.writeErrors().contains(ServerError.MISCONF)) {
+      degraded.add(
+          "Master "
+              + master
+              + " rejects writes (MISCONF), because it cannot save to disk. Check its log and its free disk space, then run BGSAVE.");
+    }
+    if (checked.writeErrors().contains(ServerError.NOREPLICAS)) {
       down.add(
           "Master "
               + master

@@ -12,7 +12,7 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.discovery.LateLogin;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -29,25 +29,22 @@ import redis.clients.jedis.exceptions.JedisException;
 final class MasterCheck implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final long RETRY_MILLIS = 100;
-  private static final long RECENT_NANOS = 3_000_000_000L;
-  private static final String KEY = "__jedis_failover__:health";
 
   private final JedisClientConfig config;
   private final BriefTalks talks;
-
-  /** The generation of the pool whose node has denied the test write, which fills its ACL log. */
-  private volatile long deniedAt = -1;
+  private final WriteCheck writes = new WriteCheck();
 
   /**
    * The outcome of a check.
    *
    * @param rejection why no new connection can be opened, and the fix; empty if one can
    * @param connected whether a new or an open connection works
-   * @param lacksReplicas whether writes fail with {@code NOREPLICAS}
-   * @param replication the master's {@code INFO replication}, which has no fields if it is unknown
+   * @param writeErrors the errors with which the master rejects writes
+   * @param replication the master's {@code INFO}, which has no fields if it is unknown
    */
-  record Result(String rejection, boolean connected, boolean lacksReplicas, NodeInfo replication) {
-    static final Result UNKNOWN = new Result("", true, false, NodeInfo.NONE);
+  record Result(
+      String rejection, boolean connected, Set<ServerError> writeErrors, NodeInfo replication) {
+    static final Result UNKNOWN = new Result("", true, Set.of(), NodeInfo.NONE);
   }
 
   MasterCheck(JedisClientConfig connections) {
@@ -92,22 +89,17 @@ final class MasterCheck implements AutoCloseable {
         connected = ServerError.of(e) != ServerError.NOAUTH && master.isInUse();
       }
     }
-    return new Result(
-        rejection, connected, master.evidence().writeErrorsWithin(RECENT_NANOS).contains(ServerError.NOREPLICAS), NodeInfo.NONE);
+    return new Result(rejection, connected, WriteCheck.ofRecentCalls(master), NodeInfo.NONE);
   }
 
   private Result examine(NodePool master, Connection connection, String rejection) {
-    NodeInfo info = replication(connection);
-    // The field exists only with min-replicas-to-write, whose value INFO does not show.
-    OptionalLong good = info.number("min_slaves_good_slaves");
-    boolean mayLack = !info.replica() && (good.isPresent() || !info.master());
-    boolean lacks = mayLack && (good.orElse(1) == 0 || rejectsWrite(master, connection));
-    return new Result(rejection, true, lacks, info);
+    NodeInfo info = info(connection);
+    return new Result(rejection, true, writes.run(master, connection, info), info);
   }
 
-  private static NodeInfo replication(Connection connection) {
+  private static NodeInfo info(Connection connection) {
     try {
-      return NodeInfo.parse(Connections.ask(connection, Command.INFO, "replication"));
+      return NodeInfo.parse(Connections.ask(connection, Command.INFO));
     } catch (JedisDataException e) {
       if (ServerError.of(e) == ServerError.NOPERM
           || ServerError.of(e) == ServerError.UNKNOWN_COMMAND) {
@@ -115,22 +107,6 @@ final class MasterCheck implements AutoCloseable {
       }
       throw e;
     }
-  }
-
-  /** {@code SETRANGE} with an empty value creates, changes and replicates nothing. */
-  private boolean rejectsWrite(NodePool master, Connection connection) {
-    if (deniedAt != master.generation()) {
-      try {
-        Connections.reply(connection, Command.SETRANGE, KEY, "0", "");
-        return false;
-      } catch (JedisDataException e) {
-        if (ServerError.of(e) != ServerError.NOPERM) {
-          return ServerError.of(e) == ServerError.NOREPLICAS;
-        }
-        deniedAt = master.generation();
-      }
-    }
-    return master.evidence().writeErrorsWithin(RECENT_NANOS).contains(ServerError.NOREPLICAS);
   }
 
   @Override

@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -309,7 +310,7 @@ class HealthRuleTest {
                 "",
                 "",
                 Duration.ZERO),
-            new MasterCheck.Result("", true, false, NodeInfo.parse("role:master\n" + field)));
+            new MasterCheck.Result("", true, Set.of(), NodeInfo.parse("role:master\n" + field)));
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
   }
 

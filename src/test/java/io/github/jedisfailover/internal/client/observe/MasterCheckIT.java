@@ -17,6 +17,8 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -25,6 +27,8 @@ import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.Jedis;
 
@@ -139,6 +143,74 @@ class MasterCheckIT {
       stage.group().replicas().forEach(RedisNode::kill);
       awaitHealth(client, HealthStatus.DOWN, "NOREPLICAS");
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "2, ~* +@all, volatile-lru",
+    "0, ~app:* +@all, noeviction",
+    "0, ~* +@all -info, noeviction"
+  })
+  void fullMemoryIsDegraded(int replicas, String rules, String policy) {
+    try (ElectionStage stage = new ElectionStage(replicas);
+        RedisFailoverClient client = asApp(stage.group(), rules)) {
+      RedisNode master = stage.group().master();
+      awaitHealth(client, HealthStatus.UP, "");
+      master.command("CONFIG", "SET", "maxmemory-policy", policy);
+      master.command("CONFIG", "SET", "maxmemory", "1");
+      awaitHealth(client, HealthStatus.DEGRADED, "(OOM)");
+      master.command("CONFIG", "SET", "maxmemory", "1gb");
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @Test
+  void fullMemoryIsDegradedIfOnlyLargeWritesFail() {
+    try (ElectionStage stage = new ElectionStage(0);
+        RedisFailoverClient client = asApp(stage.group(), "~* +@all")) {
+      stage.group().master().command("CONFIG", "SET", "maxmemory", "8mb");
+      String large = "x".repeat(8 << 20);
+      await()
+          .untilAsserted(
+              () -> {
+                assertThatThrownBy(() -> client.set("k", large)).hasMessageContaining("OOM");
+                assertThat(client.health().reasons()).anyMatch(reason -> reason.contains("(OOM)"));
+              });
+      stage.group().master().command("CONFIG", "SET", "maxmemory", "1gb");
+      awaitHealth(client, HealthStatus.UP, "");
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2, ~* +@all", "0, ~app:* +@all", "0, ~* +@all -info"})
+  void aFailedSaveIsDegradedWhileItStopsWrites(int replicas, String rules) throws IOException {
+    try (ElectionStage stage = new ElectionStage(replicas);
+        RedisFailoverClient client = asApp(stage.group(), rules)) {
+      RedisNode master = stage.group().master();
+      awaitHealth(client, HealthStatus.UP, "");
+      for (RedisNode replica : stage.group().replicas()) {
+        failToSave(replica); // It would otherwise be promoted.
+      }
+      failToSave(master);
+      awaitHealth(client, HealthStatus.DEGRADED, "rejects writes (MISCONF)");
+      stage
+          .group()
+          .nodes()
+          .forEach(node -> node.command("CONFIG", "SET", "stop-writes-on-bgsave-error", "no"));
+      await().until(() -> !client.health().reasons().toString().contains("rejects writes"));
+    }
+  }
+
+  private static void failToSave(RedisNode node) throws IOException {
+    try (Jedis admin = new Jedis(node.address().host(), node.port())) {
+      Map<String, String> settings = admin.configGet("d*");
+      Path snapshot = Path.of(settings.get("dir"), settings.get("dbfilename"));
+      Files.deleteIfExists(snapshot);
+      Files.createDirectory(snapshot);
+      admin.configSet("save", "3600 1");
+      admin.bgsave();
+    }
+    await().until(() -> "err".equals(node.info("persistence").get("rdb_last_bgsave_status")));
   }
 
   @Test
