@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * Checks that a released voter understands the requests of the current voters, observers and
  * command line. The format of each request must occur in the recordings.
  */
-class SaidMessagesIT {
+class SentMessagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private static final String COMMAND_LINE = "io.github.jedisfailover.internal.program.cli.Main";
@@ -64,7 +64,7 @@ class SaidMessagesIT {
     Set<String> fresh = new HashSet<>(said);
     fresh.removeAll(forms(Recording.all()));
     // 60622ab rejects this request, and the voter then decides without its record. The rolling
-    // upgrade and HeardMessagesIT cover that case.
+    // upgrade and ReceivedMessagesIT cover that case.
     fresh.remove("voter> SENTINEL DOUBTS mymaster");
     assertThat(fresh).as("never said to the released version").isEmpty();
     // The two versions cannot cooperate without these requests.

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks how a current voter or observer reacts to the recorded messages of released voters. */
-class HeardMessagesIT {
+class ReceivedMessagesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(90);
   private static final String STRANGER = "f".repeat(40);
 
