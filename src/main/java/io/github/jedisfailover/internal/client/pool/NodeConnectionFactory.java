@@ -9,6 +9,8 @@ import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
+import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
+import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import java.time.Instant;
 import java.util.function.Supplier;
 import org.apache.commons.pool2.PooledObject;

@@ -9,6 +9,9 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
+import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
+import io.github.jedisfailover.internal.client.pool.history.LongReads;
+import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;

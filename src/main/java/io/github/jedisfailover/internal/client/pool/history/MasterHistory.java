@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.history;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.client.lag.Position;
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * replica that this client has never been connected to. Thread-safe.
  */
 @NullMarked
-final class MasterHistory {
+public final class MasterHistory {
   /** A promoted replica may lack the writes of this period. A stale snapshot lacks more. */
   private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -20,7 +20,7 @@ final class MasterHistory {
 
   private volatile @Nullable Known known;
 
-  void saw(Position position, long now) {
+  public void saw(Position position, long now) {
     Known last = known;
     if (last == null || !last.latest().history().equals(position.history())) {
       known = new Known(position, now, position.offset());
@@ -34,7 +34,7 @@ final class MasterHistory {
    * snapshot reports the same former ID, so the process must also have run while the master was
    * observed.
    */
-  boolean isContinuedBy(NodeInfo replication, long uptimeSeconds, long now) {
+  public boolean isContinuedBy(NodeInfo replication, long uptimeSeconds, long now) {
     Known last = known;
     return last != null
         && last.latest().history().equals(replication.formerHistory())

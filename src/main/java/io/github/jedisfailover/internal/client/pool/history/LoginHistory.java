@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.history;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -14,11 +14,11 @@ public final class LoginHistory {
   /**
    * @param hasWorked whether any node has accepted the password. All pools of a client share it.
    */
-  LoginHistory(AtomicBoolean hasWorked) {
+  public LoginHistory(AtomicBoolean hasWorked) {
     this.hasWorked = hasWorked;
   }
 
-  void accepted() {
+  public void accepted() {
     hasWorked.set(true);
     rejectedSince.set(0);
   }

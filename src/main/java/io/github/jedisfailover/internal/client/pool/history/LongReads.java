@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.history;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -22,7 +22,7 @@ public final class LongReads {
   private final NodeEvidence evidence;
   private final MonotonicClock clock;
 
-  LongReads(NodeEvidence evidence, MonotonicClock clock) {
+  public LongReads(NodeEvidence evidence, MonotonicClock clock) {
     this.evidence = evidence;
     this.clock = clock;
   }
@@ -38,7 +38,7 @@ public final class LongReads {
     }
   }
 
-  void returned(NodeConnection connection) {
+  public void returned(NodeConnection connection) {
     Long start = connections.get(connection);
     if (start != null) {
       long nanos = clock.nanos() - start;
@@ -56,7 +56,7 @@ public final class LongReads {
   }
 
   /** Closes their connections. The map's lock keeps each from reaching another borrower first. */
-  void abort() {
+  public void abort() {
     for (NodeConnection connection : connections.keySet()) {
       connections.computeIfPresent(
           connection,
