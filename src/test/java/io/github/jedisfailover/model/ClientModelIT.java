@@ -31,6 +31,8 @@ import org.junit.jupiter.api.TestFactory;
  *   <li>The seeds from 4000000 on use small pools and long socket timeouts, and add a {@link Trial}
  *       each with a full pool, frozen replicas and a demotion by hand. They draw the election mode
  *       and the cache.
+ *   <li>The seeds from 5000000 on run only two trials: slow reads, and a stall of the master
+ *       without a failover. They draw the election mode.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
  */
@@ -39,11 +41,12 @@ class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
    * node election that is closed as the master crashes. Two use the cache, and those from 4000000
-   * on add trials. Most of them have found a fault. Any change to the order of the draws gives them
-   * other scenarios, so check what they cover after such a change.
+   * on add trials. The last has concurrent slow reads under {@code within} after a fast run, and a
+   * stall with every style of write. Most of them have found a fault. Any change to the order of
+   * the draws gives them other scenarios, so check what they cover after such a change.
    */
   private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009";
+      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000009,5192386";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {

@@ -8,7 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Replicas are frozen until every thread has completed further short reads. No read may fail or
- * wait for the socket timeout.
+ * wait for the socket timeout. This holds only for small reads of constant cost, so no others are
+ * drawn.
  *
  * @param frozen the indexes of the frozen replicas
  * @param whileIdle whether the reads begin only after the replicas are frozen

@@ -13,7 +13,12 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   private static final long FIRST_TRIAL_SEED = 4_000_000;
 
+  private static final long FIRST_SLOW_SERVER_SEED = 5_000_000;
+
   static Scenario draw(long seed) {
+    if (seed >= FIRST_SLOW_SERVER_SEED) {
+      return drawWithSlowServers(seed);
+    }
     if (seed >= FIRST_TRIAL_SEED) {
       return drawWithTrials(seed);
     }
@@ -48,6 +53,15 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
             FullPoolTrial.draw(new Draw(seed, 8)),
             FrozenReplicaTrial.draw(new Draw(seed, 9)),
             DemotionTrial.draw(new Draw(seed, 10))));
+  }
+
+  private static Scenario drawWithSlowServers(long seed) {
+    Draw draw = new Draw(seed, 7);
+    return new Scenario(
+        seed,
+        Setup.draw(new Draw(seed, 0), draw.percent(60)).forTrials(draw),
+        List.of(),
+        List.of(SlowReadTrial.draw(new Draw(seed, 11)), MasterStallTrial.draw(new Draw(seed, 12))));
   }
 
   Program program(Phase phase, int thread) {

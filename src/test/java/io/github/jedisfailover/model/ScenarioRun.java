@@ -31,7 +31,9 @@ final class ScenarioRun {
 
   private void run() {
     try (Deployment deployment = deploy()) {
-      runPhases(deployment);
+      if (!scenario.phases().isEmpty()) {
+        runPhases(deployment);
+      }
       scenario.trials().forEach(trial -> runTrial(deployment, trial));
     } catch (RuntimeException e) {
       String origin = Stream.of(e.getStackTrace()).limit(8).toList().toString();

@@ -143,6 +143,25 @@ record Setup(
         cache);
   }
 
+  /** Returns the setup of a trial's client that must run each command once. */
+  Setup withoutWriteRetries(int newPoolSize, Duration newSocketTimeout) {
+    return new Setup(
+        conditions,
+        client,
+        durability,
+        shared,
+        consistency,
+        readFrom,
+        false,
+        protocol,
+        discovery,
+        childJvm,
+        threads,
+        newPoolSize,
+        newSocketTimeout,
+        cache);
+  }
+
   /**
    * Adds a cache. A pool refuses it and {@code ReadFrom.MASTER} bypasses it, so both are replaced.
    */

@@ -109,8 +109,8 @@ final class TrialRun implements AutoCloseable {
   }
 
   /** Runs a task that must not throw. */
-  void start(String caller, Runnable task) {
-    threads.add(
+  Thread start(String caller, Runnable task) {
+    Thread thread =
         Waiting.startDaemon(
             "trial",
             () -> {
@@ -122,7 +122,9 @@ final class TrialRun implements AutoCloseable {
                     caller,
                     caller + " threw " + e + ", caused by " + e.getCause());
               }
-            }));
+            });
+    threads.add(thread);
+    return thread;
   }
 
   /** Waits for a condition that the tasks bring about, or until one of them has ended. */

@@ -9,7 +9,10 @@ record Violation(Kind kind, String detail) {
     /** A command took effect although its exception or error reply reported that it had not. */
     APPLIED_DESPITE_REFUSAL,
     ACKNOWLEDGED_WRITE_LOST,
+    MESSAGE_LOST,
     STALE_READ,
+    SLOW_READ_RETRIED,
+    EXPENSIVE_READ_AT_MASTER,
     /** A reply cannot belong to the command that received it. */
     FOREIGN_REPLY,
     UNDOCUMENTED_EXCEPTION,
