@@ -46,7 +46,7 @@ class ClientModelIT {
    * the draws gives them other scenarios, so check what they cover after such a change.
    */
   private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000009,5192386";
+      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {

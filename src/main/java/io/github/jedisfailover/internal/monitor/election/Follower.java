@@ -257,7 +257,10 @@ final class Follower {
   /** Gives the client what the survey shows, unless a leader has told it more. */
   void show(Survey ended) {
     SurveyTopology topology = new SurveyTopology(context, ended);
-    topology.choose(published, known, managers, heartbeat().isPresent()).ifPresent(this::publish);
+    topology
+        .choose(published, known, managers, heartbeat().isPresent())
+        .map(next -> topology.withBusyReplicas(next, published))
+        .ifPresent(this::publish);
     if (known == null && !managers.chooseMaster(context.now)) {
       noteUseWithoutLeader(
           topology.undisputedMaster().filter(published.process().runIds()::contains).orElse(""));

@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,6 +33,9 @@ final class Survey {
 
   /** How long the other nodes may take once a majority has answered. */
   private static final long GRACE_MILLIS = 50;
+
+  /** A node that has owed a reply for no longer than this may only be running a slow read. */
+  private static final long BUSY_MILLIS = 5_000;
 
   private static final int MAX_NODES = 128;
   private static final List<List<String>> QUESTIONS =
@@ -55,7 +57,7 @@ final class Survey {
   private final boolean checksPermissions;
   private final Map<NodeAddress, String> failures = new TreeMap<>();
   private final Map<NodeAddress, Readers.Reader> pending = new TreeMap<>();
-  private final Set<NodeAddress> asked = new TreeSet<>();
+  private final Map<NodeAddress, Readers.Reader> asked = new TreeMap<>();
   private final Set<NodeAddress> retried = new HashSet<>();
   private final Set<NodeAddress> led = new HashSet<>();
   private final Set<NodeAddress> managed = new HashSet<>();
@@ -79,13 +81,16 @@ final class Survey {
   }
 
   private void include(NodeAddress node) {
-    if (asked.size() < MAX_NODES && !CoreAction.Detach.NOBODY.equals(node) && asked.add(node)) {
+    if (asked.size() < MAX_NODES
+        && !CoreAction.Detach.NOBODY.equals(node)
+        && !asked.containsKey(node)) {
       ask(node);
     }
   }
 
   private void ask(NodeAddress node) {
     Readers.Reader reader = readers.of(node);
+    asked.put(node, reader);
     if (!reader.isBusy()) {
       pending.put(node, reader);
       send(reader, QUESTIONS, replies -> read(reader, replies));
@@ -188,6 +193,16 @@ final class Survey {
 
   Registers registers() {
     return new Registers(reports.values(), context.settings.name(), context.seeds(), known);
+  }
+
+  /** Whether the survey has ended too soon to show that this node has failed. */
+  boolean mayBeBusy(NodeAddress node) {
+    Readers.Reader reader = asked.get(node);
+    return reader != null
+        && !reports.containsKey(node)
+        && !failures.containsKey(node)
+        && reader.channel.waitingMillis()
+            < Math.min(BUSY_MILLIS, context.settings.downAfterMillis());
   }
 
   /** Why a node has not answered. */

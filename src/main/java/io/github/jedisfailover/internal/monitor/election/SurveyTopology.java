@@ -71,6 +71,25 @@ final class SurveyTopology {
     return masterByRoles().filter(node -> !isOrphan(node)).map(this::of);
   }
 
+  /** Keeps the view of replicas that may only be busy, because their reads would be aborted. */
+  CoreAction.PublishTopology withBusyReplicas(
+      CoreAction.PublishTopology next, CoreAction.PublishTopology current) {
+    if (!next.process().equals(current.process())
+        || !next.snapshot().master().equals(current.snapshot().master())) {
+      return next;
+    }
+    Map<NodeAddress, NodeView> nodes = new TreeMap<>();
+    next.snapshot().nodes().forEach(node -> nodes.put(node.address(), node));
+    current.snapshot().replicas().stream()
+        .filter(replica -> replica.reachable() && survey.mayBeBusy(replica.address()))
+        .forEach(replica -> nodes.put(replica.address(), replica));
+    return new CoreAction.PublishTopology(
+        next.masterName(),
+        new TopologySnapshot(next.snapshot().version(), List.copyOf(nodes.values())),
+        next.process(),
+        next.trouble());
+  }
+
   /**
    * The record that the survey shows to be committed. A client that reaches only the new master
    * receives no heartbeats, so it accepts the same evidence as a client that starts. That evidence

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,6 +45,7 @@ final class SimClient extends Host {
   /** The master of the last topology; {@code null} without one. */
   SimNode master;
 
+  long readableReplicas;
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
@@ -242,6 +244,8 @@ final class SimClient extends Host {
     if (action instanceof CoreAction.PublishTopology topology) {
       master = topology.snapshot().master().map(view -> world.node(view.address())).orElse(null);
       process = topology.process();
+      readableReplicas =
+          topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();
       world.count(
           Tally.UNREACHABLE_MASTERS,
           status.leads() && topology.trouble().contains("is unreachable") ? 1 : 0);
