@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.Waits;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -15,6 +17,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -102,6 +105,17 @@ class SlowReadsIT {
       stage.callers.stayBlocked(stage.callers.submit(() -> script(redis)));
 
       assertThat(stage.master.calls("eval_ro")).isEqualTo(atMaster);
+    }
+  }
+
+  @Test
+  void aTimeoutOfAnOrdinaryReadDoesNotHoldExpensiveReadsAtAFrozenReplica() throws Exception {
+    try (RedisFailoverClient redis = stage.client()) {
+      await().until(() -> redis.hgetAll("hash").isEmpty() && stage.one.calls("hgetall") > 0);
+      stage.one.freeze();
+      assertThatThrownBy(() -> redis.within(Duration.ofMillis(500)).hgetAll("hash"))
+          .isInstanceOf(ReplicaUnavailableException.class);
+      assertThat(Waits.resultOf(stage.callers.submit(() -> redis.sinter("a", "b")))).isEmpty();
     }
   }
 

@@ -54,7 +54,6 @@ final class BatchCall {
   private final DurableWrite write; // null if no reply need last
   private BatchLedger ledger; // made when the first attempt leaves something open
   private RuntimeException last;
-
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
   private UnconfirmedWrite doubt; // null unless there are replies that may not last

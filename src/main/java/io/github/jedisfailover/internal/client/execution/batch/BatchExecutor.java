@@ -137,7 +137,6 @@ public final class BatchExecutor {
       BatchCall call = new BatchCall(context, scripts, rounds, intent, commands);
       prepare.accept(call);
       run(call, commands);
-
     } finally {
       if (session != null && wanted == CommandIntent.MASTER_ONLY) {
         session.wrote();

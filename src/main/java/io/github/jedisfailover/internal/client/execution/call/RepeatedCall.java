@@ -223,7 +223,6 @@ final class RepeatedCall<T> {
       }
     }
     if (!rounds.failed(lane, failure, why)) {
-
       throw givenUp();
     }
     context.watch().metrics().retried(reason, category());

@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
 
 /**
@@ -136,7 +137,9 @@ public final class NodeEvidence {
     expensiveReads.incrementAndGet();
     try {
       return read.get();
-
+    } catch (JedisConnectionException e) {
+      abandoned = true;
+      throw e;
     } finally {
       expensiveReads.decrementAndGet();
     }
@@ -147,12 +150,7 @@ public final class NodeEvidence {
     return expensiveReads.get() > 0;
   }
 
-  /** Records that a caller has stopped waiting for a read that may be slow. */
-  public void readAbandoned() {
-    abandoned = true;
-  }
-
-  /** Returns whether such a read may still run, because the node has served nothing since. */
+  /** Returns whether such a read has timed out, and the node has served nothing since. */
   public boolean hasAbandonedRead() {
     return abandoned;
   }

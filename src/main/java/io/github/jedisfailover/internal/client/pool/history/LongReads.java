@@ -39,15 +39,12 @@ public final class LongReads {
   }
 
   public void returned(NodeConnection connection) {
-    Long start = connections.get(connection);
+    Long start = connections.remove(connection);
     if (start != null) {
       long nanos = clock.nanos() - start;
-      if (connection.isBroken()) {
-        evidence.readAbandoned();
-      } else if (nanos < LONGEST_ROUND_TRIP_NANOS) {
+      if (!connection.isBroken() && nanos < LONGEST_ROUND_TRIP_NANOS) {
         evidence.measured(nanos);
       }
-      connections.remove(connection);
     }
   }
 
