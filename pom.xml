@@ -1044,7 +1044,7 @@
         <unit.brief>false</unit.brief>
         <simulation.fullTier>true</simulation.fullTier>
         <it.groups/>
-        <it.forks>3</it.forks>
+        <it.forks>4</it.forks>
         <test.timeout>45m</test.timeout>
         <surefire.timeout>3600</surefire.timeout>
         <failsafe.timeout>3600</failsafe.timeout>

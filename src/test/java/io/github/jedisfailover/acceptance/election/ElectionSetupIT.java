@@ -139,7 +139,15 @@ class ElectionSetupIT {
         acl(stage, "monitor " + ElectionChannels.ACL_RULES);
       }
       assertThatThrownBy(
-              () -> stage.client(Map.of("monitorUser", "monitor", "monitorPassword", "wrong")))
+              () ->
+                  stage.client(
+                      Map.of(
+                          "monitorUser",
+                          "monitor",
+                          "monitorPassword",
+                          "wrong",
+                          "startTimeout",
+                          "3s")))
           .hasMessageContaining("rejects the monitor's credentials");
       assertThat(stage.group().nodes()).allSatisfy(node -> assertThat(setting(node)).isEmpty());
 

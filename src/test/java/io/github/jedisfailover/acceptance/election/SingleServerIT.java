@@ -277,7 +277,9 @@ class SingleServerIT {
 
   @Test
   void aWrongPasswordStopsTheStart() {
-    assertThatThrownBy(builder().settings(Map.of("user", "app", "password", "wrong"))::build)
+    assertThatThrownBy(
+            builder().settings(Map.of("user", "app", "password", "wrong", "startTimeout", "3s"))
+                ::build)
         .hasMessageContaining("WRONGPASS");
   }
 
