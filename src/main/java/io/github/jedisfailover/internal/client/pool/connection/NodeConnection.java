@@ -1,10 +1,8 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
-import io.github.jedisfailover.internal.base.jedis.CommandWriter;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
-import java.io.IOException;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -48,8 +46,6 @@ public final class NodeConnection extends Connection {
   private boolean replied; // only touched by the borrower
   private PipelineReplayBuffer unanswered; // null unless its holder may leave replies aside
   private CheckedWrites checked; // null unless somebody looks after its writes
-  private CommandWriter writer; // Null before the first pipeline.
-  private boolean usesWriter; // Jedis' buffer is then empty.
   private boolean inMany;
   private boolean blocking; // Whether the last command was a blocking one.
   private boolean imported; // only touched by the borrower
@@ -218,7 +214,6 @@ public final class NodeConnection extends Connection {
 
   /** Reduces the bookkeeping for each command of a pipeline, until {@link #endBatch}. */
   public void beginBatch(int size, boolean readOnly) {
-    usesWriter = CommandWriter.isUsable();
     if (transcript != null) {
       transcript.beginBatch(size, readOnly);
     }
@@ -226,10 +221,6 @@ public final class NodeConnection extends Connection {
 
   /** Records the batch's writes. The application must not see their replies earlier. */
   public void endBatch() {
-    if (usesWriter && writer != null && !writer.isEmpty()) {
-      setBroken(); // The rest would be sent with the next batch.
-    }
-    usesWriter = false;
     if (transcript != null) {
       transcript.endBatch();
     }
@@ -470,7 +461,6 @@ public final class NodeConnection extends Connection {
     }
     boolean interrupted = InterruptFlag.putAside();
     try {
-      flushWriter();
       super.flush();
     } catch (RuntimeException | Error e) {
       setBroken(); // what is left would go out with the next command
@@ -487,42 +477,7 @@ public final class NodeConnection extends Connection {
 
   private void write(CommandArguments command) {
     request.sent();
-    usesWriter = usesWriter && buffer(command);
-    if (!usesWriter) {
-      super.sendCommand(command);
-    }
-  }
-
-  /** Returns false if Jedis must send the rest of the batch, or report the broken connection. */
-  private boolean buffer(CommandArguments command) {
-    connect();
-    if (isBroken()) {
-      flushWriter();
-      return false;
-    }
-    try {
-      if (writer == null) {
-        writer = new CommandWriter(socket.borrowersOutput());
-      }
-      return writer.write(command);
-    } catch (IOException e) {
-      throw brokenBy(e);
-    }
-  }
-
-  private void flushWriter() {
-    try {
-      if (usesWriter && writer != null) {
-        writer.flush();
-      }
-    } catch (IOException e) {
-      throw brokenBy(e);
-    }
-  }
-
-  private JedisConnectionException brokenBy(IOException failure) {
-    setBroken();
-    return new JedisConnectionException(failure);
+    super.sendCommand(command);
   }
 
   public void send(CommandArguments command) {

@@ -153,11 +153,6 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     return outer.getInputStream();
   }
 
-  /** Bypasses Jedis' buffer, and keeps the borrower's write timeout. */
-  OutputStream borrowersOutput() throws IOException {
-    return outer.getOutputStream();
-  }
-
   /** The same, and with the time-out of reads. */
   OutputStream output() throws IOException {
     socket.limitWrites(socket.getSoTimeout());
