@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.internal.client.pool.history.SustainedQueueing;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.locks.ReentrantLock;
@@ -57,9 +58,9 @@ public final class QueueingAdvice {
       lock.unlock();
     }
     log.warn(
-        "[{}] calls keep queueing for the healthy node {}, because pool.maxTotal is {}. Raise"
-            + " pool.maxTotal and pool.maxIdle to the number of concurrent calls, and enable"
-            + " sharedConnections",
+        "[{}] calls keep queueing for the healthy node {}, because pool.maxTotal is {}. The"
+            + " recommended settings are sharedConnections: on, with pool.maxTotal and"
+            + " pool.maxIdle at the number of concurrent calls",
         pool.meter().name(),
         pool.address(),
         pool.mostLent());

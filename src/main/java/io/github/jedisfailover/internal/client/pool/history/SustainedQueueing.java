@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.history;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  * thread-safe.
  */
 @NullMarked
-final class SustainedQueueing {
+public final class SustainedQueueing {
   private static final long INTERVAL_NANOS = 100_000_000;
   private static final int INTERVALS = 100;
 
@@ -27,18 +27,18 @@ final class SustainedQueueing {
    * one. Otherwise blocking commands, subscriptions or the application hold them, and load is not
    * the cause of the queue.
    */
-  void servedByPool(int connectionId, int poolSize, long now) {
+  public void servedByPool(int connectionId, int poolSize, long now) {
     advance(now);
     counted = counted || connections.add(connectionId) && connections.size() > poolSize / 2;
   }
 
   /** Records a write that reached the limit of a shared connection. */
-  void servedAtWriteLimit(long now) {
+  public void servedAtWriteLimit(long now) {
     advance(now);
     counted = true;
   }
 
-  boolean isSustained() {
+  public boolean isSustained() {
     return score >= INTERVALS;
   }
 
