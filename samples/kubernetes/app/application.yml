@@ -6,6 +6,9 @@ jedis-failover:
   start-timeout: 0ms                    # The application may start before Redis.
   read-from: replica-preferred
   retry.repeats: read, last-write-wins
+  shared-connections: "on"
+  pool.max-total: 200                   # A crash can leave this many multiplexed writes with an unknown outcome.
+  pool.max-idle: 200
 
 management:
   endpoints.web.exposure.include: health, prometheus

@@ -36,17 +36,17 @@ import redis.clients.jedis.UnifiedJedis;
  *   <li>{@code --round-trip MICROS} (default 1000)
  *   <li>{@code --callers 200,v200}: thread counts, where {@code v} selects virtual threads
  *   <li>{@code --writes 20,80}: percentages of {@code SET}; the other calls are {@code GET}
- *   <li>{@code --clients jedis,jedis-200,lettuce,readme,recommended}: {@code jedis-N} has a pool of
- *       N connections. Any other entry is this client with those URI parameters, such as {@code
- *       sharedConnections=auto}.
- *   <li>{@code --rounds N} (default 10), {@code --warm-up N} (default 3), {@code --turn MILLIS}
- *       (default 700)
+ *   <li>{@code --clients jedis,jedis-200,lettuce,readme,auto-64,recommended}: {@code jedis-N} has a
+ *       pool of N connections. Any other entry is this client with those URI parameters, such as
+ *       {@code sharedConnections=auto}.
+ *   <li>{@code --rounds N} (default 8), {@code --warm-up N} (default 6), {@code --turn MILLIS}
+ *       (default 400)
  * </ul>
  */
 public final class NetworkSpeed {
   private static final String README = "election=nodes&unreachableAfter=3s";
   private static final String RECOMMENDED =
-      "sharedConnections=auto&pool.maxTotal=64&pool.maxIdle=64";
+      "sharedConnections=on&pool.maxTotal=200&pool.maxIdle=200";
   private static final String LETTUCE = "lettuce";
   private static final String POOLED_JEDIS = "jedis-";
   private static final int KEYS = 1_000;
@@ -109,7 +109,7 @@ public final class NetworkSpeed {
         Runtime.version(),
         DelayedNetwork.roundTripMillis(nodes.get(0)));
     try {
-      list("--clients", "jedis,jedis-200,lettuce,readme,recommended")
+      list("--clients", "jedis,jedis-200,lettuce,readme,auto-64,recommended")
           .forEach(name -> subjects.put(name, open(name, nodes)));
       System.out.printf(
           "%-7s %6s %9s %8s %8s  %-24s %s%n",
@@ -132,6 +132,8 @@ public final class NetworkSpeed {
         yield new Subject(commands::get, commands::set, client::shutdown);
       }
       case "readme" -> ours(nodes, README);
+      case "auto-64" ->
+          ours(nodes, README + "&sharedConnections=auto&pool.maxTotal=64&pool.maxIdle=64");
       case "recommended" -> ours(nodes, README + "&" + RECOMMENDED);
       default ->
           name.startsWith(POOLED_JEDIS)
@@ -169,13 +171,13 @@ public final class NetworkSpeed {
     List<Integer> writePercents = list("--writes", "20,80").stream().map(Integer::valueOf).toList();
     try (Crowd crowd = new Crowd(Integer.parseInt(callers.replace("v", "")), threads.get())) {
       for (int writePercent : writePercents) {
-        for (int round = 0; round < number("--warm-up", 3); round++) {
+        for (int round = 0; round < number("--warm-up", 6); round++) {
           rounds(crowd, writePercent, 1);
           awaitCompiler();
         }
       }
       for (int writePercent : writePercents) {
-        Map<String, List<Crowd.Turn>> turns = rounds(crowd, writePercent, number("--rounds", 10));
+        Map<String, List<Crowd.Turn>> turns = rounds(crowd, writePercent, number("--rounds", 8));
         turns.forEach(
             (name, own) ->
                 System.out.printf(
@@ -210,7 +212,7 @@ public final class NetworkSpeed {
         Subject subject = subjects.get(name);
         turns
             .computeIfAbsent(name, any -> new ArrayList<>())
-            .add(crowd.turn(caller -> subject.call(writePercent), number("--turn", 700)));
+            .add(crowd.turn(caller -> subject.call(writePercent), number("--turn", 400)));
       }
       Collections.reverse(order);
     }
