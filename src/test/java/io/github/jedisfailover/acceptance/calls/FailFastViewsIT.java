@@ -3,6 +3,7 @@ package io.github.jedisfailover.acceptance.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import io.github.jedisfailover.FailoverPipeline;
@@ -114,6 +115,26 @@ class FailFastViewsIT {
                           MasterUnavailableException.class, ReplicaUnavailableException.class));
       stage.master.thaw();
       assertThat(stage.master.calls("incr")).isZero();
+    }
+  }
+
+  @Test
+  void aFailFastCallLeavesTheQueueOfASharedConnection() throws Exception {
+    stage.source.say(stage.master);
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.settings(Map.of("pool.maxTotal", 1, "sharedConnections", "on")))) {
+      await().until(() -> redis.incr("other") > 0 && redis.dump().contains("writes in flight"));
+      stage.master.freeze();
+      Future<Long> sent = stage.callers.submit(() -> redis.incr("other"));
+      stage.callers.stayBlocked(sent);
+
+      Future<Throwable> queued =
+          stage.callers.submit(() -> catchThrowable(() -> redis.failingFast().incr("n")));
+      assertThat(Waits.resultOf(queued)).isInstanceOf(MasterUnavailableException.class);
+
+      stage.master.thaw();
+      assertThat(Waits.resultOf(sent)).isPositive();
+      assertThat(redis.incr("n")).isOne();
     }
   }
 

@@ -43,7 +43,7 @@ class SlowReadsIT {
   static Stream<Arguments> reads() {
     String[] many = IntStream.range(0, 2_000).mapToObj(Integer::toString).toArray(String[]::new);
     return Stream.of(
-        read("zrangebyscore", 1, redis -> redis.zrangeByScore("events", 0, System.nanoTime())),
+        read("zrange", 1, redis -> redis.zrange("events", 0, System.currentTimeMillis())),
         read("zmscore", 1, redis -> redis.zmscore("events", many)),
         read("hgetall", 1, redis -> redis.within(Waits.DEFAULT).hgetAll("settings")),
         read(

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.client.execution.consistency.Exchange;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
+import io.github.jedisfailover.internal.client.execution.consistency.WaitDecision;
 import io.github.jedisfailover.internal.client.execution.durability.DurableBatch;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
 import io.github.jedisfailover.internal.client.execution.durability.WaitCommand;
@@ -57,6 +58,7 @@ final class SharedAttempt<T> implements Exchange<T> {
   private final CommandObject<T> command;
   private final SharedCall call;
 
+  private final @Nullable WaitDecision queued; // Null unless the call fails fast.
   private int replicaMillis;
   private @Nullable DurableWrite replicated; // Null unless the write waits for replicas.
 
@@ -73,6 +75,10 @@ final class SharedAttempt<T> implements Exchange<T> {
     this.shared = shared;
     this.command = command;
     this.call = call;
+    queued = context.failsFast() ? NodeChecks.untilDown(lane.pool()) : null;
+    if (queued != null) {
+      call.queueWhile(queued);
+    }
   }
 
   /**
@@ -311,7 +317,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     if (call.wasInterrupted()) {
       return interrupted();
     }
-    if (replicated != null) {
+    if (replicated != null || queued != null && !queued.getAsBoolean()) {
       return new NotMultiplexedException();
     }
     // A read has given up on an unresponsive server.

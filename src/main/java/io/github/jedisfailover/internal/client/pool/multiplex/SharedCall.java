@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
@@ -54,6 +55,8 @@ public final class SharedCall {
   boolean expires; // Whether no thread may send the call once it is overdue.
   @Nullable Batch batch;
   long queuedAt;
+  @Nullable BooleanSupplier worthQueueing; // Null if the call waits until its deadline.
+
   volatile long sentAt;
   boolean interrupted;
   private volatile @Nullable CompletableFuture<Void> settled; // Null unless the caller has left.
@@ -130,6 +133,11 @@ public final class SharedCall {
     return timeoutMillis == 0
         ? Long.MAX_VALUE
         : timeoutMillis * 1_000_000L - Math.min(now - queuedAt, silentNanos);
+  }
+
+  /** Sets a condition that the caller checks now and then. If it fails, the call is not sent. */
+  public void queueWhile(BooleanSupplier condition) {
+    worthQueueing = condition;
   }
 
   /** Sets the batch that a {@link SerialBatchRunner} runs if this call is its first. */

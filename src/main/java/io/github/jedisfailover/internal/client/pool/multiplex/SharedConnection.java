@@ -139,13 +139,19 @@ public final class SharedConnection {
           call.postpone(now + left);
         }
       }
-      if (left > 0) {
+      if (left > 0 && (seen != State.QUEUED || staysQueued(call, now))) {
         transport.sleep(call, limit > NEAR_NANOS && patience > SILENCE_NEAR_NANOS ? 0 : left);
         transport.help(call);
       } else if (seen == State.QUEUED ? call.change(seen, State.WITHDRAWN) : call.leave()) {
         transport.left();
       }
     }
+  }
+
+  private static boolean staysQueued(SharedCall call, long now) {
+    return call.worthQueueing == null
+        || now - call.queuedAt < REMIND_NANOS
+        || call.worthQueueing.getAsBoolean();
   }
 
   /**
@@ -171,6 +177,7 @@ public final class SharedConnection {
     queue.forEach(
         call -> {
           if (call.isOverdue(now + NEAR_NANOS)
+              || call.worthQueueing != null && call.state() == State.QUEUED
               || call.patienceNanos(now, silent) <= SILENCE_NEAR_NANOS) {
             call.wake();
           }
