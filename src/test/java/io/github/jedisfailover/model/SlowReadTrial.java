@@ -114,7 +114,9 @@ record SlowReadTrial(
     } else if (runs < callers) {
       run.violations().add(Violation.Kind.STATE_NOT_REACHED, detail);
     }
-    if (query == SlowQuery.EVAL_RO && atMaster > 0) {
+    // Jedis' own pipeline takes a connection to the master before it knows its commands.
+    boolean routed = !(pipelined && entry == Entry.REDIS_CLIENT);
+    if (routed && query == SlowQuery.EVAL_RO && atMaster > 0) {
       // An overloaded machine can make both replicas unresponsive before any read runs there.
       run.suspicions().add(Violation.Kind.EXPENSIVE_READ_AT_MASTER, detail);
     }

@@ -123,7 +123,10 @@ class FailFastViewsIT {
     stage.source.say(stage.master);
     try (RedisFailoverClient redis =
         stage.client(b -> b.settings(Map.of("pool.maxTotal", 1, "sharedConnections", "on")))) {
-      await().until(() -> redis.incr("other") > 0 && redis.dump().contains("writes in flight"));
+      stage.warmUpTrusted(redis, 1);
+      await()
+          .during(Duration.ofSeconds(1))
+          .until(() -> redis.incr("other") > 0 && redis.dump().contains("writes in flight"));
       stage.master.freeze();
       Future<Long> sent = stage.callers.submit(() -> redis.incr("other"));
       stage.callers.stayBlocked(sent);
