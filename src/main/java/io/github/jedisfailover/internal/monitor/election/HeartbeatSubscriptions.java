@@ -1,7 +1,5 @@
 package io.github.jedisfailover.internal.monitor.election;
 
-import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
-import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
@@ -10,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses the routes on which a participant subscribes, and replaces subscriptions that are silent.
+ * Chooses the nodes on which a participant subscribes, and replaces subscriptions that are silent.
  */
 @NullMarked
 final class HeartbeatSubscriptions {
@@ -61,9 +59,8 @@ final class HeartbeatSubscriptions {
 
   /** Heartbeats are expected from every member except the master. */
   void replaceSilent(ElectionRecord record) {
-    heard(context.route(record.master()));
-    for (NodeAddress member : record.members().all()) {
-      NodeAddress node = context.route(member);
+    heard(record.master());
+    for (NodeAddress node : record.members().all()) {
       if (context.now - heardAt.getOrDefault(node, context.now) > SILENCE_MILLIS) {
         heard(node);
         context.actions.add(new ElectionAction.Resubscribe(node));

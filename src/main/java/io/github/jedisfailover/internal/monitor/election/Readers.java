@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.election;
 
-import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
@@ -9,7 +8,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The connections over which a participant reads the nodes without taking them over, by route. */
+/** The connections over which a participant reads the nodes without taking them over. */
 @NullMarked
 final class Readers {
   private final Context context;
@@ -25,7 +24,7 @@ final class Readers {
     ElectionInput.@Nullable LinkLost loss;
 
     private Reader(Context context, NodeAddress node) {
-      channel = context.connect(node, node, lost -> loss = lost);
+      channel = context.connect(node, lost -> loss = lost);
     }
 
     /** Whether the node is so slow that further requests would only pile up. */

@@ -6,7 +6,6 @@ import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
-import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -54,9 +53,7 @@ public final class LeaderSettings {
     for (ElectionFacts.NodeRegister register : election.registers()) {
       boolean misleads =
           election.stored().isEmpty() || ambiguous && target.nodes().contains(register.node());
-      if (misleads
-          && register.state() == ElectionFacts.State.FOREIGN
-          && collector.whyRejected(register.node()).isEmpty()) {
+      if (misleads && register.state() == ElectionFacts.State.FOREIGN) {
         throw new ExitException(
             Exit.USAGE,
             "%s is not a node of '%s', because %s. Check --master-name and --nodes."
@@ -77,10 +74,7 @@ public final class LeaderSettings {
    * @param more nodes that belong to the group in addition to those of the record
    */
   public static Map<String, String> of(
-      DeploymentAccess target,
-      Collector collector,
-      ElectionFacts election,
-      List<NodeAddress> more) {
+      DeploymentAccess target, ElectionFacts election, List<NodeAddress> more) {
     Map<String, String> settings = new HashMap<>(target.settings());
     Set<NodeAddress> nodes = new TreeSet<>(more);
     settings.putAll(election.leader().settings());
@@ -97,11 +91,6 @@ public final class LeaderSettings {
               stored.nodes().stream()
                   .filter(any -> nodes.size() < FEWEST_NODES)
                   .forEach(nodes::add);
-              // A leader would accept, and then overwrite, a stranger among its configured nodes.
-              stored.names().keySet().stream()
-                  .filter(name -> collector.isStranger(stored.names().get(name)))
-                  .forEach(nodes::add);
-              nodes.removeIf(node -> collector.isStranger(node) || node.equals(NodeFacts.NOBODY));
               settings.put("downAfter", stored.downAfterMillis() + "ms");
               settings.put("copies", Integer.toString(stored.copies()));
             });

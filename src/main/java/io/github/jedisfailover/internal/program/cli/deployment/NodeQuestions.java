@@ -29,7 +29,6 @@ final class NodeQuestions {
           "bind",
           "client-output-buffer-limit",
           "masterauth",
-          "masteruser",
           "maxmemory",
           "maxmemory-policy",
           "min-replicas-max-lag",

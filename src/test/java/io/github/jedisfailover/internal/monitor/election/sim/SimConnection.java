@@ -44,8 +44,7 @@ final class SimConnection {
     this.client = client;
     this.address = address;
     node =
-        client.tunnels.reach(
-            world,
+        world.node(
             world.dns.isName(address)
                 ? client.resolver.resolve(address, world.clock.now)
                 : address);

@@ -1,5 +1,7 @@
-package io.github.jedisfailover.internal.monitor.election.register;
+package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,7 +21,7 @@ import org.jspecify.annotations.NullMarked;
  * availability.
  */
 @NullMarked
-public final class MembershipRule {
+final class MembershipRule {
   /** After this time an absent member no longer counts towards the majority. */
   static final long DROP_MILLIS = 60_000;
 
@@ -38,9 +40,9 @@ public final class MembershipRule {
   private static final long FORGET_MILLIS = 600_000;
 
   private final Map<NodeAddress, Long> absentSince = new TreeMap<>();
-
+  private final Map<NodeAddress, Long> presentSince = new TreeMap<>();
   private final Set<NodeAddress> onceConfigured = new HashSet<>();
-  private long forgotAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
+  private long forgotAt = Context.NEVER;
 
   /**
    * Returns the members that the record should have. A new node replaces an absent one at once, so
@@ -48,7 +50,7 @@ public final class MembershipRule {
    *
    * @param responsive the nodes that have joined the leader and answer
    */
-  public Set<NodeAddress> target(
+  Set<NodeAddress> target(
       ElectionRecord record, List<NodeReport> responsive, Collection<NodeAddress> seeds, long now) {
 
     Set<NodeAddress> members = record.members().current();
@@ -73,8 +75,12 @@ public final class MembershipRule {
           group.contains(address) || members.contains(address) && seeds.contains(address);
       if (belongs && processes.add(node.runId())) {
         present.add(address);
-
-        if (preference.applyAsInt(node) < 2 || target.size() + expected.size() < USUAL) {
+        long since = presentSince.computeIfAbsent(address, any -> now);
+        long awaited =
+            expected.stream()
+                .filter(member -> !mayHaveMoved(record, member, node, since, now))
+                .count();
+        if (preference.applyAsInt(node) < 2 || target.size() + awaited < USUAL) {
           target.add(address);
         }
       }
@@ -83,7 +89,7 @@ public final class MembershipRule {
     Set<NodeAddress> absent = new TreeSet<>(members);
     absent.addAll(replicasWithData(record));
     absent.removeAll(present);
-
+    presentSince.keySet().retainAll(present);
     absentSince.keySet().retainAll(absent);
     absent.forEach(node -> absentSince.putIfAbsent(node, now));
 
@@ -99,6 +105,14 @@ public final class MembershipRule {
       }
     }
     return target.isEmpty() ? members : target;
+  }
+
+  /** While DNS is outdated, a new server that appears after a named member has left replaces it. */
+  private boolean mayHaveMoved(
+      ElectionRecord record, NodeAddress member, NodeReport node, long appearedAt, long now) {
+    return record.group().nodes().names().containsValue(member)
+        && now - appearedAt <= absentMillis(member, now)
+        && node.info().data().startup().uptimeSeconds() * 1_000 < DROP_MILLIS;
   }
 
   private long absentMillis(NodeAddress node, long now) {
@@ -117,8 +131,7 @@ public final class MembershipRule {
    * because one of them is not configured and has been absent for long. The core still counts such
    * a replica until others have its writes. Call {@link #target} first.
    */
-  public boolean shouldForgetReplicas(
-      ElectionRecord record, Collection<NodeAddress> seeds, long now) {
+  boolean shouldForgetReplicas(ElectionRecord record, Collection<NodeAddress> seeds, long now) {
     for (NodeAddress node : replicasWithData(record)) {
       long attachedLimit = onceConfigured.contains(node) ? FORGET_REMOVED_MILLIS : DROP_MILLIS;
       long limit = record.group().attached().contains(node) ? attachedLimit : FORGET_MILLIS;
@@ -132,7 +145,7 @@ public final class MembershipRule {
     return false;
   }
 
-  public void forgotReplicas(long now) {
+  void forgotReplicas(long now) {
     forgotAt = now;
   }
 }
