@@ -8,6 +8,9 @@ import org.jspecify.annotations.NullMarked;
 /**
  * A socket's input, which can be buffered until whole replies have arrived. Jedis' parser cannot
  * stop in the middle of a reply, so a caller may only parse what cannot block it. Not thread-safe.
+ *
+ * <p>A caller that reads its own reply saves a thread switch. That makes a cache miss about a third
+ * faster on loopback, and makes no difference at a round trip of 1 ms.
  */
 @NullMarked
 final class PrefetchedInput extends InputStream {
