@@ -7,6 +7,9 @@ x-redis: &redis
   environment:
     REDIS_HOSTS: redis-0 redis-1 redis-2
     REDIS_PASSWORD: &password ${REDIS_PASSWORD:-change-me}
+    # A replica cannot authenticate to a server of another project. To add the user to a running group, see README.md.
+    REDIS_REPLICATION_USER: replication-${COMPOSE_PROJECT_NAME}
+    REDIS_MASTERUSER: ${REDIS_MASTERUSER-replication-${COMPOSE_PROJECT_NAME}}
   healthcheck:
     test: [CMD, sh, /etc/redis/ready.sh]
     interval: 5s

@@ -52,6 +52,13 @@ spec:
             - name: REDIS_EXTRA_PASSWORD
               valueFrom:
                 secretKeyRef: {name: redis, key: extra-password, optional: true}
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef: {fieldPath: metadata.namespace}
+            - name: REDIS_REPLICATION_USER  # No other group may use this name.
+              value: replication-redis.$(NAMESPACE)
+            - name: REDIS_MASTERUSER        # To add the user to a running group, see README.md.
+              value: $(REDIS_REPLICATION_USER)
           ports:
             - {name: redis, containerPort: 6379}
           readinessProbe:               # A rollout waits until the replaced pod has synchronized.

@@ -1,8 +1,10 @@
 #!/bin/sh
 # Starts a Redis server with a writable configuration file in /data.
-#   REDIS_HOSTS           the host names of all servers, separated by spaces
-#   REDIS_PASSWORD        the group's password
-#   REDIS_EXTRA_PASSWORD  optional: a second password that the server accepts during a password change
+#   REDIS_HOSTS             the host names of all servers, separated by spaces
+#   REDIS_PASSWORD          the group's password
+#   REDIS_EXTRA_PASSWORD    optional: a second password that the server accepts during a password change
+#   REDIS_REPLICATION_USER  optional: a user for replicas, with these passwords and a name that no other group uses
+#   REDIS_MASTERUSER        optional: the user as which this server replicates. Every server must already have it.
 set -eu
 : "${REDIS_HOSTS:?}" "${REDIS_PASSWORD:?}"
 scripts=${0%/*}
@@ -13,18 +15,40 @@ quoted() {
   printf '"%s"' "$(printf %s "$1" | sed 's/["\\]/\\&/g')"
 }
 
+passwords=$(quoted ">$REDIS_PASSWORD")
+if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then
+  passwords="$passwords $(quoted ">$REDIS_EXTRA_PASSWORD")"
+fi
+
 # Of the lines that CONFIG REWRITE has stored, only the election state is kept. "replicaof" has an outdated address,
-# "user default" would override a new password, and "loadmodule" would load a module twice, which stops the server.
+# "user" would override a new password, and "loadmodule" would load a module twice, which stops the server.
+saved=
+if [ -e "$conf" ]; then
+  saved=$(sed -n '/^ignore-warnings .*jedis-failover:/p' "$conf")
+fi
+configured=$(sed -n '/^ignore-warnings /p' "$scripts/redis.conf")
+words=$(printf '%s\n' "${saved:-$configured}" | sed -n "s/^ignore-warnings *[\"']*//; s/[\"' ]*\$//; \$p")
+
+# Because "loadmodule" is dropped, the leader may save the election state although the server has modules.
+case " $words " in
+  *" jedis-failover-rewrite=yes "*) ;;
+  *) words="${words:+$words }jedis-failover-rewrite=yes" ;;
+esac
+
 {
   cat "$scripts/redis.conf"
   printf '\nrequirepass %s\n' "$(quoted "$REDIS_PASSWORD")"
   printf 'masterauth %s\n' "$(quoted "$REDIS_PASSWORD")"
   if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then
-    printf 'user default on %s %s ~* &* +@all\n' "$(quoted ">$REDIS_PASSWORD")" "$(quoted ">$REDIS_EXTRA_PASSWORD")"
+    printf 'user default on %s ~* &* +@all\n' "$passwords"
   fi
-  if [ -e "$conf" ]; then
-    sed -n '/^ignore-warnings .*jedis-failover:/p' "$conf"
+  if [ -n "${REDIS_REPLICATION_USER:-}" ]; then
+    printf 'user %s on %s resetchannels +ping +replconf +psync +sync\n' "$(quoted "$REDIS_REPLICATION_USER")" "$passwords"
   fi
+  if [ -n "${REDIS_MASTERUSER:-}" ]; then
+    printf 'masteruser %s\n' "$(quoted "$REDIS_MASTERUSER")"
+  fi
+  printf 'ignore-warnings "%s"\n' "$words"
 } >"$conf.new"
 sync "$conf.new"
 mv "$conf.new" "$conf"

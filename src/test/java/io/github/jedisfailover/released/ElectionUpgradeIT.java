@@ -9,7 +9,9 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.ForwardedPorts;
 import io.github.jedisfailover.testsupport.NamedGroup;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -60,6 +62,51 @@ class ElectionUpgradeIT {
               awaitRecorded(pods);
             });
       }
+    }
+  }
+
+  @Test
+  void repairsAGroupThatTheReleaseFoundedThroughForwardedPorts() throws IOException {
+    try (RedisServers servers = RedisServers.open();
+        VersionedClients clients = new VersionedClients(servers, servers.group(2), false)) {
+      RedisGroup group = clients.group();
+      RedisNode master = group.master();
+      try (ForwardedPorts ports = new ForwardedPorts(group);
+          LoadProcess founder =
+              new LoadProcess(
+                  Version.RELEASED,
+                  ports.addresses(),
+                  new NodeAddress[0],
+                  servers.scratch("founder"),
+                  false)) {
+        await().until(() -> !master.command("LLEN", LoadMain.WRITES).equals(0L));
+        founder.end();
+        // The release can also record an address that the servers have reported.
+        assertThat(ElectionStage.record(master).members().all()).containsAnyOf(ports.addresses());
+      }
+      String groupId = ElectionStage.record(master).groupId();
+
+      LoadProcess repairer = clients.start(Version.PRESENT);
+      await()
+          .untilAsserted(
+              () ->
+                  assertThat(group.nodes())
+                      .extracting(ElectionStage::record)
+                      .allSatisfy(
+                          record ->
+                              assertThat(record.nodes())
+                                  .containsExactlyInAnyOrder(group.addresses())));
+      await().until(repairer::status, HEALTHY_LEADER::equals);
+      clients.awaitWrites();
+      clients.stop(repairer, 0);
+      assertThat(group.master()).isSameAs(master);
+
+      LoadProcess released = clients.start(Version.RELEASED);
+      await().until(released::status, HEALTHY_LEADER::equals);
+      failOver(clients, RedisNode::kill, RedisNode::startAsReplicaOf);
+      clients.stop(released, 1);
+      clients.checkWrites();
+      assertThat(ElectionStage.record(group.master()).groupId()).isEqualTo(groupId);
     }
   }
 

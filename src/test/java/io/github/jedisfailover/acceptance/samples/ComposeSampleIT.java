@@ -52,6 +52,53 @@ class ComposeSampleIT {
     sample.writeDuring("down and up at new addresses", () -> downAndUp(20, 21, 22));
     sample.assertNothingLost();
     assertThat(sample.redis("redis-1", "AUTH change-me")).contains("WRONGPASS");
+    sample.assertReplicasAuthenticateAs("replication-" + project.name);
+    sample.assertRewriteIsAllowedOnce();
+  }
+
+  @Test
+  void twoRolloutsAddTheReplicationUserToARunningGroup() throws Exception {
+    sample.omitReplicationUser();
+    documented("up");
+    sample.awaitHealthy();
+
+    sample.overrideServerVariables(Map.of());
+    project.environment.put("REDIS_MASTERUSER", "");
+    sample.writeDuring("rollout of the user", this::rollOut);
+    sample.assertNothingLost();
+    sample.assertReplicasAuthenticateAs("default");
+
+    project.environment.remove("REDIS_MASTERUSER");
+    sample.writeDuring("rollout of masteruser", this::rollOut);
+    sample.assertNothingLost();
+    sample.assertReplicasAuthenticateAs("replication-" + project.name);
+  }
+
+  @Test
+  void theRewriteWordIsAddedOnceToASavedState() {
+    project.compose("up --detach redis-1");
+    String words = "ARM64-COW-BUG jedis-failover:state jedis-failover-node=group/node";
+    awaitWords("jedis-failover-rewrite=yes");
+    sample.redis("redis-1", "CONFIG SET ignore-warnings \"" + words + "\"");
+    for (int start = 0; start < 2; start++) {
+      assertThat(sample.redis("redis-1", "CONFIG REWRITE")).isEqualTo("OK");
+      project.compose("restart redis-1");
+      awaitWords(words + " jedis-failover-rewrite=yes");
+    }
+  }
+
+  private void awaitWords(String words) {
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(sample.redis("redis-1", "CONFIG GET ignore-warnings"))
+                    .isEqualTo("ignore-warnings\n" + words));
+  }
+
+  private void rollOut() throws Exception {
+    for (String server : List.of("redis-2", "redis-1", "redis-0")) {
+      project.run(command("up --wait --no-deps"), Map.of("redis-2", server));
+    }
   }
 
   @Test
@@ -108,11 +155,13 @@ class ComposeSampleIT {
   }
 
   private void documented(String verb) throws Exception {
-    project.run(
-        DocumentedCommand.of(ComposeSampleIT.class).stream()
-            .filter(command -> command.text().startsWith("docker compose " + verb))
-            .findFirst()
-            .orElseThrow(),
-        Map.of());
+    project.run(command(verb), Map.of());
+  }
+
+  private static DocumentedCommand command(String verb) {
+    return DocumentedCommand.of(ComposeSampleIT.class).stream()
+        .filter(command -> command.text().startsWith("docker compose " + verb))
+        .findFirst()
+        .orElseThrow();
   }
 }

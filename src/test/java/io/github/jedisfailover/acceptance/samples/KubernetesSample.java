@@ -91,14 +91,23 @@ final class KubernetesSample {
   Map<String, String> environment(Map<String, Object> workload) {
     Map<String, String> environment = new HashMap<>();
     List<Map<?, ?>> variables = at(container(workload), "env");
-    variables.forEach(
-        v ->
-            environment.put(
-                at(v, "name"),
-                v.containsKey("value")
-                    ? at(v, "value")
-                    : secret(at(v, "valueFrom", "secretKeyRef"))));
+    variables.forEach(v -> environment.put(at(v, "name"), value(v, environment)));
     return environment;
+  }
+
+  /** The Compose project stands for the namespace. A value can refer to earlier variables. */
+  private String value(Map<?, ?> variable, Map<String, String> earlier) {
+    if (variable.containsKey("value")) {
+      String value = at(variable, "value");
+      for (Map.Entry<String, String> other : earlier.entrySet()) {
+        value = value.replace("$(" + other.getKey() + ")", other.getValue());
+      }
+      return value;
+    }
+    Map<String, Map<String, String>> source = at(variable, "valueFrom");
+    return Map.of("fieldPath", "metadata.namespace").equals(source.get("fieldRef"))
+        ? "${COMPOSE_PROJECT_NAME}"
+        : secret(source.get("secretKeyRef"));
   }
 
   private String secret(Map<String, String> reference) {

@@ -56,18 +56,28 @@ class KubernetesSampleIT {
 
   @Test
   void ordinaryOperationsNeedNoOperator() throws Exception {
+    sample.omitReplicationUser();
     startWithALateServer();
 
+    // The two rollouts add the replication user, and are the first steps of a password change.
+    sample.overrideServerVariables(Map.of("REDIS_MASTERUSER", ""));
     project.environment.put("SECRET_EXTRA_PASSWORD", "next");
-    sample.writeDuring("rollout", this::rollOut);
+    sample.writeDuring("rollout", () -> rollOut(40));
     sample.assertNothingLost();
     assertThat(sample.redis("redis-0", "AUTH next")).isEqualTo("OK");
+    sample.assertReplicasAuthenticateAs("default");
 
     // The applications keep the first password.
     project.environment.putAll(
         Map.of("SECRET_PASSWORD", "next", "SECRET_EXTRA_PASSWORD", "change-me"));
+    sample.overrideServerVariables(Map.of());
+    sample.writeDuring("second rollout", () -> rollOut(20));
+    sample.assertNothingLost();
+    sample.assertReplicasAuthenticateAs("replication-redis." + project.name);
+
     restartAllWithoutTheFirstVolume();
     sample.assertNothingLost();
+    sample.assertRewriteIsAllowedOnce();
   }
 
   private void startWithALateServer() {
@@ -82,9 +92,9 @@ class KubernetesSampleIT {
     sample.awaitHealthy();
   }
 
-  private void rollOut() throws IOException {
+  private void rollOut(int firstAddress) throws IOException {
     for (int i = 2; i >= 0; i--) {
-      sample.recreate("redis-" + i, 20 + i);
+      sample.recreate("redis-" + i, firstAddress + i);
       awaitReady("redis-" + i);
     }
   }

@@ -52,6 +52,30 @@ final class SampleDeployment {
     }
   }
 
+  /** Replaces the earlier overrides of the variables of the servers' next containers. */
+  void overrideServerVariables(Map<String, String> variables) throws IOException {
+    for (String server : SERVERS) {
+      project.override(server, "environment", variables);
+    }
+  }
+
+  void omitReplicationUser() throws IOException {
+    overrideServerVariables(Map.of("REDIS_REPLICATION_USER", "", "REDIS_MASTERUSER", ""));
+  }
+
+  void assertReplicasAuthenticateAs(String user) {
+    assertThat(redis(master(), "CLIENT LIST TYPE replica").lines())
+        .hasSize(2)
+        .allMatch(client -> client.contains(" user=" + user + " "));
+  }
+
+  void assertRewriteIsAllowedOnce() {
+    for (String server : SERVERS) {
+      assertThat(redis(server, "CONFIG GET ignore-warnings").split("\\s"))
+          .containsOnlyOnce("jedis-failover-rewrite=yes");
+    }
+  }
+
   void placeServers(int... addresses) throws IOException {
     for (int i = 0; i < addresses.length; i++) {
       project.place(SERVERS.get(i), addresses[i]);

@@ -25,4 +25,9 @@ public final class IpText {
     }
     return true;
   }
+
+  /** Whether the host is {@code localhost} or a loopback address. */
+  public static boolean isLoopback(String host) {
+    return host.equals("localhost") || host.equals("::1") || host.startsWith("127.") && isIp(host);
+  }
 }

@@ -156,6 +156,15 @@ public final class NodeInfo {
     return name.equals("redis") ? version() : name + " " + version();
   }
 
+  /**
+   * Whether the server has a configuration file and modules from files. Redis lists its built-in
+   * vector sets as a module, and Valkey its Lua engine.
+   */
+  public boolean rewritesModules() {
+    return !field("config_file").isEmpty()
+        && text().lines().anyMatch(line -> line.matches("module:name=(?!vectorset,|lua,).*"));
+  }
+
   /** Returns the run ID, which changes with each restart. */
   public String runId() {
     return field("run_id");

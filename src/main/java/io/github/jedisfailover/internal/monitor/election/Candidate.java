@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -201,7 +202,8 @@ final class Candidate implements Seizure.Owner {
             Math.max(
                 group.get().configEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L)),
             group.get(),
-            continues ? previous.orElseThrow().promotions() : List.of());
+            continues ? previous.orElseThrow().promotions() : List.of(),
+            continues ? previous.orElseThrow().labels() : List.of());
     for (Seizure seizure : List.copyOf(seizures.values())) {
       if (!seizure.isSeized()
           || !members.get().all().contains(seizure.channel.node())
@@ -215,6 +217,7 @@ final class Candidate implements Seizure.Owner {
             node.register().runId(),
             term,
             registers.recordOf(node).orElse(null),
+            "",
             error -> stored(seizure, error));
       }
     }
@@ -266,7 +269,7 @@ final class Candidate implements Seizure.Owner {
   /** Without a proven record, all required nodes are needed, unless an operator overrules that. */
   private Optional<Members> recoveredMembers(Registers registers) {
     Set<NodeAddress> seized = addresses(registers.own());
-    Set<NodeAddress> members = registers.required(context.nodes.seeds());
+    Set<NodeAddress> members = registers.required(context.nodes());
     if (registers.newest().isEmpty()) {
       // Participants with different lists then share a member.
       registers.where(node -> node.info().master()).forEach(node -> members.add(node.address()));
@@ -331,7 +334,7 @@ final class Candidate implements Seizure.Owner {
   }
 
   private PersistentState.Group newGroup(NodeAddress master, long epoch) {
-    Map<NodeAddress, NodeAddress> names = new TreeMap<>(context.nodes.seeds().names());
+    Map<NodeAddress, NodeAddress> names = new TreeMap<>(context.nodes().names());
     return new PersistentState.Group(
             context.settings.name(), master, epoch, epoch, List.of(), List.of())
         .with(new PersistentState.Nodes(GroupRecord.NONE, Set.of(), "", 1, names, Set.of()));

@@ -7,6 +7,9 @@ import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -37,10 +40,15 @@ final class Context {
   final List<ElectionAction> actions = new ArrayList<>();
   final Map<Long, NodeChannel> channels = new TreeMap<>();
 
-  /** The state of each subscription. A new leader starts with what it has seen as a follower. */
+  /**
+   * The state of each subscription, by route. A new leader starts with what it has seen as a
+   * follower.
+   */
   final Map<NodeAddress, IdleConnection> subscriptions = new TreeMap<>();
 
-  ElectionInput.Nodes nodes;
+  final Routes routes;
+
+  boolean warnedOfRewrite;
   long now;
   long wakeAt;
 
@@ -60,13 +68,29 @@ final class Context {
     this.departures = departures;
     this.random = random;
     this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
-    this.nodes =
-        new ElectionInput.Nodes(
-            new CoreInput.Seeds(settings.name(), List.of(), Map.of()), Map.of());
+    routes = new Routes(this, settings.name());
+  }
+
+  /** The configured nodes, with the addresses under which the group knows them. */
+  CoreInput.Seeds nodes() {
+    return routes.map().seeds();
   }
 
   List<NodeAddress> seeds() {
-    return nodes.seeds().seeds();
+    return nodes().seeds();
+  }
+
+  /** The configured nodes, as this client reaches them. */
+  List<NodeAddress> seedRoutes() {
+    return routes.lookup().seeds().seeds();
+  }
+
+  NodeAddress route(NodeAddress node) {
+    return routes.map().route(node);
+  }
+
+  NodeAddress addressOf(NodeAddress route) {
+    return routes.map().addressOf(route);
   }
 
   /** The seeds, and the addresses at which the record knows those that are host names. */
@@ -78,21 +102,27 @@ final class Context {
         .names()
         .forEach(
             (name, address) -> {
-              if (seeds().contains(name) || nodes.seeds().names().containsKey(name)) {
+              if (seeds().contains(name) || nodes().names().containsKey(name)) {
                 configured.add(address);
               }
             });
     return configured;
   }
 
-  /** Returns the seed that a server or a Sentinel means by this address, or else the address. */
+  /** Returns the node that a server, a Sentinel or an operator means by this address. */
   NodeAddress asConfigured(NodeAddress told) {
-    return seeds().stream()
+    return nodes().names().getOrDefault(told, addressOf(asRoute(told)));
+  }
+
+  /** Returns the configured route that this address stands for, or else the address. */
+  NodeAddress asRoute(NodeAddress told) {
+    Lookup lookup = routes.lookup();
+    return seedRoutes().stream()
         .filter(
             seed ->
-                seed.port() == told.port() && told.host().equals(nodes.hosts().get(seed.host())))
+                seed.port() == told.port() && told.host().equals(lookup.hosts().get(seed.host())))
         .findFirst()
-        .orElse(nodes.seeds().names().getOrDefault(told, told));
+        .orElse(lookup.seeds().names().getOrDefault(told, told));
   }
 
   /**
@@ -101,17 +131,18 @@ final class Context {
    */
   boolean awaitsLookup(NodeAddress node) {
     boolean unknown =
-        !nodes.seeds().names().isEmpty() && !IpText.isIp(node.host()) && !seeds().contains(node);
+        !nodes().names().isEmpty() && !IpText.isIp(node.host()) && !seeds().contains(node);
     if (unknown) {
       actions.add(new ElectionAction.AddNode(node));
     }
     return unknown;
   }
 
-  NodeChannel connect(NodeAddress node, Consumer<ElectionInput.LinkLost> onLoss) {
-    NodeChannel channel = new NodeChannel(this, ++lastLink, node, onLoss);
+  NodeChannel connect(
+      NodeAddress node, NodeAddress route, Consumer<ElectionInput.LinkLost> onLoss) {
+    NodeChannel channel = new NodeChannel(this, ++lastLink, node, route, onLoss);
     channels.put(lastLink, channel);
-    actions.add(new ElectionAction.Connect(lastLink, node));
+    actions.add(new ElectionAction.Connect(lastLink, route));
     return channel;
   }
 
@@ -125,7 +156,10 @@ final class Context {
 
   /** Called for each command that has not been answered yet. */
   void awaits(Order order) {
-    settlesUntil = order instanceof Order.Settle ? now + SETTLE_RETRY_MILLIS : settlesUntil;
+    if (order instanceof Order.Settle settle) {
+      settlesUntil = now + SETTLE_RETRY_MILLIS;
+      routes.force(asRoute(settle.node()));
+    }
   }
 
   long randomBelow(long bound) {

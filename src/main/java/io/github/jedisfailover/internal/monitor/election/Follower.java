@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
@@ -10,8 +11,12 @@ import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.SettingsWarning;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -52,6 +57,12 @@ final class Follower {
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
   private CoreAction.PublishTopology published;
+
+  /** The same topology as the client has it, with its routes. */
+  private CoreAction.PublishTopology routed;
+
+  private NodeMap routedWith;
+
   private boolean surveyNeeded;
   private int surveyedCopies;
   private String undisputed = "";
@@ -71,6 +82,8 @@ final class Follower {
     published =
         new CoreAction.PublishTopology(
             context.settings.name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
+    routed = published;
+    routedWith = context.routes.map();
   }
 
   /** The last committed record that this participant has seen. */
@@ -102,6 +115,20 @@ final class Follower {
     nodes.addAll(context.seeds());
     Optional.ofNullable(known).ifPresent(record -> nodes.add(record.master()));
     return nodes;
+  }
+
+  private Set<NodeAddress> routes(Set<NodeAddress> nodes) {
+    Set<NodeAddress> routes = new TreeSet<>();
+    nodes.forEach(node -> routes.add(context.route(node)));
+    routes.remove(CoreAction.Detach.NOBODY);
+    return routes;
+  }
+
+  /** Where this client looks for the nodes. */
+  private Set<NodeAddress> routes() {
+    Set<NodeAddress> routes = routes(nodes());
+    routes.addAll(context.seedRoutes());
+    return routes;
   }
 
   /** A hello message counts if a member delivers it and it concerns this group. */
@@ -139,6 +166,7 @@ final class Follower {
       lease.pollSoon();
     }
     known = heartbeat.record();
+    context.routes.use(known);
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now);
@@ -155,7 +183,7 @@ final class Follower {
     Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
     subscriptions.replaceSilent(heartbeat.record());
     if (survey == null) {
-      readers.retain(lease.isUsed() ? members() : Set.of());
+      readers.retain(lease.isUsed() ? routes(members()) : Set.of());
     }
   }
 
@@ -194,7 +222,10 @@ final class Follower {
 
   /** Maintains the subscriptions and the lease, whichever role the participant has. */
   void advance() {
-    subscriptions.keep(nodes());
+    subscriptions.keep(routes());
+    if (routedWith != context.routes.map() && !published.snapshot().nodes().isEmpty()) {
+      publish(published);
+    }
     if (known != null && !managers.arePresent(context.now)) {
       lease.advance(known);
     }
@@ -204,14 +235,14 @@ final class Follower {
    * Runs the surveys of a participant that neither leads nor stands. Returns one that has ended.
    */
   Optional<Survey> survey() {
-    if (survey != null && known == null && !context.seeds().containsAll(survey.seeds)) {
+    if (survey != null && known == null && !context.seedRoutes().containsAll(survey.seeds)) {
       survey = null; // Without a record, nothing would identify a stranger at a former address.
       surveyNow();
     }
     if (survey == null && context.isDue(surveyAt)) {
-      Set<NodeAddress> nodes = nodes();
+      Set<NodeAddress> nodes = routes();
       Optional.ofNullable(managers.latest())
-          .ifPresent(hello -> nodes.add(context.asConfigured(hello.master())));
+          .ifPresent(hello -> nodes.add(context.route(context.asConfigured(hello.master()))));
       survey = new Survey(context, readers, nodes, known, !admitted);
       surveyAt = Long.MAX_VALUE;
     }
@@ -220,8 +251,8 @@ final class Follower {
       return Optional.empty();
     }
     survey = null;
+    running.conclude(subscriptions, heardAt < running.startedAt ? null : known);
     silence.answered(running.reports.keySet());
-    subscriptions.addProblems(running.problems);
     surveyedCopies =
         Math.max(
             surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
@@ -278,25 +309,48 @@ final class Follower {
 
   /** The client orders snapshots by their version, which therefore never decreases here. */
   private void publish(CoreAction.PublishTopology next) {
-    TopologySnapshot before = published.snapshot();
+    published = next;
+    routedWith = context.routes.map();
+    TopologySnapshot before = routed.snapshot();
+    List<NodeView> nodes = withRoutes(next.snapshot());
     long epoch = Math.max(before.version().configEpoch(), next.snapshot().version().configEpoch());
     boolean same =
         epoch == before.version().configEpoch()
-            && next.process().equals(published.process())
-            && Set.copyOf(next.snapshot().nodes()).equals(Set.copyOf(before.nodes()));
-    if (same && next.trouble().equals(published.trouble())) {
+            && next.process().equals(routed.process())
+            && Set.copyOf(nodes).equals(Set.copyOf(before.nodes()));
+    lease.follow(next.snapshot().master().map(NodeView::address).orElse(null), next.process());
+    if (same && next.trouble().equals(routed.trouble())) {
       return;
     }
     TopologySnapshot snapshot =
         same
             ? before
             : new TopologySnapshot(
-                new TopologySnapshot.Version(epoch, before.version().sequence() + 1),
-                next.snapshot().nodes());
-
-    published =
+                new TopologySnapshot.Version(epoch, before.version().sequence() + 1), nodes);
+    routed =
         new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
-    lease.follow(snapshot.master().map(NodeView::address).orElse(null), next.process());
-    context.tell(published);
+    context.tell(routed);
+  }
+
+  /** Each route appears once, and the master keeps its own. */
+  private List<NodeView> withRoutes(TopologySnapshot snapshot) {
+    if (routedWith.routes().isEmpty()) {
+      return snapshot.nodes();
+    }
+    Set<NodeAddress> used = new HashSet<>(Set.of(CoreAction.Detach.NOBODY));
+    return snapshot.nodes().stream()
+        .sorted(
+            Comparator.comparing((NodeView n) -> n.role() != NodeRole.MASTER)
+                .thenComparing(n -> !n.fitForReads()))
+        .map(
+            n ->
+                new NodeView(
+                    routedWith.route(n.address()),
+                    n.role(),
+                    n.reachable(),
+                    n.linkUp(),
+                    n.syncing()))
+        .filter(n -> used.add(n.address()) || n.role() == NodeRole.MASTER)
+        .toList();
   }
 }

@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
@@ -8,7 +10,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 
 /**
- * Chooses the nodes on which a participant subscribes, and replaces subscriptions that are silent.
+ * Chooses the routes on which a participant subscribes, and replaces subscriptions that are silent.
  */
 @NullMarked
 final class HeartbeatSubscriptions {
@@ -59,8 +61,9 @@ final class HeartbeatSubscriptions {
 
   /** Heartbeats are expected from every member except the master. */
   void replaceSilent(ElectionRecord record) {
-    heard(record.master());
-    for (NodeAddress node : record.members().all()) {
+    heard(context.route(record.master()));
+    for (NodeAddress member : record.members().all()) {
+      NodeAddress node = context.route(member);
       if (context.now - heardAt.getOrDefault(node, context.now) > SILENCE_MILLIS) {
         heard(node);
         context.actions.add(new ElectionAction.Resubscribe(node));

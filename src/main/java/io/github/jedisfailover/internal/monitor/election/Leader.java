@@ -12,11 +12,16 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
+import io.github.jedisfailover.internal.monitor.election.register.MembershipRule;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.Promotion;
@@ -28,10 +33,12 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +69,8 @@ final class Leader implements LeaderLinks.Listener {
   private final LeaderLinks links;
   private final SentinelCore core;
   private final Announcer announcer;
+  private final NodeLabels labels;
+  private final LeaderAddresses addresses;
   private final MembershipRule membership = new MembershipRule();
   private final Deque<Runnable> inbox = new ArrayDeque<>();
   private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
@@ -77,6 +86,14 @@ final class Leader implements LeaderLinks.Listener {
 
   private final long inheritedLeaseMillis;
   private ElectionRecord record;
+
+  /** The record before a repair of its addresses, which is the last commit of a term. */
+  private @Nullable ElectionRecord unrepaired;
+
+  private CoreInput.Seeds fedSeeds;
+  private Map<String, String> fedHosts = Map.of();
+  private Map<NodeAddress, NodeAddress> fedRoutes;
+
   private @Nullable ElectionRecord committed;
   private List<CoreAction> awaitingCommit = List.of();
   private long tickedAt;
@@ -107,6 +124,10 @@ final class Leader implements LeaderLinks.Listener {
     copiesWantedAt = context.now;
     links = new LeaderLinks(context, rank, first, elected, this);
     announcer = new Announcer(context, first, own);
+    labels = new NodeLabels(context, links);
+    record = labels.first(first);
+    addresses = new LeaderAddresses(context);
+    elected.stream().filter(Seizure::isSeized).forEach(addresses::joined);
     PersistentState state =
         new PersistentState(first.groupId(), first.currentEpoch(), List.of(first.group()));
     core =
@@ -116,8 +137,10 @@ final class Leader implements LeaderLinks.Listener {
             context.usedWithoutLeader,
             context.departures,
             context.random.getAsLong());
-    CoreInput.Seeds seeds = context.nodes.seeds();
-    feedHosts();
+    CoreInput.Seeds seeds = context.routes.map().sharedSeeds();
+    fedSeeds = seeds;
+    fedRoutes = context.routes.map().routes();
+    feedNodes();
     feed(
         new CoreInput.Watch(
             context.settings.with(MasterOption.COPIES, first.copies()),
@@ -159,27 +182,43 @@ final class Leader implements LeaderLinks.Listener {
     inbox.add(() -> step(input));
   }
 
-  private void feedHosts() {
-    new TreeMap<>(context.nodes.hosts())
-        .forEach((host, ip) -> feed(new CoreInput.HostResolved(host, ip)));
+  /** Tells the core what has changed about the configured nodes. */
+  private void feedNodes() {
+    Map<String, String> hosts = context.routes.lookup().hosts();
+    boolean resolved = !hosts.equals(fedHosts);
+    if (resolved) {
+      fedHosts = hosts;
+      new TreeMap<>(hosts).forEach((host, ip) -> feed(new CoreInput.HostResolved(host, ip)));
+    }
+    NodeMap map = context.routes.map();
+    if (resolved && committed != null || !map.sharedSeeds().equals(fedSeeds)) {
+      fedSeeds = map.sharedSeeds();
+      feed(fedSeeds);
+    }
+    if (!map.routes().equals(fedRoutes)) {
+      fedRoutes = map.routes();
+      watched.forEach(this::feedSubscription);
+    }
   }
 
-  void nodesChanged() {
-    feedHosts();
-    feed(context.nodes.seeds());
+  /** The record with the addresses that this term's connections and core use. */
+  private ElectionRecord current() {
+    return Objects.requireNonNullElse(unrepaired, record);
   }
 
   void fromNode(CoreInput.FromLink input) {
     inbox.add(
         () -> {
-          if (coreLinks.containsKey(input.target().address())) {
-            step(input);
+          NodeAddress node = input.target().address();
+          if (coreLinks.containsKey(node)) {
+            step(
+                links.carrier(node).map(link -> addresses.read(input, link, record)).orElse(input));
           }
         });
   }
 
   void feedSubscription(NodeAddress node) {
-    IdleConnection state = context.subscriptions.get(node);
+    IdleConnection state = context.subscriptions.get(context.route(node));
     if (state != null) {
       feed(new CoreInput.IdleChanged(new Target.Redis(name, node), state));
     }
@@ -237,28 +276,33 @@ final class Leader implements LeaderLinks.Listener {
           record == committed
               ? "this JVM was paused"
               : "too few nodes have stored a change in time");
-    } else if (!record.members().hasMajority(links.responsive())) {
+    } else if (!current().members().hasMajority(links.responsive())) {
       resign(links.whyNoMajority());
     } else if (links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager)) {
       resign(OtherManagers.PRESENT);
     }
     orders.forEach(order -> context.awaits(order.order()));
+    feedNodes();
     boolean more = true;
     while (more && resignation.isEmpty()) {
       more = workOnce();
     }
     if (resignation.isEmpty()) {
-      Set<NodeAddress> nodes = record.members().all();
+      Set<NodeAddress> nodes = current().members().all();
       nodes.addAll(watched);
+      context.routes.use(current());
       links.keep(nodes);
+      addresses.retain(nodes);
       announce();
     }
   }
 
   private boolean workOnce() {
-    links.write(record, committed != null && renamesMaster(committed));
+    Members holders = current().members();
+    links.write(
+        record, holders, committed != null && unrepaired == null && renamesMaster(committed));
     if (record != committed) {
-      if (!links.isCommitted(record)) {
+      if (!links.isCommitted(record, holders)) {
         return false;
       }
       finishCommit();
@@ -329,14 +373,17 @@ final class Leader implements LeaderLinks.Listener {
     if (next.equals(record)) {
       carryOutActions();
     } else {
-      record = next.next();
+      record = labels.fit(next.next());
     }
   }
 
   private void finishCommit() {
     ElectionRecord before = committed;
     committed = record;
-    if (before == null) {
+    if (unrepaired != null) {
+      resign("it has corrected the addresses of the nodes to " + record.members().all());
+      return;
+    } else if (before == null) {
       leasesEndAt = context.now + inheritedLeaseMillis + LEASE_MARGIN_MILLIS;
       context.log(
           CoreAction.Level.NOTICE,
@@ -352,7 +399,13 @@ final class Leader implements LeaderLinks.Listener {
     if (record.suspect() && (before == null || !before.suspect())) {
       leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
     }
-    links.finishJoins().forEach(this::linkUp);
+    for (NodeAddress node : links.finishJoins()) {
+      links
+          .carrier(node)
+          .filter(link -> link.address.equals(node))
+          .ifPresent(link -> addresses.joined(link.seizure()));
+      linkUp(node);
+    }
     if (before != null && !record.suspect() && !before.group().equals(record.group())) {
       announcer.refresh(); // Health must show at once that a new replica has not caught up.
     }
@@ -380,14 +433,14 @@ final class Leader implements LeaderLinks.Listener {
       links
           .carrier(node)
           .filter(link -> link.seizure == coreLinks.get(node))
-          .ifPresent(link -> link.execute(command));
+          .ifPresent(link -> addresses.execute(command, link));
     } else if (action instanceof CoreAction.OpenLink open) {
       watched.add(open.target().address());
       announcer.awaitNode(open.target().address());
       linkUp(open.target().address());
       feedSubscription(open.target().address());
     } else if (action instanceof CoreAction.Dial dial) {
-      context.actions.add(new ElectionAction.Dial(dial));
+      context.actions.add(new ElectionAction.Dial(dial, context.route(dial.target().address())));
     } else if (action instanceof CoreAction.CloseLink close) {
       watched.remove(close.target().address());
       coreLinks.remove(close.target().address());
@@ -414,9 +467,9 @@ final class Leader implements LeaderLinks.Listener {
 
   /** The master works, so the fault is in this client or in its connection. */
   private void yieldOrReconnect() {
-    if (context.subscriptions.get(record.master()) != IdleConnection.OPEN) {
+    if (context.subscriptions.get(context.route(record.master())) != IdleConnection.OPEN) {
       // This client cannot tell a lost host from a busy master until it reaches the master again.
-      context.subscriptions.put(record.master(), IdleConnection.UNKNOWN);
+      context.subscriptions.put(context.route(record.master()), IdleConnection.UNKNOWN);
       feedSubscription(record.master());
     }
     if (announcer.participants() > 1) {
@@ -461,9 +514,38 @@ final class Leader implements LeaderLinks.Listener {
       record = record.with(Members.of(members.next())).next();
     } else if (announcer.isReadyForOrders() && !orders.isEmpty()) {
       ElectionInput.Operator order = orders.remove();
-      step(new CoreInput.Operator(order.ticket(), order.order()));
+      step(new CoreInput.Operator(order.ticket(), withRecordedAddress(order.order())));
     } else if (announcer.isSettled() && !record.suspect() && tickets.isEmpty()) {
       maintainGroup();
+    }
+  }
+
+  private Order withRecordedAddress(Order order) {
+    UnaryOperator<NodeAddress> recorded =
+        given -> {
+          NodeAddress route = context.asRoute(given);
+          return context.addressOf(route).equals(route) ? given : context.addressOf(route);
+        };
+    if (order instanceof Order.Switchover switchover) {
+      return new Order.Switchover(name, switchover.to().map(recorded));
+    }
+    return order instanceof Order.Settle settle
+        ? new Order.Settle(name, recorded.apply(settle.node()))
+        : order;
+  }
+
+  /** The labels and the addresses change only while the recorded master is in use. */
+  private void maintainIdentities() {
+    ElectionRecord labelled = labels.update(record);
+    if (!labelled.labels().equals(record.labels())) {
+      record = labelled.next();
+      return;
+    }
+    labels.save(record);
+    Map<NodeAddress, NodeAddress> repairs = addresses.repairs(record, links.responsive());
+    if (!repairs.isEmpty()) {
+      unrepaired = record;
+      record = labels.fit(AddressRepair.apply(record, repairs).next());
     }
   }
 
@@ -482,7 +564,7 @@ final class Leader implements LeaderLinks.Listener {
             .reduce(0, Math::max);
     copiesWantedAt = copies >= record.copies() ? context.now : copiesWantedAt;
     if (target.isChanging() && target.hasMajority(responsive)) {
-      record = record.with(target).next();
+      record = labels.fit(record.with(target).next());
     } else if (copies > record.copies() && isMasterHealthy()
         || context.now - copiesWantedAt >= LOWER_COPIES_MILLIS) {
       record = record.withCopies(copies).next();
@@ -491,6 +573,8 @@ final class Leader implements LeaderLinks.Listener {
       membership.forgotReplicas(context.now);
       announcer.unsettle(record);
       step(new CoreInput.Operator(OWN_TICKET, new Order.Reset(List.of(name))));
+    } else if (record.confirmed() && isMasterHealthy()) {
+      maintainIdentities();
     }
   }
 

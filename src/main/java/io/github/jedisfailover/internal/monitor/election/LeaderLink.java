@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -19,12 +21,10 @@ import org.jspecify.annotations.Nullable;
 final class LeaderLink {
   private static final long RETRY_MILLIS = 100;
   private static final long CHECK_MILLIS = 1_000;
+  private static final List<List<String>> REWRITE = List.of(List.of("CONFIG", "REWRITE"));
 
   /** The commit of a promotion must not wait for the node's disk. This applies if none follows. */
   private static final long REWRITE_DELAY_MILLIS = 50;
-
-  /** By how many characters a register can grow during a failover, with its stored promotions. */
-  private static final int FAILOVER_GROWTH = 150;
 
   /** A seized node joins after the next commit, which proves that no later leader exists. */
   enum State {
@@ -51,6 +51,15 @@ final class LeaderLink {
 
   /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Object subscribers = List.of();
+
+  /** The node ID that this leader writes; empty until the process is recorded. */
+  String label = "";
+
+  /** The entries at the last attempt to save the state; {@code null} before the first. */
+  @Nullable List<LabelledNode> savedLabels;
+
+  /** Whether that attempt has succeeded; {@code null} until the node has replied. */
+  @Nullable Boolean saved;
 
   private final Context context;
 
@@ -82,7 +91,17 @@ final class LeaderLink {
 
   /** Whether the node might reject the records of a failover because of their length. */
   boolean isNearlyFull() {
-    return isJoined() && written.length() + FAILOVER_GROWTH > seizure().report().maxLength();
+    return isJoined()
+        && written.length() + Seizure.FAILOVER_GROWTH > seizure().report().maxLength();
+  }
+
+  boolean hasRoomFor(ElectionRecord record) {
+    return seizure()
+        .hasRoomFor(seizure().register(seizure().report().runId(), record.term(), record, label));
+  }
+
+  void save() {
+    seizure().channel.send(REWRITE, replies -> saved = NodeChannel.error(replies).isEmpty());
   }
 
   boolean hasStored(ElectionRecord record) {
@@ -112,6 +131,9 @@ final class LeaderLink {
     refuses = refused;
     closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
     subscribers = List.of();
+    label = "";
+    savedLabels = null;
+    saved = null;
     stored = -1;
     written = "";
     writeAt = context.now;
@@ -175,6 +197,7 @@ final class LeaderLink {
                 seizure().report().runId(),
                 record.term(),
                 record,
+                label,
                 error -> {
                   stored = error.isEmpty() ? record.sequence() : stored;
                   written = error.isEmpty() ? written : "";
@@ -195,7 +218,7 @@ final class LeaderLink {
 
   private void rewrite() {
     rewriteAt = Long.MAX_VALUE;
-    seizure().channel.send(List.of(List.of("CONFIG", "REWRITE")), replies -> {});
+    seizure().channel.send(REWRITE, replies -> {});
   }
 
   void erase() {

@@ -1,7 +1,10 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.AbsenceCause;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -29,6 +32,7 @@ final class LeaderLinks implements Seizure.Owner {
   private static final long UNRESPONSIVE_MILLIS = 3_000;
 
   private static final int MAX_OUTSTANDING = 4;
+  private static final long PROBE_MILLIS = 1_000;
 
   /** Begins the remark that the master's failure would leave too few members. */
   static final String NO_SPARE_NODE =
@@ -96,6 +100,11 @@ final class LeaderLinks implements Seizure.Owner {
   }
 
   @Override
+  public void rejected(NodeAddress node, String reason) {
+    Objects.requireNonNull(links.get(node)).foreign = reason;
+  }
+
+  @Override
   public Collection<Seizure> seizures() {
     return links.values().stream()
         .filter(link -> link.seizure != null)
@@ -119,7 +128,19 @@ final class LeaderLinks implements Seizure.Owner {
         links.remove(link.address);
       }
     }
+    for (Seizure seizure : seizures()) {
+      if (!seizure.channel.route.equals(context.route(seizure.channel.node()))) {
+        seizure.channel.fail("its route has changed", CoreInput.LinkDown.Sign.NONE);
+      }
+    }
     links.values().forEach(link -> link.advance(this));
+    // The core does not watch a configured route that leads to another node or may be private.
+    for (NodeAddress route : context.seedRoutes()) {
+      NodeAddress node = context.addressOf(route);
+      if (!nodes.contains(node) || !context.route(node).equals(route)) {
+        context.routes.probe(route, PROBE_MILLIS);
+      }
+    }
   }
 
   /** Lets the nodes that were seized until now join after the next commit, if there are any. */
@@ -156,25 +177,26 @@ final class LeaderLinks implements Seizure.Owner {
         .map(link -> links.get(link.seizure().carrier().channel.node()));
   }
 
-  private Stream<LeaderLink> carriers(Collection<NodeAddress> nodes) {
+  Stream<LeaderLink> carriers(Collection<NodeAddress> nodes) {
     return nodes.stream().flatMap(node -> carrier(node).stream()).distinct();
   }
 
   /**
+   * @param holders the record's members, with the addresses of this term
    * @param newMaster whether the record gives the master another address or name than the last
    *     committed one
    */
-  void write(ElectionRecord record, boolean newMaster) {
+  void write(ElectionRecord record, Members holders, boolean newMaster) {
     LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;
-    List<LeaderLink> members = carriers(record.members().all()).toList();
+    List<LeaderLink> members = carriers(holders.all()).toList();
     members.forEach(link -> link.write(record, link == saving));
     if (saving != null && !members.contains(saving)) {
       saving.savePromotion();
     }
   }
 
-  boolean isCommitted(ElectionRecord record) {
-    return record.members().hasMajority(joined(link -> link.hasStored(record)));
+  boolean isCommitted(ElectionRecord record, Members holders) {
+    return holders.hasMajority(joined(link -> link.hasStored(record)));
   }
 
   /** The nodes that have joined and answer. */
@@ -266,6 +288,11 @@ final class LeaderLinks implements Seizure.Owner {
   }
 
   void close() {
-    seizures().forEach(seizure -> seizure.channel.close());
+    for (Seizure seizure : seizures()) {
+      seizure.channel.close();
+      if (context.subscriptions.get(seizure.channel.route) != IdleConnection.OPEN) {
+        context.routes.forget(seizure.channel.route);
+      }
+    }
   }
 }

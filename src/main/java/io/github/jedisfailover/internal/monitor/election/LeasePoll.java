@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
@@ -78,9 +79,9 @@ final class LeasePoll {
     List<NodeReport> reports = new ArrayList<>();
     for (NodeAddress member : known.members().all()) {
       read(
-          readers.of(member),
+          readers.of(context.route(member)),
           report -> {
-            reports.add(report);
+            reports.add(report.at(member));
             new Registers(reports, context.settings.name(), context.seeds(), known)
                 .committed()
                 .filter(record -> grants(record) && askedAt + record.leaseMillis() > until)

@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -15,6 +17,11 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class NodeChannel {
+  final NodeAddress route;
+
+  /** Whether {@link Routes} knows the process at the other end through this connection. */
+  boolean identified;
+
   private final Context context;
   private final long link;
   private final NodeAddress node;
@@ -24,7 +31,12 @@ final class NodeChannel {
   private record Request(long sentAt, Consumer<List<Object>> callback) {}
 
   NodeChannel(
-      Context context, long link, NodeAddress node, Consumer<ElectionInput.LinkLost> onLoss) {
+      Context context,
+      long link,
+      NodeAddress node,
+      NodeAddress route,
+      Consumer<ElectionInput.LinkLost> onLoss) {
+    this.route = route;
     this.context = context;
     this.link = link;
     this.node = node;
@@ -69,6 +81,7 @@ final class NodeChannel {
   void fail(String reason, CoreInput.LinkDown.Sign sign) {
     if (isOpen()) {
       close();
+      context.routes.forget(route);
       onLoss.accept(new ElectionInput.LinkLost(link, reason, sign));
     }
   }

@@ -8,6 +8,8 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.SurveyVerdict.Kind;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
@@ -85,8 +87,11 @@ public final class Participant {
     context.now = nowMillis;
     context.wakeAt = nowMillis + RETRY_MILLIS;
     take(input);
+    if (context.now >= context.settlesUntil) {
+      context.routes.force(null);
+    }
     orders.forEach(order -> context.awaits(order.order()));
-    if (context.seeds().isEmpty()) {
+    if (context.seedRoutes().isEmpty()) {
       return List.of(); // The host names are not resolved yet.
     }
     for (NodeChannel channel : List.copyOf(context.channels.values())) {
@@ -98,6 +103,7 @@ public final class Participant {
     lead();
     if (leader == null && candidate == null) {
       follower.survey().ifPresent(this::decide);
+      context.routes.identifySubscribed();
     }
     follower.advance();
     health.report(leader != null, verdict);
@@ -126,6 +132,7 @@ public final class Participant {
       message(in);
     } else if (input instanceof ElectionInput.Subscribed in) {
       follower.subscriptions.replied(in);
+
       noteSubscription(
           in.node(), in.error().isEmpty() ? IdleConnection.OPEN : IdleConnection.UNKNOWN);
       if (in.error().isEmpty() && verdict.awaitsNodes()) {
@@ -133,16 +140,18 @@ public final class Participant {
       }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
       noteSubscription(in.node(), in.closed() ? IdleConnection.CLOSED : IdleConnection.EXPIRED);
-      own.ifPresentOrElse(l -> l.subscriptionLost(in.node()), follower::subscriptionLost);
+      context.routes.forget(in.node());
+      own.ifPresentOrElse(
+          l -> l.subscriptionLost(context.addressOf(in.node())), follower::subscriptionLost);
     } else if (input instanceof ElectionInput.Dialed in) {
       own.ifPresent(l -> l.feed(in.result()));
     } else if (input instanceof ElectionInput.Nodes in) {
-      context.nodes = in;
-      own.ifPresent(Leader::nodesChanged);
+      context.routes.resolved(in);
     } else if (input instanceof ElectionInput.LeaseUsed) {
       follower.lease.use();
     } else if (input instanceof ElectionInput.Hint in) {
-      own.ifPresent(l -> l.feed(new CoreInput.Hint(context.settings.name(), in.node())));
+      own.ifPresent(
+          l -> l.feed(new CoreInput.Hint(context.settings.name(), context.addressOf(in.node()))));
     } else if (input instanceof ElectionInput.Operator in) {
       orders.add(in);
     } else if (input instanceof ElectionInput.Cancel in) {
@@ -155,7 +164,7 @@ public final class Participant {
   private void noteSubscription(NodeAddress node, IdleConnection state) {
     context.subscriptions.put(node, state);
     if (leader != null) {
-      leader.feedSubscription(node);
+      leader.feedSubscription(context.addressOf(node));
     }
   }
 
@@ -168,7 +177,8 @@ public final class Participant {
     if (!HelloCodec.CHANNEL.equals(in.channel())) {
       Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
     } else {
-      HelloCodec.decode(in.text()).ifPresent(hello -> follower.heard(in.node(), hello));
+      HelloCodec.decode(in.text())
+          .ifPresent(hello -> follower.heard(context.addressOf(in.node()), hello));
     }
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
@@ -8,7 +9,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
-/** The connections over which a participant reads the nodes without taking them over. */
+/** The connections over which a participant reads the nodes without taking them over, by route. */
 @NullMarked
 final class Readers {
   private final Context context;
@@ -24,7 +25,7 @@ final class Readers {
     ElectionInput.@Nullable LinkLost loss;
 
     private Reader(Context context, NodeAddress node) {
-      channel = context.connect(node, lost -> loss = lost);
+      channel = context.connect(node, node, lost -> loss = lost);
     }
 
     /** Whether the node is so slow that further requests would only pile up. */

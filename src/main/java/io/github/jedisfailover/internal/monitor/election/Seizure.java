@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -36,11 +37,17 @@ final class Seizure {
     /** Why the node must not be taken, by a read before the seizure; empty if it may be. */
     String objection(NodeReport node);
 
+    /** The process at this address is not a node of the group. */
+    default void rejected(NodeAddress node, String reason) {}
+
     /** The owner's other seizures. */
     Collection<Seizure> seizures();
 
     void lost(Seizure seizure, ElectionInput.LinkLost loss);
   }
+
+  /** By how many characters a register can grow during a failover, with its stored promotions. */
+  static final int FAILOVER_GROWTH = 150;
 
   final NodeChannel channel;
   private final Context context;
@@ -53,7 +60,7 @@ final class Seizure {
   Seizure(Context context, NodeAddress node, Owner owner) {
     this.context = context;
     this.owner = owner;
-    channel = context.connect(node, this::lost);
+    channel = context.connect(node, context.route(node), this::lost);
     channel.send(List.of(NodeReport.INFO, NodeReport.READ), this::identify);
   }
 
@@ -78,6 +85,7 @@ final class Seizure {
             .orElseGet(() -> "it has no usable register " + NodeChannel.error(replies));
     if (read.isEmpty() || !objection.isEmpty()) {
       channel.fail(objection.strip());
+      read.ifPresent(node -> context.routes.saw(node.at(channel.route)));
       return;
     }
     for (Seizure other : owner.seizures()) {
@@ -89,14 +97,31 @@ final class Seizure {
       }
     }
     report = read.get();
-    if (!isAlias()) {
+    if (isAlias()) {
+      admit(report);
+    } else {
       channel.send(
           List.of(
               List.of("CLIENT", "SETNAME", LeaderConnection.NAME + owner.rank()),
-              List.of("CLIENT", "ID"),
+              NodeReport.CLIENT_ID,
               List.of("CLIENT", "LIST", "TYPE", "normal")),
           this::closeOthers);
     }
+  }
+
+  /** Returns whether the process may be a node of the group, and otherwise leaves it alone. */
+  private boolean admit(NodeReport node) {
+    report = node;
+    context.routes.saw(node.at(channel.route));
+    String rejection = context.routes.map().whyRejected(channel.route);
+    if (rejection.isEmpty()) {
+      channel.identified = true;
+      return true;
+    }
+    owner.rejected(channel.node(), rejection);
+    channel.fail(rejection);
+    context.routes.saw(node.at(channel.route));
+    return false;
   }
 
   private void closeOthers(List<Object> replies) {
@@ -107,6 +132,9 @@ final class Seizure {
       return;
     }
     clientId = id;
+    if (!admit(report().withLocal(clients, id))) {
+      return;
+    }
     List<List<String>> commands = new ArrayList<>();
     for (LeaderConnection other : LeaderConnection.in(clients)) {
       if (other.active() && other.rank().compareTo(owner.rank()) < 0 && !owner.insists()) {
@@ -159,7 +187,7 @@ final class Seizure {
   /** What the node held when it was seized. */
   NodeReport report() {
     NodeReport read = Objects.requireNonNull(carrier.report);
-    return isAlias() ? new NodeReport(channel.node(), read.info(), read.register()) : read;
+    return isAlias() ? read.at(channel.node()) : read;
   }
 
   /** Takes over the operator's words from a later read of the setting. */
@@ -171,19 +199,21 @@ final class Seizure {
    * Writes the register, and returns the value.
    *
    * @param runId the node's run ID, or the register's previous one to keep it invalid
+   * @param label the node ID; empty to keep the label that the node has
    * @param callback receives the error, which is empty if the node has stored the value
    */
   String write(
-      String runId, long term, @Nullable ElectionRecord record, Consumer<String> callback) {
-    String value =
-        new Register(
-                Register.Kind.READABLE,
-                report().register().operatorWords(),
-                runId,
-                clientId,
-                term,
-                record)
-            .text();
+      String runId,
+      long term,
+      @Nullable ElectionRecord record,
+      String label,
+      Consumer<String> callback) {
+    Register register = register(runId, term, record, label);
+    if (!hasRoomFor(register)) {
+      register = register.withLabel("");
+    }
+    String value = register.text();
+    context.routes.saw(new NodeReport(channel.route, report().info(), register, report().local()));
     if (value.length() > report().maxLength()) {
       callback.accept(
           "ERR the value has more than %d characters, the limit for this version of Redis. Upgrade to Redis 7 or later, or use fewer replicas"
@@ -196,10 +226,33 @@ final class Seizure {
     return value;
   }
 
-  /** Removes the register, so that the node can join another group. */
+  Register register(String runId, long term, @Nullable ElectionRecord record, String label) {
+    Register found = report().register();
+    ElectionRecord before = found.record();
+    boolean keeps =
+        label.isEmpty()
+            && before != null
+            && record != null
+            && before.groupId().equals(record.groupId());
+    return new Register(
+            Register.Kind.READABLE, found.operatorWords(), runId, clientId, term, record)
+        .withLabel(keeps ? found.label() : label);
+  }
+
+  /** Whether the node could also store the records of a failover. */
+  boolean hasRoomFor(Register register) {
+    return register.text().length() + FAILOVER_GROWTH <= report().maxLength();
+  }
+
+  /** Removes the register and the label, so that the node can join another group. */
   void erase() {
     channel.send(
-        List.of(List.of("CONFIG", "SET", Register.SETTING, report().register().operatorWords())),
+        List.of(
+            List.of(
+                "CONFIG",
+                "SET",
+                Register.SETTING,
+                report().register().withLabel("").operatorWords())),
         replies -> {});
   }
 }

@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
@@ -11,7 +13,6 @@ import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +26,8 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads each node once: its role, its register, and whether a leader or another manager uses it.
+ * Reads each node once: its role, its register, and whether a leader or another manager uses it. It
+ * asks routes, and its results have the addresses under which the group knows the nodes.
  */
 @NullMarked
 final class Survey {
@@ -39,7 +41,11 @@ final class Survey {
 
   private static final int MAX_NODES = 128;
   private static final List<List<String>> QUESTIONS =
-      List.of(NodeReport.INFO, NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS);
+      List.of(
+          NodeReport.INFO,
+          NodeReport.READ,
+          ElectionChannels.COUNT_SUBSCRIBERS,
+          NodeReport.CLIENT_ID);
 
   final long startedAt;
 
@@ -51,6 +57,7 @@ final class Survey {
   /** What rules a node out until an operator acts. Each text follows the node's address. */
   final Map<NodeAddress, String> problems = new TreeMap<>();
 
+  private final Map<NodeAddress, NodeReport> answers = new TreeMap<>();
   private final Context context;
   private final Readers readers;
   private final @Nullable ElectionRecord known;
@@ -61,6 +68,7 @@ final class Survey {
   private final Set<NodeAddress> retried = new HashSet<>();
   private final Set<NodeAddress> led = new HashSet<>();
   private final Set<NodeAddress> managed = new HashSet<>();
+  private @Nullable Registers registers;
   private long deadline;
   private boolean ended;
 
@@ -75,7 +83,7 @@ final class Survey {
     this.known = known;
     this.checksPermissions = checksPermissions;
     startedAt = context.now;
-    seeds = context.seeds();
+    seeds = context.seedRoutes();
     deadline = context.now + TIMEOUT_MILLIS;
     nodes.forEach(this::include);
   }
@@ -131,6 +139,8 @@ final class Survey {
     List<List<String>> commands = new ArrayList<>();
     commands.add(
         List.of("CLIENT", "LIST", "ID", Long.toString(Math.max(1, report.register().clientId()))));
+    commands.add(
+        List.of("CLIENT", "LIST", "ID", replies.get(3) instanceof Long id ? id.toString() : "1"));
     commands.addAll(checksPermissions ? PermissionCheck.commands(report) : List.of());
     send(
         reader,
@@ -140,7 +150,8 @@ final class Survey {
               && LeaderConnection.activeIn(clients).isPresent()) {
             led.add(node);
           }
-          reports.put(node, report);
+          answers.put(node, report.withLocal(more.get(1), replies.get(3)));
+          registers = null;
           pending.remove(node);
         });
   }
@@ -155,13 +166,14 @@ final class Survey {
               : record.groupId().equals(known.groupId());
       return ours
           ? Stream.concat(record.members().all().stream(), Stream.of(record.master()))
+              .map(context::route)
           : Stream.empty();
     }
     return known != null
         ? Stream.empty()
         : Stream.concat(
                 Stream.ofNullable(node.info().masterAddress()), node.info().replicas().stream())
-            .map(context::asConfigured);
+            .map(context::asRoute);
   }
 
   /**
@@ -183,7 +195,7 @@ final class Survey {
                 }
               }
             });
-    boolean awaits = reports.keySet().stream().anyMatch(isAwaited);
+    boolean awaits = answers.keySet().stream().anyMatch(isAwaited);
     if (!awaits && registers().proven().isPresent()) {
       deadline = Math.min(deadline, context.now + GRACE_MILLIS);
     }
@@ -191,40 +203,75 @@ final class Survey {
     return ended;
   }
 
+  /** The record that identifies the nodes. Copied election state does not count. */
+  private @Nullable ElectionRecord newest() {
+    return new Registers(answers.values(), context.settings.name(), seeds, known)
+        .newest()
+        .orElse(null);
+  }
+
   Registers registers() {
-    return new Registers(reports.values(), context.settings.name(), context.seeds(), known);
+    if (registers == null) {
+      NodeMap map = context.routes.map(newest(), answers.values());
+      registers =
+          new Registers(
+              map.translate(answers.values()), context.settings.name(), map.seeds().seeds(), known);
+    }
+    return registers;
+  }
+
+  /**
+   * Updates the routes, and fills in the results. Called once, when the survey has ended.
+   *
+   * @param announced the record of a heartbeat that has arrived meanwhile
+   */
+  void conclude(HeartbeatSubscriptions subscriptions, @Nullable ElectionRecord announced) {
+    context.routes.surveyed(announced == null ? newest() : announced, answers.values());
+    NodeMap map = context.routes.map();
+    map.translate(answers.values()).forEach(node -> reports.put(node.address(), node));
+    registers = new Registers(reports.values(), context.settings.name(), context.seeds(), known);
+    for (NodeAddress route : answers.keySet()) {
+      if (!map.whyRejected(route).isEmpty()) {
+        failures.put(route, map.whyRejected(route));
+        readers.of(route).channel.close(); // A host name may lead elsewhere at the next attempt.
+      }
+    }
+    subscriptions.addProblems(problems);
+    Map<NodeAddress, String> byRoute = new TreeMap<>(problems);
+    problems.clear();
+    byRoute.forEach((route, problem) -> problems.put(map.addressOf(route), problem));
   }
 
   /** Whether the survey has ended too soon to show that this node has failed. */
   boolean mayBeBusy(NodeAddress node) {
-    Readers.Reader reader = asked.get(node);
+    NodeAddress route = context.route(node);
+    Readers.Reader reader = asked.get(route);
     return reader != null
-        && !reports.containsKey(node)
-        && !failures.containsKey(node)
+        && !answers.containsKey(route)
+        && !failures.containsKey(route)
         && reader.channel.waitingMillis()
             < Math.min(BUSY_MILLIS, context.settings.downAfterMillis());
   }
 
   /** Why a node has not answered. */
   String failure(NodeAddress node) {
-    String failure = failures.getOrDefault(node, "");
+    String failure = failures.getOrDefault(context.route(node), "");
     return failure.isEmpty() ? "no reply" : failure;
   }
 
   /** Whether no leader is at work. A stale answer is harmless, because the election is safe. */
   boolean isVacant() {
-    Registers registers = registers();
-    List<NodeReport> free =
-        registers.where(node -> node.isValid() && !led.contains(node.address()));
-    return registers
+    Predicate<NodeReport> isLed = node -> led.contains(context.route(node.address()));
+    List<NodeReport> free = registers().where(node -> node.isValid() && !isLed.test(node));
+    return registers()
         .proven()
         .map(record -> record.members().hasMajority(free))
-        .orElseGet(() -> registers.where(node -> led.contains(node.address())).isEmpty());
+        .orElseGet(() -> registers().where(isLed).isEmpty());
   }
 
   /** Whether a Sentinel or voter subscribes on one of these nodes. */
   boolean showsManagerOn(Collection<NodeAddress> members) {
-    return !Collections.disjoint(managed, members);
+    return members.stream().map(context::route).anyMatch(managed::contains);
   }
 
   static BootRule.Decision masterByRoles(Collection<NodeReport> nodes) {

@@ -228,7 +228,7 @@ final class SurveyTopology {
                                 nodes,
                                 master,
                                 before,
-                                context.nodes.seeds().names().getOrDefault(name, before))));
+                                context.nodes().names().getOrDefault(name, before))));
     nodes.put(master, new NodeView(master, NodeRole.MASTER, serves, true, false));
     String trouble =
         serves

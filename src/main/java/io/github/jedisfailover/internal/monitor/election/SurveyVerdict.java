@@ -52,7 +52,7 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       boolean yields,
       boolean lasting) {
     String refusal = refusal(survey, context.seeds());
-    String shortage = shortage(survey, context.nodes.seeds(), lasting);
+    String shortage = shortage(survey, context.nodes(), lasting);
     if (!refusal.isEmpty()) {
       return new SurveyVerdict(Kind.REFUSED, refusal, !managed && !shortage.isEmpty());
     } else if (managed || order instanceof Order.Settle) {
@@ -107,7 +107,7 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       if (!foreign.isEmpty()) {
         problems.put(
             node.address(),
-            "cannot be used, because %s. Correct 'masterName' or 'nodes'. If the node has left that group, remove the word that begins with jedis-failover from its setting '%s'"
+            "cannot be used, because %s. Correct 'masterName' or 'nodes'. If the node has left that group, remove the words that begin with jedis-failover from its setting '%s'"
                 .formatted(foreign, Register.SETTING));
       }
     }

@@ -5,8 +5,8 @@ import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.election.ElectionAction;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.List;
@@ -82,7 +82,7 @@ public final class ElectionLinks implements AutoCloseable {
     } else if (action instanceof ElectionAction.Dial request) {
       CoreAction.Dial dial = request.dial();
       probes.start(
-          dial.target().address(),
+          request.route(),
           connected ->
               participant.accept(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
     }

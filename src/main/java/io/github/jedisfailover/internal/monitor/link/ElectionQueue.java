@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.election.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;

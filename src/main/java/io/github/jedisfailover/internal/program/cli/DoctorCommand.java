@@ -111,7 +111,10 @@ final class DoctorCommand implements Callable<Integer> {
     if (!facts.heard()) {
       return Exit.UNREACHABLE;
     }
-    boolean found = findings.stream().anyMatch(f -> f.severity().compareTo(failOn) <= 0);
+    boolean found =
+        findings.stream()
+            .filter(f -> f.rule().affectsExitStatus())
+            .anyMatch(f -> f.severity().compareTo(failOn) <= 0);
     return found ? Exit.FINDINGS : Exit.FINE;
   }
 

@@ -15,6 +15,7 @@ import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,11 +40,15 @@ final class ElectionSwitchover {
               "switchover needs --sentinels, because the monitors perform it. For a group without monitors, use promote.");
       NodeAddress from = master(facts, election);
       Optional<NodeAddress> next = wanted.map(node -> Collector.identify(facts, node));
+      Map<String, String> settings = LeaderSettings.of(target, collector, election, List.of());
+      if (election.members().size() >= LeaderSettings.FEWEST_NODES
+          && settings.getOrDefault("nodes", "").split(",").length < LeaderSettings.FEWEST_NODES) {
+        throw new ExitException(
+            Exit.REFUSED,
+            "Fewer than three nodes are left, because another server has taken a member's address. Run status.");
+      }
       try (RedisFailoverClient client =
-          RedisFailoverClient.builder()
-              .settings(LeaderSettings.of(target, election, List.of()))
-              .clientName("cli")
-              .build()) {
+          RedisFailoverClient.builder().settings(settings).clientName("cli").build()) {
         AtomicReference<GapProbe.Gap> gap = new AtomicReference<>();
         ExitDelay.during(
             terminal,

@@ -43,7 +43,12 @@ final class StatusJson {
     one.put("version", node.info().version());
     one.put("offset", node.offset() < 0 ? null : node.offset());
     if (node.replica()) {
-      one.put("follows", text(node.info().masterAddress()));
+      one.put(
+          "follows",
+          text(
+              facts.activeElection().isPresent()
+                  ? facts.masterOf(node)
+                  : node.info().masterAddress()));
       one.put("link", StatusText.link(node));
       one.put("lagBytes", number(facts.lagBytes(node)));
       one.put("lagSeconds", number(facts.lagSeconds(node)));

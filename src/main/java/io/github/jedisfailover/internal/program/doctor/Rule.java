@@ -77,6 +77,7 @@ public enum Rule {
   MONITORS_UNSEEN(NOTE, false, "The group has monitors, but `--sentinels` was not given."),
   MAXMEMORY_UNSET(NOTE, false, "`maxmemory` is 0."),
   PASSWORD_UNSET(NOTE, false, "A node that listens beyond the loopback interface has no password."),
+  REPLICATION_USER_SHARED(NOTE, false, "A node has no `masteruser` that is specific to its group."),
   REPLICAS_FED_LATE(NOTE, false, "`repl-disable-tcp-nodelay yes` sends more reads to the master."),
   COPIES_IN_MEMORY(NOTE, false, "With `copies`, nodes acknowledge writes before they are on disk."),
   START_ROLE_UNSEEN(
@@ -101,6 +102,11 @@ public enum Rule {
   /** Whether something is wrong now, and not only ready to go wrong. */
   public boolean acute() {
     return acute;
+  }
+
+  /** Whether {@code --fail-on} applies to it. Scripts that fail on notes predate the exception. */
+  public boolean affectsExitStatus() {
+    return this != REPLICATION_USER_SHARED;
   }
 
   public String summary() {

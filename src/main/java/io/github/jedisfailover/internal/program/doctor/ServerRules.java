@@ -28,12 +28,16 @@ final class ServerRules {
           "repl-timeout",
           "replica-read-only");
 
+  /** Values of {@code masteruser} that other groups are likely to accept too. */
+  private static final List<String> COMMON_USERS = List.of("", "default", "replication");
+
   private ServerRules() {}
 
   static Stream<Finding> of(Facts facts) {
     return Stream.of(
             logins(facts),
             passwords(facts),
+            replicationUsers(facts),
             alike(facts),
             versions(facts),
             clocks(facts),
@@ -81,6 +85,32 @@ final class ServerRules {
             + " a node, the monitors may make it a replica, which deletes its data.",
         "Use one password per group (requirepass and masterauth, or an ACL user),"
             + " so that a foreign server rejects the monitors' commands.");
+  }
+
+  /** The master counts too, because a failover makes it a replica. */
+  private static Stream<Finding> replicationUsers(Facts facts) {
+    return Finding.ifAny(
+        facts.nodes(
+            n ->
+                !facts.isSingleServer()
+                    && lacksOwnUser(n)
+                    && !loopbackOnly(n.setting("bind").orElse("127.0.0.1"))),
+        Rule.REPLICATION_USER_SHARED,
+        "Replicas do not authenticate as a user that only this group has. If another"
+            + " server gets the master's address and accepts their credentials, they"
+            + " replicate from it, which deletes their data.",
+        "Create a user with the group's name in its name and +ping +replconf +psync"
+            + " +sync on all nodes. Then set masteruser and masterauth on all nodes.");
+  }
+
+  /** Without {@code masterauth}, a replica sends no {@code AUTH} and ignores its user. */
+  private static boolean lacksOwnUser(NodeFacts node) {
+    boolean anonymous =
+        node.access().open().orElse(false)
+            && node.setting("masterauth").filter(String::isEmpty).isPresent();
+    return node.setting("masteruser")
+        .filter(user -> anonymous || COMMON_USERS.contains(user))
+        .isPresent();
   }
 
   /** Before 7.0 the protected mode protects only those that have no {@code bind}. */

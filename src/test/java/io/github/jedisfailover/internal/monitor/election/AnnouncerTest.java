@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
@@ -30,7 +31,8 @@ class AnnouncerTest implements LeaderLinks.Listener {
         new PersistentState.Group("g", MASTER.address(), 0, 0, List.of(), List.of());
     Members members = Members.of(Set.of(MASTER.address(), REPLICA.address()));
     ElectionRecord record =
-        new ElectionRecord("id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of());
+        new ElectionRecord(
+            "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of());
     Announcer announcer = new Announcer(context, record, heartbeat -> {});
     LeaderLinks links = new LeaderLinks(context, "0", record, List.of(), this);
     announcer.change(

@@ -7,8 +7,8 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
-import io.github.jedisfailover.internal.monitor.election.ElectionAction;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -85,7 +85,7 @@ class ElectionLinksIT {
     try (DaemonThreads threads = new DaemonThreads("dial");
         ElectionLinks links =
             new ElectionLinks(threads, access(released::join), CHANNELS, true, inputs::add)) {
-      links.carryOut(new ElectionAction.Dial(dial));
+      links.carryOut(new ElectionAction.Dial(dial, dial.target().address()));
       await().until(() -> !inputs.isEmpty());
     }
     assertThat(inputs).containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true)));

@@ -104,6 +104,7 @@ final class Deployment {
       config.put("protected-mode", "no");
       config.put("bind", "* -::*");
       config.put("masterauth", NodeFacts.SECRET);
+      config.put("masteruser", "replication-shop");
       config.put(
           "client-output-buffer-limit",
           "normal 0 0 0 slave 268435456 67108864 60 pubsub 33554432 8388608 60");

@@ -28,6 +28,13 @@ class DoctorTest {
     assertThat(Doctor.examine(Deployment.good().facts())).isEmpty();
   }
 
+  @Test
+  void onlyTheReplicationUserNeverAffectsTheExitStatus() {
+    assertThat(Rule.values())
+        .filteredOn(rule -> !rule.affectsExitStatus())
+        .containsExactly(Rule.REPLICATION_USER_SHARED);
+  }
+
   /** What is spoilt, and all that must be found then, no more. */
   static Stream<Arguments> spoilt() {
     return Stream.of(
@@ -79,6 +86,20 @@ class DoctorTest {
         spoil(d -> d.server(TWO).config.put("masterauth", ""), Rule.MASTERAUTH_MISSING),
         spoil(d -> d.server(TWO).open = Optional.of(true), Rule.OPEN_TO_ALL, Rule.PASSWORD_UNSET),
         spoil(DoctorTest::protectedBefore7, Rule.OPEN_TO_ALL, Rule.PASSWORD_UNSET),
+        spoil(d -> d.server(MASTER).config.put("masteruser", ""), Rule.REPLICATION_USER_SHARED),
+        spoil(d -> d.server(TWO).config.put("masteruser", "default"), Rule.REPLICATION_USER_SHARED),
+        spoil(
+            d -> all(d, s -> s.config.put("masteruser", "replication")),
+            Rule.REPLICATION_USER_SHARED),
+        spoil(
+            d -> all(d, s -> s.config.put("masteruser", "")),
+            d -> all(d, s -> s.config.put("bind", "127.0.0.1"))),
+        spoil(
+            d -> all(d, s -> s.open = Optional.of(true)),
+            d -> all(d, s -> s.config.put("masterauth", "")),
+            Rule.OPEN_TO_ALL,
+            Rule.PASSWORD_UNSET,
+            Rule.REPLICATION_USER_SHARED),
         spoil(d -> all(d, s -> s.config.put("maxmemory", "0")), Rule.MAXMEMORY_UNSET),
         spoil(
             d -> all(d, s -> s.config.put("repl-disable-tcp-nodelay", "yes")),

@@ -60,7 +60,7 @@ public final class StreamReaderRule {
     }
     Map<NodeAddress, NodeAddress> listed = new HashMap<>();
     for (NodeAddress address : g.master().info().replicas()) {
-      listed.put(g.known(s.names, aliases.resolveLoopback(g.master(), address)), address);
+      listed.put(g.known(s.names, aliases.resolveLoopback(g, g.master(), address)), address);
     }
     if (!mayHideReplica(g, listed.keySet())) {
       candidates.forEach(n -> confirm(g, n, listed));

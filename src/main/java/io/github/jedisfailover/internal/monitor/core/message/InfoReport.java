@@ -51,6 +51,33 @@ public record InfoReport(
         .orElse(info.number("slave_read_repl_offset").orElse(offset));
   }
 
+  /** The same reply, with other addresses for its master and its replicas. */
+  public InfoReport withAddresses(NodeAddress upstream, List<NodeAddress> listed) {
+    return new InfoReport(
+        runId,
+        master,
+        listed,
+        upstream,
+        linkUp,
+        syncing,
+        linkDownSeconds,
+        priority,
+        offset,
+        announced,
+        inFailover,
+        raw,
+        data);
+  }
+
+  /** Whether {@code CONFIG REWRITE} would add {@code loadmodule} lines to the server's file. */
+  public boolean rewritesModules() {
+    return !isRedis6() && NodeInfo.parse(raw).rewritesModules();
+  }
+
+  public boolean hasConfigFile() {
+    return !NodeInfo.parse(raw).field("config_file").isEmpty();
+  }
+
   public boolean isRedis6() {
     return raw.contains("redis_version:6.");
   }

@@ -49,11 +49,15 @@ public final class AddressAliasRule {
     return withoutAlias(node);
   }
 
-  /** Prefers the address that clients use or can use. All monitors arrive at the same choice. */
-  private static Comparator<WatchedNode> preference(Group g) {
+  /**
+   * Prefers the address that clients use or can use. Voters with equal seeds arrive at the same
+   * choice. The seeds of electing clients differ, so a leader keeps the recorded address.
+   */
+  private Comparator<WatchedNode> preference(Group g) {
     return Comparator.<WatchedNode>comparingInt(n -> n.address().equals(g.currentMaster()) ? 0 : 1)
         .thenComparingInt(n -> n == g.master() ? 0 : 1)
         .thenComparingInt(n -> n.sDown() ? 1 : 0)
+        .thenComparingInt(n -> s.elected && n.member() ? 0 : 1)
         .thenComparingInt(n -> g.seeds.contains(n.address()) ? 0 : 1)
         .thenComparingInt(n -> n.member() ? 0 : 1)
         .thenComparing(WatchedNode::address);
@@ -85,21 +89,19 @@ public final class AddressAliasRule {
     }
   }
 
-  /** Translates an address that a node reported. A loopback address means that node's own host. */
-  public NodeAddress resolveLoopback(WatchedNode from, NodeAddress reported) {
+  /**
+   * Translates an address that a node reported. A loopback address means that node's own host,
+   * unless a leader has put a recorded address in its place.
+   */
+  public NodeAddress resolveLoopback(Group g, WatchedNode from, NodeAddress reported) {
     boolean ownHost =
-        !reported.equals(CoreAction.Detach.NOBODY)
-            && isLoopback(reported.host())
-            && !isLoopback(from.address().host());
+        !(s.elected && g.node(reported) != null)
+            && !reported.equals(CoreAction.Detach.NOBODY)
+            && IpText.isLoopback(reported.host())
+            && !IpText.isLoopback(from.address().host());
     return s.departures.aliases() && ownHost
         ? new NodeAddress(from.address().host(), reported.port())
         : reported;
-  }
-
-  private static boolean isLoopback(String host) {
-    return host.equals("localhost")
-        || host.equals("::1")
-        || host.startsWith("127.") && IpText.isIp(host);
   }
 
   /**

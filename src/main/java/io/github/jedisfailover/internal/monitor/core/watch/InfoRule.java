@@ -200,7 +200,7 @@ public final class InfoRule {
 
   /** A new one is a member once it is known not to be one that we know by another address. */
   private void listed(Group g, NodeAddress told) {
-    NodeAddress heard = aliases.resolveLoopback(g.master(), told);
+    NodeAddress heard = aliases.resolveLoopback(g, g.master(), told);
     NodeAddress address = g.known(s.names, heard);
     WatchedNode node = s.watch(g, address);
     node.wasListedAs(heard);
@@ -258,7 +258,7 @@ public final class InfoRule {
           Texts.node(g, n) + " new reported role is " + (info.master() ? "master" : "slave"));
     }
     if (!info.master() && info.masterAddress() != null) {
-      NodeAddress heard = g.known(s.names, aliases.resolveLoopback(n, info.masterAddress()));
+      NodeAddress heard = g.known(s.names, aliases.resolveLoopback(g, n, info.masterAddress()));
       NodeAddress told = aliases.upstreamOf(g, n, heard);
       n.progress().replicateFrom(told, s.now);
       WatchedNode copied = g.node(n.reportedMaster());

@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +26,7 @@ import org.jspecify.annotations.NullMarked;
  * @param currentEpoch the core's epoch
  * @param group the core's state, without settings and peers
  * @param promotions those that were not committed since the master's replication ID was recorded
+ * @param labels the nodes that carry a label, ordered by their IDs
  */
 @NullMarked
 public record ElectionRecord(
@@ -37,7 +40,8 @@ public record ElectionRecord(
     boolean confirmed,
     long currentEpoch,
     PersistentState.Group group,
-    List<Promotion> promotions) {
+    List<Promotion> promotions,
+    List<LabelledNode> labels) {
 
   /** More would not fit into the register of Redis 6.2. */
   private static final int MAX_PROMOTIONS = 3;
@@ -52,6 +56,43 @@ public record ElectionRecord(
   /** The run ID of the accepted master process; empty if it is not known yet. */
   public String masterRunId() {
     return group.nodes().record().runId();
+  }
+
+  /** The address of a process that is or was the master, or has replicated from it. */
+  public Optional<NodeAddress> addressOf(String runId) {
+    GroupRecord known = group.nodes().record();
+    if (known.accepts(runId)) {
+      return Optional.of(master());
+    }
+    return known.members().entrySet().stream()
+        .filter(
+            e ->
+                e.getValue().runId().equals(runId)
+                    && e.getValue().role() != GroupRecord.Role.RESTARTED)
+        .map(Map.Entry::getKey)
+        .min(Comparator.comparing(address -> !members.current().contains(address)));
+  }
+
+  public Optional<LabelledNode> labelled(String nodeId) {
+    return labels.stream().filter(node -> node.id().equals(nodeId)).findFirst();
+  }
+
+  public ElectionRecord withLabels(List<LabelledNode> changed) {
+    return changed.equals(labels)
+        ? this
+        : new ElectionRecord(
+            groupId,
+            term,
+            sequence,
+            members,
+            copies,
+            downAfterMillis,
+            suspect,
+            confirmed,
+            currentEpoch,
+            group,
+            promotions,
+            changed);
   }
 
   /** All nodes that the record names. */
@@ -96,7 +137,8 @@ public record ElectionRecord(
         confirmed,
         currentEpoch,
         group,
-        promotions);
+        promotions,
+        labels);
   }
 
   public ElectionRecord with(Members changed) {
@@ -111,7 +153,8 @@ public record ElectionRecord(
         confirmed,
         currentEpoch,
         group,
-        promotions);
+        promotions,
+        labels);
   }
 
   /** Clients use a lower value at once, so the same commit lowers what a failover relies on. */
@@ -127,7 +170,8 @@ public record ElectionRecord(
         confirmed,
         currentEpoch,
         group.with(group.nodes().withAtMostCopies(changed)),
-        promotions);
+        promotions,
+        labels);
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
@@ -142,7 +186,8 @@ public record ElectionRecord(
         isConfirmed,
         currentEpoch,
         group,
-        promotions);
+        promotions,
+        labels);
   }
 
   /** Adds the promotion if it is new and descends from the master's replication ID. */
@@ -167,7 +212,8 @@ public record ElectionRecord(
         confirmed,
         currentEpoch,
         group,
-        Stream.concat(promotions.stream(), Stream.of(seen)).toList());
+        Stream.concat(promotions.stream(), Stream.of(seen)).toList(),
+        labels);
   }
 
   public ElectionRecord with(PersistentState state) {
@@ -194,6 +240,7 @@ public record ElectionRecord(
         confirmed,
         state.currentEpoch(),
         stored,
-        g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of());
+        g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of(),
+        labels);
   }
 }

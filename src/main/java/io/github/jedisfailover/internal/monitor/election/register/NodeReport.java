@@ -6,10 +6,17 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
-/** What one node replied to {@code INFO} and to a read of its register, over one connection. */
+/**
+ * What one node replied to {@code INFO} and to a read of its register, over one connection.
+ *
+ * @param local the server's end of that connection; {@code null} if it is not known
+ */
 @NullMarked
-public record NodeReport(NodeAddress address, InfoReport info, Register register) {
+public record NodeReport(
+    NodeAddress address, InfoReport info, Register register, @Nullable NodeAddress local) {
+  public static final List<String> CLIENT_ID = List.of("CLIENT", "ID");
   public static final List<String> INFO = List.of("INFO");
   public static final List<String> READ = List.of("CONFIG", "GET", Register.SETTING);
 
@@ -25,11 +32,24 @@ public record NodeReport(NodeAddress address, InfoReport info, Register register
     InfoReport info = InfoParser.parse(infoReply instanceof String text ? text : "");
     return setting(readReply)
         .filter(value -> !info.runId().isEmpty())
-        .map(value -> new NodeReport(address, info, Register.parse(value)));
+        .map(value -> new NodeReport(address, info, Register.parse(value), null));
   }
 
   public NodeReport with(String setting) {
-    return new NodeReport(address, info, Register.parse(setting));
+    return new NodeReport(address, info, Register.parse(setting), local);
+  }
+
+  public NodeReport at(NodeAddress other) {
+    return new NodeReport(other, info, register, local);
+  }
+
+  /** Takes the replies to {@code CLIENT LIST} and {@link #CLIENT_ID}. */
+  public NodeReport withLocal(Object clients, Object id) {
+    return new NodeReport(
+        address,
+        info,
+        register,
+        ConnectionEnds.of(clients, id).map(ConnectionEnds::local).orElse(null));
   }
 
   /** The longest value that may be written to the setting of this node. */

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.DataFormatException;
 import java.util.zip.Deflater;
 import java.util.zip.Inflater;
@@ -71,6 +72,11 @@ final class RecordText {
         .promotions()
         .forEach(
             p -> lines.add("promotion " + p.replicationId() + " " + p.former() + " " + p.offset()));
+    for (LabelledNode node : record.labels()) {
+      lines.add(
+          addresses(
+              "label " + node.id() + " " + node.saved() + " " + node.address(), node.names()));
+    }
     byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     return Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
   }
@@ -120,7 +126,20 @@ final class RecordText {
             Optional.empty(),
             NodeLines.decode(master, lines.all("node")),
             lines.addresses("attached")),
-        lines.all("promotion").stream().map(RecordText::promotion).toList());
+        lines.all("promotion").stream().map(RecordText::promotion).toList(),
+        lines.all("label").stream().map(RecordText::label).toList());
+  }
+
+  private static LabelledNode label(String line) {
+    String[] words = line.split(" ");
+    if (words.length < 3 || words[0].isEmpty()) {
+      throw new IllegalArgumentException("a label has too few fields");
+    }
+    return new LabelledNode(
+        words[0],
+        NodeAddress.parse(words[2]),
+        Boolean.parseBoolean(words[1]),
+        Stream.of(words).skip(3).map(NodeAddress::parse).toList());
   }
 
   private static Promotion promotion(String line) {

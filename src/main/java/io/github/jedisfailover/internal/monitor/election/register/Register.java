@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The value of one node's {@code ignore-warnings} setting. Redis reads that setting only at startup
  * and does not replicate it. The register is one word in it, after the operator's own words.
  *
- * @param operatorWords the rest of the setting, which every write preserves
+ * @param operatorWords the rest of the setting, which every write preserves, and the node's label
  * @param runId the process to which the register was written. In any other process the register
  *     comes from an older configuration file, and is only a hint
  * @param clientId the connection that wrote it
@@ -42,6 +42,9 @@ public record Register(
   private static final String PREFIX = "jedis-failover:";
   private static final String FORMAT = PREFIX + "1:";
   private static final String NONE = "-";
+
+  /** Earlier releases preserve a label, because it does not begin with {@link #PREFIX}. */
+  private static final String LABEL = "jedis-failover-node=";
 
   /** What the setting contains. */
   public enum Kind {
@@ -92,6 +95,40 @@ public record Register(
     return new Register(kind, operatorWords, NONE, 0, 0, null);
   }
 
+  /**
+   * The node ID in the label; empty without one. The released ways to erase the state leave the
+   * label behind, so it counts only beside a record of the same group.
+   */
+  public String label() {
+    if (record == null || !operatorWords.contains(LABEL)) {
+      return "";
+    }
+    String prefix = LABEL + record.groupId() + "/";
+    return Stream.of(operatorWords.split(" "))
+        .filter(word -> word.startsWith(prefix))
+        .map(word -> word.substring(prefix.length()))
+        .filter(id -> id.matches("\\w{1,32}"))
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Replaces any label. An empty node ID removes it, as does a register without a record. */
+  public Register withLabel(String nodeId) {
+    String words =
+        Stream.concat(
+                Stream.of(operatorWords.split(" "))
+                    .filter(word -> !word.isEmpty() && !word.startsWith(LABEL)),
+                record == null || nodeId.isEmpty()
+                    ? Stream.empty()
+                    : Stream.of(LABEL + record.groupId() + "/" + nodeId))
+            .collect(Collectors.joining(" "));
+    return new Register(kind, words, runId, clientId, promised, record);
+  }
+
+  public boolean hasWord(String word) {
+    return List.of(operatorWords.split(" ")).contains(word);
+  }
+
   /** The value to write. */
   public String text() {
     String body =
@@ -103,7 +140,13 @@ public record Register(
             + promised
             + ":"
             + (record == null ? NONE : RecordText.encode(record));
-    return (operatorWords.isEmpty() ? "" : operatorWords + " ") + body + ":" + checksum(body);
+    String label = label();
+    String words = label.isEmpty() ? operatorWords : withLabel("").operatorWords();
+    return (words.isEmpty() ? "" : words + " ")
+        + body
+        + ":"
+        + checksum(body)
+        + (record == null || label.isEmpty() ? "" : " " + LABEL + record.groupId() + "/" + label);
   }
 
   private static String checksum(String text) {

@@ -63,7 +63,8 @@ public final class Registers {
       ElectionRecord record = node.register().record();
       if (record != null && record.group().name().equals(name)) {
         int seed = seeds.contains(node.address()) ? 1 : 0;
-        weights.merge(record.groupId(), (1 + 9 * seed) * (node.isValid() ? 100 : 1), Integer::sum);
+        boolean certain = node.isValid() || !node.register().label().isEmpty();
+        weights.merge(record.groupId(), (1 + 9 * seed) * (certain ? 100 : 1), Integer::sum);
         if (node.isValid()) {
           validSeeds.merge(record.groupId(), seed, Integer::sum);
         }

@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.exceptions.JedisException;
@@ -50,10 +51,20 @@ public final class Collector implements AutoCloseable {
   private final BriefTalks monitorTalks;
   private final BriefTalks anonymousTalks;
   private final BriefTalks electionTalks;
+  private final @Nullable NodeAddress forced;
+  private RecordedNodes located = RecordedNodes.NONE;
   private boolean undecided;
 
   public Collector(DeploymentAccess target) {
+    this(target, null);
+  }
+
+  /**
+   * @param forced one more node, which belongs to the group whatever the labels say
+   */
+  public Collector(DeploymentAccess target, @Nullable NodeAddress forced) {
     this.target = target;
+    this.forced = forced;
     this.nodeTalks = new BriefTalks(config(target.nodeLogin()));
     this.monitorTalks = new BriefTalks(config(target.monitorLogin()));
     this.anonymousTalks = new BriefTalks(config(target.anonymousMonitorLogin()));
@@ -112,6 +123,16 @@ public final class Collector implements AutoCloseable {
         : "";
   }
 
+  /** Why the labels ruled this node out in the last look, even if it is forced; empty if not. */
+  public String whyRejected(NodeAddress node) {
+    return located.whyRejected(node);
+  }
+
+  /** Whether a leader rejects the node only as long as it is not among that leader's nodes. */
+  boolean isStranger(NodeAddress node) {
+    return located.isStranger(node);
+  }
+
   /** A group that nobody named is the only one that they watch. */
   private Map<NodeAddress, MonitorFacts> monitors() {
     Map<NodeAddress, MonitorFacts> answers = rounds(target.monitors(), this::monitor, this::peers);
@@ -130,8 +151,11 @@ public final class Collector implements AutoCloseable {
     monitors.values().forEach(m -> watched(m).forEach(announced::add));
     Set<NodeAddress> managed = new HashSet<>(announced);
     List<NodeAddress> first = new ArrayList<>(target.nodes());
+    Stream.ofNullable(forced).forEach(first::add);
     announced.stream().filter(a -> !first.contains(a)).forEach(first::add);
-    known.stream().filter(a -> !first.contains(a)).forEach(first::add);
+    known.stream()
+        .filter(a -> !first.contains(a) && !a.equals(NodeFacts.NOBODY))
+        .forEach(first::add);
     Map<NodeAddress, NodeFacts> nodes =
         rounds(
             first,
@@ -146,19 +170,23 @@ public final class Collector implements AutoCloseable {
             ? election(nodes, settingsToo)
             : new ElectionSurvey(target, List.of(), RecordedNodes.NONE);
     undecided = survey.isUndecided();
+    located = survey.located();
     boolean monitored = !managed.isEmpty();
-    managed.addAll(survey.located().addresses());
+    managed.addAll(located.addresses());
     announced.addAll(managed);
     List<NodeFacts> all =
         nodes.values().stream()
             .map(n -> announced.contains(n.address()) ? n.asAnnounced() : n)
             .toList();
-    NodeIdentities identities = new NodeIdentities(all, managed, survey.located().names());
-    if (monitored || survey.located().usesNames()) {
+    NodeIdentities identities = new NodeIdentities(all, managed, located);
+    if (monitored || located.usesNames()) {
       identities.omitAbandoned(first);
     }
     if (monitored) {
       identities.omitUnresolved();
+    } else if (!located.map().routes().isEmpty()) {
+      // A forwarded port does not reveal which node was behind it.
+      identities.omitLost(n -> !n.refuses() && !n.address().equals(forced));
     }
     Facts facts =
         new Facts(target.group(), identities.nodes(), List.copyOf(monitors.values()))
@@ -173,7 +201,8 @@ public final class Collector implements AutoCloseable {
   }
 
   /**
-   * Reads the registers, adds the nodes that only the record names, and removes former addresses.
+   * Reads the registers, adds the nodes that only the record names, and removes other addresses of
+   * the same nodes.
    */
   private ElectionSurvey election(Map<NodeAddress, NodeFacts> nodes, boolean settingsToo) {
     Set<NodeAddress> discovered = new LinkedHashSet<>(nodes.keySet());
@@ -184,10 +213,8 @@ public final class Collector implements AutoCloseable {
               nodes.putAll(together(more, a -> node(a, settingsToo)));
               return registers(wanted.stream().map(nodes::get).toList());
             });
-    ElectionSurvey survey = search.from(target, discovered);
-    discovered.removeIf(survey.located()::isFormer);
-    discovered.addAll(survey.located().addresses());
-    nodes.keySet().retainAll(discovered);
+    ElectionSurvey survey = search.from(target, forced, discovered);
+    nodes.keySet().retainAll(survey.located().select(discovered));
     return survey;
   }
 

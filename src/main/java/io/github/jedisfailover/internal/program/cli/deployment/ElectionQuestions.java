@@ -62,7 +62,8 @@ final class ElectionQuestions {
     String info = Connections.ask(connection, Command.INFO);
     Optional<NodeReport> report =
         allowed(Command.CONFIG, "GET", Register.SETTING)
-            .flatMap(reply -> NodeReport.of(node, info, Connections.texts(reply)));
+            .flatMap(reply -> NodeReport.of(node, info, Connections.texts(reply)))
+            .map(this::withLocal);
     Optional<String> clients = report.flatMap(this::writer);
     List<String> counts =
         allowed(Command.PUBSUB, "NUMSUB", ElectionChannels.HEARTBEAT, HelloCodec.CHANNEL)
@@ -77,6 +78,17 @@ final class ElectionQuestions {
         counted ? OptionalLong.of(Long.parseLong(counts.get(1))) : OptionalLong.empty(),
         counted && Long.parseLong(counts.get(3)) > 0,
         List.copyOf(rejected));
+  }
+
+  /** Adds the server's own address, if the user may read it. */
+  private NodeReport withLocal(NodeReport report) {
+    try {
+      Object id = Connections.reply(connection, Command.CLIENT, "ID");
+      return report.withLocal(
+          Connections.ask(connection, Command.CLIENT, "LIST", "ID", id.toString()), id);
+    } catch (JedisDataException e) {
+      return report;
+    }
   }
 
   /** Lists the connection that has written the register, if it is still open. */

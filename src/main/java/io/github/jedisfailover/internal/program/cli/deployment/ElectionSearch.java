@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Follows election records to the nodes that they name, which may have a newer record. */
 @NullMarked
@@ -27,22 +28,25 @@ final class ElectionSearch {
   }
 
   /**
+   * @param forced the node that {@code settle} was given
    * @param discovered the nodes that were given, or found through monitors and replication links
    */
-  ElectionSurvey from(DeploymentAccess target, Set<NodeAddress> discovered) {
+  ElectionSurvey from(
+      DeploymentAccess named, @Nullable NodeAddress forced, Set<NodeAddress> discovered) {
+    DeploymentAccess target = forced == null ? named : named.with(forced);
     ElectionSurvey survey = new ElectionSurvey(target, answers(discovered), RecordedNodes.NONE);
     for (int i = 0; i < ROUNDS && survey.record().isPresent(); i++) {
-      RecordedNodes located = RecordedNodes.locate(survey.record().get(), this::reports);
-      Set<NodeAddress> nodes = new HashSet<>(discovered);
-      nodes.removeIf(located::isFormer);
-      nodes.addAll(located.addresses());
-      survey = new ElectionSurvey(target, answers(nodes), located);
+      RecordedNodes located =
+          new RecordedNodes(survey.record().get(), named, forced, this::reports);
+      survey = new ElectionSurvey(target, answers(located.select(discovered)), located);
     }
     return survey;
   }
 
-  private List<NodeReport> reports(Set<NodeAddress> nodes) {
-    return answers(nodes).stream().flatMap(answer -> answer.report().stream()).toList();
+  /** Queries these nodes too, and returns all reports so far. */
+  private List<NodeReport> reports(Set<NodeAddress> more) {
+    answers(more);
+    return answers.stream().flatMap(answer -> answer.report().stream()).toList();
   }
 
   private List<Answer> answers(Set<NodeAddress> nodes) {

@@ -2,8 +2,10 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
@@ -35,12 +37,14 @@ final class ElectionSurvey {
   private final List<Answer> own;
 
   private final RecordedNodes located;
+  private final NodeMap map;
   private final String name;
   private final Registers registers;
   private final Optional<ElectionRecord> record;
 
   ElectionSurvey(DeploymentAccess target, List<Answer> answers, RecordedNodes located) {
     this.located = located;
+    map = located.map();
     this.target = target;
     this.answers = answers;
     List<NodeReport> reports = answers.stream().flatMap(a -> a.report().stream()).toList();
@@ -48,9 +52,18 @@ final class ElectionSurvey {
     // At an address that the record lacks, a node would seem to have a copy of another group's
     // state.
     List<NodeAddress> seeds = target.nodes().stream().filter(n -> !located.hasMoved(n)).toList();
-    registers = new Registers(reports, name, seeds, null);
+    // Copied election state precedes the labels, which are copied with it.
+    Registers untranslated = new Registers(located.reports(), name, seeds, null);
+    registers =
+        untranslated.newest().isEmpty() && !located.reports().isEmpty()
+            ? untranslated
+            : new Registers(map.translate(reports), name, recorded(seeds), null);
     record = registers.proven().or(registers::newest);
     own = answers.stream().filter(answer -> whyForeign(answer).isEmpty()).toList();
+  }
+
+  private List<NodeAddress> recorded(List<NodeAddress> nodes) {
+    return nodes.stream().map(located::resolve).map(map::addressOf).toList();
   }
 
   /** The name in most records. Those of the nodes that the operator has named take precedence. */
@@ -68,7 +81,11 @@ final class ElectionSurvey {
   }
 
   private String whyForeign(Answer answer) {
-    return answer.report().map(registers::whyForeign).orElse("");
+    return answer
+        .report()
+        .map(registers::whyForeign)
+        .filter(reason -> !reason.isEmpty())
+        .orElse(map.whyRejected(located.resolve(answer.node())));
   }
 
   /** Registers remain after a migration to Sentinels or voters, and then mean nothing. */
@@ -158,7 +175,8 @@ final class ElectionSurvey {
     return own.stream()
         .filter(a -> a.leader().isPresent() || !a.leaderKnown() && a.participants().orElse(1) > 0)
         .map(Answer::node)
-        .filter(node -> stored.members().all().contains(node) && !node.equals(stored.master()))
+        .filter(located.current(stored.members().all())::contains)
+        .filter(node -> !node.equals(located.current(stored.master())))
         .findFirst()
         .flatMap(
             node ->
@@ -168,7 +186,7 @@ final class ElectionSurvey {
 
   private ElectionFacts.Stored stored(ElectionRecord stored) {
     return new ElectionFacts.Stored(
-        located.moved().getOrDefault(stored.master(), stored.master()),
+        located.current(stored.master()),
         registers.committed().isPresent(),
         stored.group().configEpoch(),
         stored.term(),
@@ -185,16 +203,21 @@ final class ElectionSurvey {
       return List.of();
     }
     Set<NodeAddress> required =
-        registers.required(new CoreInput.Seeds(name, known, located.names()));
-    own.forEach(answer -> required.remove(answer.node()));
-    return List.copyOf(required);
+        registers.required(new CoreInput.Seeds(name, recorded(known), map.seeds().names()));
+    registers.own().forEach(node -> required.remove(node.address()));
+    return required.stream()
+        .map(node -> map.route(node).equals(node) ? node : located.current(node))
+        .sorted()
+        .toList();
   }
 
   private ElectionFacts.NodeRegister register(Answer answer) {
     String foreign = whyForeign(answer);
+    String host = MonitorQuestions.host(answer.node());
     return new ElectionFacts.NodeRegister(
         answer.node(),
-        MonitorQuestions.host(answer.node()),
+        // Forwarded ports are all on this host, wherever the servers run.
+        IpText.isLoopback(host) ? MonitorQuestions.host(map.addressOf(answer.node())) : host,
         foreign.isEmpty()
             ? answer.report().map(ElectionSurvey::state).orElse(State.UNKNOWN)
             : State.FOREIGN,

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
+import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.HashMap;
@@ -53,7 +54,9 @@ public final class LeaderSettings {
     for (ElectionFacts.NodeRegister register : election.registers()) {
       boolean misleads =
           election.stored().isEmpty() || ambiguous && target.nodes().contains(register.node());
-      if (misleads && register.state() == ElectionFacts.State.FOREIGN) {
+      if (misleads
+          && register.state() == ElectionFacts.State.FOREIGN
+          && collector.whyRejected(register.node()).isEmpty()) {
         throw new ExitException(
             Exit.USAGE,
             "%s is not a node of '%s', because %s. Check --master-name and --nodes."
@@ -74,7 +77,10 @@ public final class LeaderSettings {
    * @param more nodes that belong to the group in addition to those of the record
    */
   public static Map<String, String> of(
-      DeploymentAccess target, ElectionFacts election, List<NodeAddress> more) {
+      DeploymentAccess target,
+      Collector collector,
+      ElectionFacts election,
+      List<NodeAddress> more) {
     Map<String, String> settings = new HashMap<>(target.settings());
     Set<NodeAddress> nodes = new TreeSet<>(more);
     settings.putAll(election.leader().settings());
@@ -91,6 +97,11 @@ public final class LeaderSettings {
               stored.nodes().stream()
                   .filter(any -> nodes.size() < FEWEST_NODES)
                   .forEach(nodes::add);
+              // A leader would accept, and then overwrite, a stranger among its configured nodes.
+              stored.names().keySet().stream()
+                  .filter(name -> collector.isStranger(stored.names().get(name)))
+                  .forEach(nodes::add);
+              nodes.removeIf(node -> collector.isStranger(node) || node.equals(NodeFacts.NOBODY));
               settings.put("downAfter", stored.downAfterMillis() + "ms");
               settings.put("copies", Integer.toString(stored.copies()));
             });

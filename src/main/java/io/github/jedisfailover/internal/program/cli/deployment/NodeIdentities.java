@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /** Reduces the host names and addresses that were queried to one address for each node. */
@@ -25,16 +26,16 @@ final class NodeIdentities {
 
   /**
    * @param managed the addresses that the monitors or the record use, which take precedence
-   * @param names the record's address for each host name
    */
-  NodeIdentities(
-      List<NodeFacts> queried, Set<NodeAddress> managed, Map<NodeAddress, NodeAddress> names) {
+  NodeIdentities(List<NodeFacts> queried, Set<NodeAddress> managed, RecordedNodes located) {
     this.managed = managed;
-    aliases.putAll(names);
+    Map<NodeAddress, NodeAddress> names = located.names();
+    aliases.putAll(located.aliases());
     Comparator<NodeFacts> preferred =
         Comparator.comparing((NodeFacts n) -> !n.answered())
             .thenComparing(n -> !managed.contains(n.address()))
-            .thenComparing(n -> !n.announced());
+            .thenComparing(n -> !n.announced())
+            .thenComparing(n -> !located.resolve(n.address()).equals(n.address()));
     for (NodeFacts node : queried.stream().sorted(preferred).toList()) {
       Optional<NodeFacts> same =
           nodes.stream().filter(kept -> isSame(node, kept, names)).findFirst();
@@ -43,6 +44,8 @@ final class NodeIdentities {
         nodes.add(node);
       }
     }
+    aliases.putAll(names); // A name stands for its labelled node, wherever DNS leads.
+    nodes.addAll(located.displaced());
   }
 
   /**
@@ -76,15 +79,16 @@ final class NodeIdentities {
 
   /** Monitors report no host names, so names that do not resolve are taken for their lost nodes. */
   void omitUnresolved() {
+    omitLost(n -> HostLookup.address(n.address()).isEmpty());
+  }
+
+  /** Omits these unreachable addresses, if each can stand for an unreachable managed node. */
+  void omitLost(Predicate<NodeFacts> mayBeAlias) {
     List<NodeFacts> lost = nodes.stream().filter(n -> !n.answered()).toList();
-    List<NodeFacts> unresolved =
-        lost.stream()
-            .filter(
-                n -> !managed.contains(n.address()) && HostLookup.address(n.address()).isEmpty())
-            .toList();
-    if (unresolved.size()
-        <= lost.stream().map(NodeFacts::address).filter(managed::contains).count()) {
-      nodes.removeAll(unresolved);
+    List<NodeFacts> others =
+        lost.stream().filter(n -> !managed.contains(n.address())).filter(mayBeAlias).toList();
+    if (others.size() <= lost.stream().map(NodeFacts::address).filter(managed::contains).count()) {
+      nodes.removeAll(others);
     }
   }
 

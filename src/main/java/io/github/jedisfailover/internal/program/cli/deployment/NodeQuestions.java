@@ -29,6 +29,7 @@ final class NodeQuestions {
           "bind",
           "client-output-buffer-limit",
           "masterauth",
+          "masteruser",
           "maxmemory",
           "maxmemory-policy",
           "min-replicas-max-lag",

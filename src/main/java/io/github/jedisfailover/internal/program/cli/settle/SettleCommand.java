@@ -96,7 +96,7 @@ public final class SettleCommand implements Callable<Integer> {
   public Integer call() {
     DeploymentAccess named = DeploymentReader.read(connection, cli.environment());
     NodeAddress next = node == null ? null : NodeAddress.parse(node);
-    try (Collector collector = new Collector(next == null ? named : named.with(next))) {
+    try (Collector collector = new Collector(named, next)) {
       Facts facts = collector.look();
       DeploymentAccess target =
           named.monitors().isEmpty()
@@ -109,6 +109,11 @@ public final class SettleCommand implements Callable<Integer> {
       next = facts.identify(next);
       check(facts, next);
       List<String> risks = new ArrayList<>(SettleChecks.risks(facts));
+      if (!collector.whyRejected(next).isEmpty()) {
+        risks.add(
+            "%s may not be a node of this group, because %s. Its data replaces the group's data."
+                .formatted(next, collector.whyRejected(next)));
+      }
       List<DataFile.Saved> saved = save(target, facts, next, risks);
       settle(target, facts, next, saved, risks, collector);
       return Exit.FINE;
@@ -241,7 +246,8 @@ public final class SettleCommand implements Callable<Integer> {
     if (target.monitors().isEmpty()) {
       ElectionFacts election = before.election().orElseThrow();
       try (TemporaryLeader leader =
-          new TemporaryLeader(LeaderSettings.of(target, election, joining(target, before, next)))) {
+          new TemporaryLeader(
+              LeaderSettings.of(target, collector, election, joining(target, before, next)))) {
         ExitDelay.during(
             cli.terminal(),
             "change of the master",

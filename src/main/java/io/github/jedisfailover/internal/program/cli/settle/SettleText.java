@@ -41,7 +41,13 @@ final class SettleText {
     lines.add(terminal.strong(rows.get(0)));
     lines.addAll(rows.subList(1, rows.size()));
     lines.add("");
-    List<NodeFacts> datasets = DivergedDatasets.different(SettleChecks.withoutForeign(facts));
+    facts.activeElection().stream()
+        .flatMap(election -> election.registers().stream())
+        .filter(r -> facts.isForeign(r.node()) && facts.identify(r.node()).equals(r.node()))
+        .map(r -> r.node() + " is foreign, because " + r.whyForeign() + ".")
+        .forEach(line -> lines.add(Wrapped.text(line, "", "")));
+    Facts own = SettleChecks.withoutForeign(facts);
+    List<NodeFacts> datasets = DivergedDatasets.different(own);
     if (datasets.size() == 1) {
       lines.add(
           Wrapped.text(
@@ -57,7 +63,7 @@ final class SettleText {
     lines.add("Nothing was changed. To make a node the master, run the command below.");
     lines.add("It first saves data that exists only on other nodes to the current directory.");
     List<NodeFacts> candidates =
-        datasets.isEmpty() ? facts.answering() : datasets; // All may be empty.
+        datasets.isEmpty() ? own.answering() : datasets; // All may be empty.
     for (NodeFacts candidate : candidates) {
       lines.add("  " + command(target, candidate.address()));
     }

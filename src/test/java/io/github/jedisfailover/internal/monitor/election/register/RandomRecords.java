@@ -115,7 +115,17 @@ final class RandomRecords {
         random.nextBoolean(),
         counter(random),
         group(nodes, counter(random), counter(random), known, some(replicas, random)),
-        some(List.of(new Promotion(id(random), id(random), counter(random))), random));
+        some(List.of(new Promotion(id(random), id(random), counter(random))), random),
+        nodes.stream()
+            .filter(any -> random.nextBoolean())
+            .map(
+                node ->
+                    new LabelledNode(
+                        id(random).substring(32),
+                        node,
+                        random.nextBoolean(),
+                        some(List.copyOf(names.keySet()), random)))
+            .toList());
   }
 
   /** The record of a healthy group with {@code copies}, whose first node is the master. */
@@ -145,6 +155,7 @@ final class RandomRecords {
         true,
         17,
         group(nodes, 17, 17, known, replicas),
+        List.of(),
         List.of());
   }
 

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,6 +31,7 @@ final class ElectionFaults {
   private final boolean reckless;
 
   private final boolean listsDiffer;
+  private final boolean hasTunnels;
   private boolean ended;
   private int ambushes;
   private long tickets;
@@ -41,9 +42,16 @@ final class ElectionFaults {
     moves = new Moves(world);
     reckless = clock.oneIn(10);
     listsDiffer = clock.oneIn(3);
+    // A client cannot find an unlisted node by the route of another client.
+    hasTunnels = !world.setup.hasNames() && !listsDiffer && !clock.oneIn(3);
+    world.hasReplicationUser = !clock.oneIn(4);
   }
 
   void startClient() {
+    if (hasTunnels) {
+      world.tunnels = Tunnels.any(clock);
+      world.count(Tally.PRIVATE_ROUTES, world.tunnels == Tunnels.NONE ? 0 : 1);
+    }
     if (world.setup.hasNames()) {
       world.addClient(
           seeds(), clock.oneIn(3), SimResolver.any(world.dns, new Random(clock.random.nextLong())));
@@ -250,6 +258,7 @@ final class ElectionFaults {
       node.isolate(powerCut ? until : 0);
       if (clock.oneIn(6)) {
         node.data.loseDisk();
+        world.count(Tally.LOST_DISKS, 1);
       }
       NodeAddress name = node.name;
       boolean recreated = world.setup.hasNames() && !clock.oneIn(4);
@@ -267,8 +276,8 @@ final class ElectionFaults {
     }
     SimNode to = moves.move(from, moves.anyTarget(from));
     crashed.add(to);
-    if (clock.oneIn(4)) {
-      clock.after(clock.between(0, 3_000), () -> moves.startStranger(from));
+    if (clock.oneIn(3)) {
+      clock.after(clock.between(0, clock.oneIn(2) ? 100 : 3_000), () -> moves.startStranger(from));
     }
     return to;
   }
@@ -300,7 +309,8 @@ final class ElectionFaults {
   private void giveOrder() {
     SimClient client = clock.anyOf(world.clients);
     Optional<NodeAddress> to =
-        Optional.of(clock.anyOf(world.addresses())).filter(any -> clock.oneIn(2));
+        Optional.of(clock.anyOf(client.tunnels.routes(world, world.addresses())))
+            .filter(any -> clock.oneIn(2));
     world.log("%s is asked for a switchover to %s", client, to);
     client.feed(new ElectionInput.Operator(++tickets, new Order.Switchover(Setup.GROUP, to)));
   }
@@ -318,6 +328,7 @@ final class ElectionFaults {
   private void removeNode(SimNode node) {
     if (world.installed().size() > 3 && crash(node, true)) {
       world.log("%s is removed for good", node);
+      world.count(Tally.LOST_DISKS, 1);
       node.removed = true;
       if (world.setup.hasNames()) {
         world.dns.set(node.name, null, clock.now);

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
 /** Runs one seed. It starts a group, injects faults and checks that the group recovers. */
@@ -24,7 +25,7 @@ final class ElectionRun {
     clock = new SimClock(seed);
     Setup setup = Setup.random(clock);
     recreatesAll = names && seed % 10 == 0;
-    while (recreatesAll && (setup.copies() > 0 || setup.diskKind() != NodeData.AOF)) {
+    while (recreatesAll && setup.diskKind() != NodeData.AOF) {
       setup = Setup.random(clock);
     }
     if (names) {
@@ -41,8 +42,8 @@ final class ElectionRun {
   void play() {
     try {
       playFaults();
-    } catch (RecordCheck.SecondGroup e) {
-      world.count(Tally.SECOND_GROUPS, 1);
+    } catch (LimitReached e) {
+      world.count(e.limit, 1);
     }
   }
 
@@ -72,11 +73,15 @@ final class ElectionRun {
     world.count(Tally.SIMULATED_MILLIS, clock.now);
   }
 
-  /** All nodes return from their AOFs at other addresses. The master has stopped last. */
+  /**
+   * All nodes return from their AOFs at other addresses. The master has stopped last. Nodes that
+   * can save a label also receive each other's addresses, while the clients' DNS caches are
+   * outdated.
+   */
   private void recreateAll() {
     world.clients.forEach(client -> client.configure(world.names()));
     new Ending(world, faults.crashed).awaitHealth();
-    clock.run(1_000);
+    clock.run(2_000);
     SimNode master = world.master();
     Moves moves = new Moves(world);
     world.installed().stream()
@@ -84,14 +89,26 @@ final class ElectionRun {
         .forEach(node -> faults.kill(node, true));
     NodeData.Write last = master.data.write();
     faults.kill(master, true);
+    boolean swaps = world.setup.hasFiles() && !clock.oneIn(3);
+    world.count(Tally.SWAPS, swaps ? 1 : 0);
+    for (SimClient client : swaps ? world.clients : List.<SimClient>of()) {
+      long until = clock.now + clock.between(0, 10_000);
+      world.installed().forEach(node -> client.resolver.pin(node.name, node.address, until));
+    }
     world.installed().forEach(moves::delete);
-    for (SimNode node : world.installed()) {
+    for (NodeAddress name : world.names()) {
       clock.run(clock.between(0, 500));
-      SimNode next = moves.move(node, world.addVacancy());
+      SimNode node = world.node(name);
+      SimNode next = moves.move(node, swaps ? moves.anyTarget(node) : world.addVacancy());
       faults.crashed.add(next);
       faults.start(next);
     }
-    new Ending(world, faults.crashed).awaitHealth();
+    if (world.setup.copies() > 0) {
+      // No replica can prove its data. The operator chooses, and the master's disk must be intact.
+      new Ending(world, faults.crashed).awaitHealthOrOperator();
+    } else {
+      new Ending(world, faults.crashed).awaitHealth();
+    }
     world.check(
         world.master().data.has(last),
         "IDENTITY: %s lacks a write on the last master's disk",

@@ -23,15 +23,35 @@ class ElectionSimulationTest {
   private static final long ENOUGH_FOR_TOTALS = 25;
   private static final long SEEDS = Seeds.count(50, 500);
 
+  /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
+  private static final Map<Tally, Integer> CAPS =
+      Map.ofEntries(
+          Map.entry(Tally.SECOND_GROUPS, 1),
+          Map.entry(Tally.MISTAKEN_STRANGERS, 80),
+          Map.entry(Tally.STRANGERS_AS_MASTER, 15),
+          Map.entry(Tally.STRANGERS_AT_FOUNDING, 10),
+          Map.entry(Tally.COPIED_STRANGERS, 30),
+          Map.entry(Tally.EXCUSED_LOSSES, 2),
+          Map.entry(Tally.WRITES_ON_NO_DISK, 12),
+          Map.entry(Tally.BEYOND_ASSUMPTION, 200),
+          Map.entry(Tally.OPERATOR_FOR_MEMBERS, 60),
+          Map.entry(Tally.OPERATOR_FOR_DATA, 130),
+          Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 3),
+          Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 180),
+          Map.entry(Tally.NODE_LEFT_OUT, 5));
+
   @Test
   void staysSafeUnderFaultsAndRecoversAfterThem() {
-    play(false);
+    Map<Tally, Long> sums = play(false);
+    if (SEEDS >= ENOUGH_FOR_TOTALS) {
+      assertThat(sums.get(Tally.PRIVATE_ROUTES)).isGreaterThan(SEEDS / 5);
+    }
   }
 
   @Test
   void followsHostNamesToOtherAddresses() {
     Map<Tally, Long> sums = play(true);
-    assertThat(sums.get(Tally.SECOND_GROUPS)).isLessThanOrEqualTo(1 + SEEDS / 1_000);
+
     if (SEEDS >= ENOUGH_FOR_TOTALS) {
       assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
     }
@@ -98,12 +118,13 @@ class ElectionSimulationTest {
                 assertThat(sums.get(tally)).as("%s", tally).isGreaterThanOrEqualTo(least));
     assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(SEEDS / 200);
     assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(SEEDS / 200);
-    long operators =
-        sums.get(Tally.OPERATOR_FOR_MEMBERS)
-            + sums.get(Tally.OPERATOR_FOR_DATA)
-            + sums.get(Tally.OPERATOR_AFTER_RECOVERY)
-            + sums.get(Tally.OPERATOR_BEYOND_ASSUMPTION);
-    assertThat(operators).as("runs that needed an operator").isLessThanOrEqualTo(SEEDS / 2);
+    CAPS.forEach(
+        (tally, cap) -> {
+          double expected = cap * SEEDS / 1_000.0;
+          // Few seeds vary more.
+          long most = (long) (expected + 2 * Math.sqrt(expected) + 1);
+          assertThat(sums.get(tally)).as("%s", tally).isLessThanOrEqualTo(most);
+        });
   }
 
   @Test

@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.core.sim.SimDns;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,12 +22,19 @@ final class ElectionWorld {
   final WriteCheck writes = new WriteCheck(this);
   final SimDns dns = new SimDns();
   final IdentityCheck identities = new IdentityCheck(this);
+  final RouteCheck routes = new RouteCheck(this);
   final long[] counts = new long[Tally.values().length];
 
   Trap trap = (connection, command) -> {};
 
   /** Whether some messages have long delays and replicas lag. */
   boolean rough;
+
+  /** Whether the replicas log in as a user that other servers do not know. */
+  boolean hasReplicationUser;
+
+  /** The routes of the clients that start from now on. */
+  Tunnels tunnels = Tunnels.NONE;
 
   /** The {@code copies} of the clients that start from now on. */
   int copies;
@@ -131,6 +138,9 @@ final class ElectionWorld {
 
   /** Returns {@code null} for an address without a server. */
   SimNode node(NodeAddress address) {
+    if (Tunnels.isRoute(address)) {
+      return Tunnels.target(this, address);
+    }
     for (SimNode node : nodes) {
       if (node.address.equals(address) || node.name.equals(address)) {
         return node;

@@ -3,11 +3,12 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -50,6 +51,11 @@ final class Ending {
     } else {
       world.check(isReported("is not made a replica"), "LIVE: %s", problem());
       world.check(!crashed.isEmpty(), "LIVE: %s, although no node has crashed", problem());
+      world.check(
+          !world.setup.startsWithoutRole()
+              || world.count(Tally.COPIED_STRANGERS) + world.count(Tally.MISTAKEN_STRANGERS) > 0,
+          "LIVE: %s, although the servers start without a role",
+          problem());
       world.count(Tally.NODE_LEFT_OUT, 1);
     }
   }
@@ -104,7 +110,9 @@ final class Ending {
                     record.members().all().contains(e.getValue())
                         && !world.names().contains(e.getKey()));
     return !RecordCheck.isQuorum(record, valid)
-        && (nameRemoved || !world.addresses().containsAll(record.members().all()));
+        && (nameRemoved
+            || world.routes.hasLostMember()
+            || !world.addresses().containsAll(record.members().all()));
   }
 
   /**
@@ -132,15 +140,15 @@ final class Ending {
   }
 
   private void settle() {
+    world.writes.operatorChooses();
     world.guaranteed = false;
     SimNode chosen =
         Collections.max(world.installed(), Comparator.comparing(n -> n.info().data().keys()));
     for (int ticket = 1_000; ticket < 1_005 && !isServing(); ticket++) {
       world.log("the operator settles on %s", chosen);
-      world
-          .clients
-          .get(0)
-          .feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, chosen.address)));
+      SimClient client = world.clients.get(0);
+      NodeAddress route = client.tunnels.routes(world, List.of(chosen.address)).get(0);
+      client.feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, route)));
       for (int i = 0; i < 100 && !isServing(); i++) {
         world.clock.run(LOOK_MILLIS);
       }
@@ -184,6 +192,9 @@ final class Ending {
         problem = node + " does not replicate from the master";
       }
     }
-    return problem.isEmpty() && world.setup.hasNames() ? world.identities.problem() : problem;
+    if (!problem.isEmpty()) {
+      return problem;
+    }
+    return world.setup.hasNames() ? world.identities.problem() : world.routes.problem();
   }
 }

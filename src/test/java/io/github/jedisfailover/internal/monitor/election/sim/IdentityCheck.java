@@ -14,53 +14,79 @@ import java.util.Set;
 final class IdentityCheck {
   private final ElectionWorld world;
 
-  /** The names that have led to each former address. */
-  private final Map<SimNode, Set<NodeAddress>> formerNames = new HashMap<>();
-
   private final Set<SimNode> strangers = new HashSet<>();
 
-  /** The addresses that the group has recorded under a name. Any other is an unlisted replica's. */
-  private final Set<NodeAddress> resolved = new HashSet<>();
+  /** For each stranger without election state, the clients that could take it for a node. */
+  private final Map<SimNode, Set<SimClient>> misled = new HashMap<>();
 
   IdentityCheck(ElectionWorld world) {
     this.world = world;
   }
 
-  void left(SimNode node) {
-    formerNames.computeIfAbsent(node, any -> new HashSet<>()).add(node.name);
-  }
-
-  void addStranger(SimNode node) {
+  /**
+   * @param grouped whether it is a node of another group, which no client may mistake
+   */
+  void addStranger(SimNode node, boolean grouped) {
     strangers.add(node);
+    misled.remove(node);
+    if (!grouped) {
+      misled.put(node, new HashSet<>());
+    }
     world.count(Tally.STRANGERS, 1);
     advance();
   }
 
   void advance() {
-    if (!world.setup.hasNames()) {
-      return;
+    ElectionRecord record = world.records.committed;
+    if (world.hasReplicationUser
+        && record != null
+        && world.master().foreign
+        && record.masterRunId().equals(world.master().runId)
+        && !strangers.contains(world.master())) {
+      // The replicas cannot log in there, and keep their data for an operator.
+      throw new LimitReached(Tally.STRANGERS_AS_MASTER);
     }
-    if (world.records.committed != null) {
-      resolved.addAll(world.records.committed.group().nodes().names().values());
-    }
-    int before = strangers.size();
-    strangers.removeIf(node -> world.clients.stream().anyMatch(client -> mistakes(client, node)));
-    world.count(Tally.MISTAKABLE_STRANGERS, before - strangers.size());
+
+    misled.forEach(
+        (node, clients) ->
+            world.clients.stream().filter(client -> mistakes(client, node)).forEach(clients::add));
   }
 
   /**
-   * Unless DNS shows that the name has moved, a foreign server looks like a restart from an AOF.
+   * A server without a label looks like a node whose file was reset if DNS leads to it, and like an
+   * unlisted replica if the record has neither a name nor a saved label for its address.
    */
   private boolean mistakes(SimClient client, SimNode node) {
+    ElectionRecord record = world.records.committed;
     return client.seeds.names().containsValue(node.address)
-        || !resolved.contains(node.address)
-        || !client.listed.containsAll(formerNames.get(node))
-        || node == world.master()
-            && !client.seeds.names().keySet().containsAll(formerNames.get(node));
+        || record == null
+        || record.nodes().contains(node.address)
+            && !record.group().nodes().names().containsValue(node.address)
+            && record.labels().stream()
+                .noneMatch(n -> n.saved() && n.address().equals(node.address));
   }
 
+  /** A stranger that a misled client has used is a node of the group from then on. */
   void checkNotForeign(SimNode node, SimClient client, String action) {
-    world.check(!strangers.contains(node), "IDENTITY: %s %s the stranger %s", client, action, node);
+    if (strangers.contains(node) && world.records.committed == null) {
+      // Nothing tells a client without a group which of the listed servers are meant.
+      throw new LimitReached(Tally.STRANGERS_AT_FOUNDING);
+    } else if (strangers.contains(node)) {
+      advance();
+      Set<SimClient> excused = misled.getOrDefault(node, Set.of());
+      boolean announced =
+          !excused.isEmpty()
+              && world.records.committed != null
+              && world.records.committed.masterRunId().equals(node.runId);
+      world.check(
+          excused.contains(client) || announced,
+          "IDENTITY: %s %s the stranger %s",
+          client,
+          action,
+          node);
+      strangers.remove(node);
+      world.count(Tally.MISTAKEN_STRANGERS, 1);
+    }
   }
 
   /** Empty if the record has each node once, at its current address, or if a list is incomplete. */

@@ -28,10 +28,7 @@ final class Moves {
 
   /** Moves a stopped node. If another stopped node has the target address, the two swap. */
   SimNode move(SimNode from, SimNode to) {
-    world.identities.left(from);
-    if (world.dns.isName(to.name)) {
-      world.identities.left(to);
-    }
+
     from.swapWith(to);
     announce(from, to);
     return to;
@@ -40,7 +37,7 @@ final class Moves {
   /** Creates a node's successor from a copy of its volume, while its process keeps running. */
   SimNode abandon(SimNode from) {
     SimNode to = world.addVacancy();
-    world.identities.left(from);
+
     to.takeOver(from);
     to.data = from.data.sibling();
     to.data.copyAll(from.data);
@@ -58,9 +55,11 @@ final class Moves {
 
   void startStranger(SimNode node) {
     if (node.removed && !node.alive) {
-      world.log("a stranger gets the address %s", node);
-      node.startForeign();
-      world.identities.addStranger(node);
+      boolean grouped = clock.oneIn(2);
+      world.log("%s gets the address %s", grouped ? "another group's node" : "a stranger", node);
+      node.startForeign(
+          grouped ? clock.anyOf(NeighbourGroup.FILES) : "", !grouped || clock.oneIn(2));
+      world.identities.addStranger(node, grouped);
     }
   }
 }

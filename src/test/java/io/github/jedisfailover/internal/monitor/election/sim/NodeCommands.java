@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -22,6 +22,7 @@ final class NodeCommands {
     SimNode node = connection.node;
     return switch (words.get(0)) {
       case "PING" -> "PONG";
+      case "ACL" -> List.of("default");
       case "INFO" -> text(node.info());
       case "CONFIG" -> config(connection, words);
       case "CLIENT" -> client(connection, words);
@@ -34,15 +35,20 @@ final class NodeCommands {
 
   private Object config(SimConnection connection, List<String> words) {
     SimNode node = connection.node;
-    if (words.get(1).equals("GET")) {
+    if (words.get(1).equals("GET") && !words.get(2).equals(Register.SETTING)) {
+      return List.of();
+    } else if (words.get(1).equals("GET")) {
       world.fence.read(connection);
       return List.of(Register.SETTING, node.setting);
     } else if (node.isLoading() && !world.setup.sinceSeven()) {
       return new ElectionInput.ErrorReply("ERR Only CONFIG GET is allowed during loading");
     } else if (words.get(1).equals("REWRITE")) {
-      node.rewrite();
+      if (!node.rewrite()) {
+        return new ElectionInput.ErrorReply("ERR The server is running without a config file");
+      }
     } else if (words.get(2).equals(Register.SETTING)) {
       world.fence.checkHolder(connection, "CONFIG SET");
+      world.identities.checkNotForeign(node, connection.client, "writes its state to");
       node.setting = words.get(3);
       world.records.stored(connection);
     } else {
@@ -59,6 +65,9 @@ final class NodeCommands {
         connection.name = words.get(2);
         return OK;
       case "LIST":
+        if (words.get(3).equals("master")) {
+          return masterLink(connection.node);
+        }
         boolean all = words.get(2).equals("TYPE");
         connection.hasListed |= all;
         return list(connection.node, all ? 0 : Long.parseLong(words.get(3)));
@@ -69,11 +78,21 @@ final class NodeCommands {
     }
   }
 
+  private static String masterLink(SimNode node) {
+    NodeAddress peer = node.replication.upstream();
+    return peer == null ? "" : "id=1 addr=%s laddr=%s:50000 fd=9 flags=M".formatted(peer, node);
+  }
+
   private String list(SimNode node, long onlyId) {
     StringBuilder text = new StringBuilder();
     for (SimConnection c : node.connections) {
       if (onlyId == 0 ? c.channels.isEmpty() : c.id == onlyId) {
-        text.append("id=").append(c.id).append(" fd=8 name=").append(c.name);
+        text.append("id=")
+            .append(c.id)
+            .append(" addr=10.1.0.1:50000 laddr=")
+            .append(node.address)
+            .append(" fd=8 name=")
+            .append(c.name);
         text.append(" age=9 idle=").append(world.clock.now / 1_000 - c.usedAt / 1_000);
         text.append(" flags=N\n");
       }
@@ -123,6 +142,7 @@ final class NodeCommands {
         (k, v) -> text.append(k).append(':').append(v).append("\r\n");
     field.accept("redis_version", world.setup.sinceSeven() ? "7.0.15" : "6.2.14");
     field.accept("run_id", info.runId());
+    field.accept("config_file", world.setup.hasFiles() ? "/data/redis.conf" : "");
     field.accept("uptime_in_seconds", data.startup().uptimeSeconds());
     field.accept("loading", data.loading() ? 1 : 0);
     field.accept("aof_enabled", data.startup().appendOnly() ? 1 : 0);

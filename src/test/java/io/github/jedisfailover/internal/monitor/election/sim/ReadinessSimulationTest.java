@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import java.util.List;
 import org.junit.jupiter.api.Test;

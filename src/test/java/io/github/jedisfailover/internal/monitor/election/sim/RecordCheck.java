@@ -46,9 +46,9 @@ final class RecordCheck {
   void stored(SimConnection connection) {
     SimNode node = connection.node;
     Register register = Register.parse(node.setting);
-    ElectionRecord record = register.record();
+    ElectionRecord record = world.routes.stored(register.record(), connection.client);
     world.check(
-        register.operatorWords().equals(world.setup.operatorWords())
+        register.withLabel("").operatorWords().equals(world.setup.operatorWords())
             && register.kind() != Register.Kind.DAMAGED,
         "%s has the setting %s",
         node,
@@ -61,7 +61,7 @@ final class RecordCheck {
     if (world.setup.hasNames()
         && (foundsSecondGroup(connection.client, record)
             || recoversBesideRunningMembers(connection.client, record))) {
-      throw new SecondGroup();
+      throw new LimitReached(Tally.SECOND_GROUPS);
     }
     Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
     boolean conflicts = written.containsKey(record) && !record.equals(written.ceilingKey(record));
@@ -83,16 +83,10 @@ final class RecordCheck {
     boolean before = isQuorum(record, holders);
     holders.add(node.address);
     holders.add(connection.address);
+    holders.add(node.name); // A name that had not resolved yet can be a member.
     if (!before && isQuorum(record, holders)) {
       commit(record);
     }
-  }
-
-  /**
-   * Ends a run that has reached a documented limit, after which an operator must merge two groups.
-   */
-  static final class SecondGroup extends RuntimeException {
-    private static final long serialVersionUID = 1;
   }
 
   /** Whether a client founds a group because it lists no majority of the members. */

@@ -131,7 +131,7 @@ final class Replication {
     }
     noticeClosedLink();
     if (source == null) {
-      connect(world.node(world.dns.resolve(master, clock.now)));
+      connect(Tunnels.isRoute(master) ? null : world.node(world.dns.resolve(master, clock.now)));
     } else if (source.isRunning() && source.reachesAt(node) <= clock.now) {
       if (up && !node.data.continueFrom(source.data)) {
         reconnect();
@@ -148,7 +148,9 @@ final class Replication {
         || target.stoppedUntil > clock.now) {
       return;
     }
-    if (!target.isRunning() || !target.isMaster() && !target.replication.up) {
+    if (target.foreign && world.hasReplicationUser
+        || !target.isRunning()
+        || !target.isMaster() && !target.replication.up) {
       connectAt = clock.now + RETRY_MILLIS;
       return;
     }
@@ -165,6 +167,7 @@ final class Replication {
     world.log("%s (%s) copies %s (%s)", node, node.data, source, source.data);
     node.data.copyAll(source.data);
     hasCopiedStranger = source.foreign || source.replication.hasCopiedStranger;
+    world.count(Tally.COPIED_STRANGERS, source.foreign ? 1 : 0);
     up = true;
     knowsOffset = true;
     dropReplicas();

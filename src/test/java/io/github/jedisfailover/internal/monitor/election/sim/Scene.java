@@ -2,7 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -6,9 +6,9 @@ import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
-import io.github.jedisfailover.internal.monitor.election.ElectionAction;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.Participant;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -34,6 +34,7 @@ final class SimClient extends Host {
   final int copies;
   final int unreachableAfter;
   final SimResolver resolver;
+  final Tunnels tunnels;
 
   /** The configured nodes, and the result of their last lookup. */
   List<NodeAddress> listed;
@@ -82,6 +83,7 @@ final class SimClient extends Host {
     this.usesLease = usesLease;
     clock = world.clock;
     copies = world.copies;
+    tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
     clockOffset = clock.between(1, 1_000_000_000);
     participant =
@@ -106,7 +108,7 @@ final class SimClient extends Host {
   }
 
   private void lookUp() {
-    CoreInput.Seeds next = resolver.lookUp(Setup.GROUP, listed, clock.now);
+    CoreInput.Seeds next = resolver.lookUp(Setup.GROUP, tunnels.routes(world, listed), clock.now);
     if (!next.equals(seeds)) {
       seeds = next;
       world.log("%s has the seeds %s %s", this, next.seeds(), new TreeMap<>(next.names()));
@@ -193,7 +195,7 @@ final class SimClient extends Host {
     } else if (action instanceof ElectionAction.Execute execute) {
       links.get(execute.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Dial dial) {
-      dial(dial.dial());
+      dial(dial.dial(), dial.route());
     } else if (action instanceof ElectionAction.Close close) {
       links.remove(close.link()).close();
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
@@ -213,9 +215,8 @@ final class SimClient extends Host {
     }
   }
 
-  private void dial(CoreAction.Dial dial) {
-    boolean connected =
-        new SimConnection(world, this, dial.target().address(), sign -> {}).isAccepted();
+  private void dial(CoreAction.Dial dial, NodeAddress route) {
+    boolean connected = new SimConnection(world, this, route, sign -> {}).isAccepted();
     after(
         connected ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
         () -> feed(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
@@ -242,7 +243,12 @@ final class SimClient extends Host {
 
   private void tell(CoreAction action) {
     if (action instanceof CoreAction.PublishTopology topology) {
-      master = topology.snapshot().master().map(view -> world.node(view.address())).orElse(null);
+      master =
+          topology
+              .snapshot()
+              .master()
+              .map(view -> tunnels.reach(world, view.address()))
+              .orElse(null);
       process = topology.process();
       readableReplicas =
           topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();

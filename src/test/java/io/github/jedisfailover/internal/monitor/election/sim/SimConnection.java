@@ -44,7 +44,8 @@ final class SimConnection {
     this.client = client;
     this.address = address;
     node =
-        world.node(
+        client.tunnels.reach(
+            world,
             world.dns.isName(address)
                 ? client.resolver.resolve(address, world.clock.now)
                 : address);

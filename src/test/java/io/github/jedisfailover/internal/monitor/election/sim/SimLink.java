@@ -3,8 +3,8 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
-import io.github.jedisfailover.internal.monitor.election.ElectionAction;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.link.ElectionQueue;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -170,6 +170,12 @@ final class SimLink {
 
   private void changeRole(NodeAddress master, boolean saves, boolean dismisses) {
     world.identities.checkNotForeign(node, client, "changes the role of");
+    world.check(
+        master == null || !Tunnels.isRoute(master) && !master.equals(node.address),
+        "ROUTES: %s tells %s to replicate from %s",
+        client,
+        node,
+        master);
     node.replication.follow(master);
     if (saves) {
       node.rewrite();

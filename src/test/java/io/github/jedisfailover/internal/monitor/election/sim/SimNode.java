@@ -110,15 +110,15 @@ final class SimNode extends Host {
     savedMaster = other.savedMaster;
   }
 
-  /** Starts another application's master at this vacant address. */
-  void startForeign() {
+  /** Starts another application's server at this vacant address, with its saved election state. */
+  void startForeign(String state, boolean master) {
     data = data.foreign(clock.newId());
-    savedSetting = world.setup.operatorWords();
+    savedSetting = (world.setup.operatorWords() + " " + state).strip();
     savedMaster = null;
     start(0);
-    replication.start(null, false);
+    replication.start(master ? null : CoreAction.Detach.NOBODY, false);
     foreign = true;
-    world.log("%s is a foreign master", this);
+    world.log("%s is a foreign server", this);
   }
 
   long accept(SimConnection connection) {
@@ -126,12 +126,13 @@ final class SimNode extends Host {
     return ++lastClientId;
   }
 
-  /** {@code CONFIG REWRITE}. */
-  void rewrite() {
+  /** {@code CONFIG REWRITE}. Returns whether it has succeeded. */
+  boolean rewrite() {
     if (world.setup.hasFiles()) {
       savedSetting = setting;
       savedMaster = replication.master;
     }
+    return world.setup.hasFiles();
   }
 
   /** {@code CLIENT KILL TYPE normal} and {@code TYPE pubsub}, which spare their sender. */

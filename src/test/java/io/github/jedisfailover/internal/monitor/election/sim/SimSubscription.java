@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.topology.NodeAddress;
 

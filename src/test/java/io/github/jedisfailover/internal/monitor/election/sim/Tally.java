@@ -21,8 +21,26 @@ enum Tally {
   MOVES,
   /** Foreign servers that started at a former address. */
   STRANGERS,
-  /** Foreign servers that a client could mistake for a restarted node, given its DNS answers. */
-  MISTAKABLE_STRANGERS,
+  /** Strangers without a label that were taken for a node, as {@link IdentityCheck} permits. */
+  MISTAKEN_STRANGERS,
+  /** Runs that ended because such a stranger became the master. */
+  STRANGERS_AS_MASTER,
+  /** Runs that ended because DNS led to a stranger before the first election. */
+  STRANGERS_AT_FOUNDING,
+  /** Full resynchronizations from a stranger. Only a replication user per group prevents them. */
+  COPIED_STRANGERS,
+  /** Clients that reach the nodes through forwarded ports. */
+  PRIVATE_ROUTES,
+  /** Records in which a leader has replaced such routes with the servers' addresses. */
+  REPAIRS,
+  /** Restarts of all nodes that gave them each other's addresses. */
+  SWAPS,
+  /** Disks that were erased, or removed with their node. */
+  LOST_DISKS,
+  /** Runs that lost an acknowledged write within the limits of {@link WriteCheck}. */
+  EXCUSED_LOSSES,
+  /** Runs in which an operator found an acknowledged write on no node's disk. */
+  WRITES_ON_NO_DISK,
   /** Runs in which a majority of the members lacked a valid register at the same time. */
   BEYOND_ASSUMPTION,
   /** Runs that needed an operator, because a member was gone and too few others had a register. */

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
-import io.github.jedisfailover.internal.monitor.election.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -17,6 +17,8 @@ final class WriteCheck {
 
   /** The last acknowledged write. Each one is checked to include its predecessor. */
   private NodeData.Write acknowledged;
+
+  private boolean settled;
 
   private record Waiting(
       SimNode master, String runId, NodeData.Write write, int copies, long until) {}
@@ -77,18 +79,54 @@ final class WriteCheck {
 
   private void checkHasAcknowledged(SimNode master) {
     world.check(
-        acknowledged == null || master.data.has(acknowledged) || !world.guaranteed,
+        acknowledged == null || master.data.has(acknowledged) || isExcused(),
         "WRITES: master %s (%s) lacks the acknowledged %s",
         master,
         master.data,
         acknowledged);
   }
 
+  /**
+   * The guarantee outlasts the loss of the registers, but not that of the disks that hold a write.
+   */
+  private boolean isExcused() {
+    boolean excused =
+        settled
+            || world.count(Tally.MISTAKEN_STRANGERS) > 0
+            || !world.guaranteed && !world.setup.hasFiles();
+    world.count(
+        Tally.EXCUSED_LOSSES,
+        excused && !settled && world.count(Tally.EXCUSED_LOSSES) == 0 ? 1 : 0);
+    return excused;
+  }
+
+  /**
+   * The operator must find every acknowledged write on some node, unless a fault has deleted it.
+   */
+  void operatorChooses() {
+    boolean kept =
+        acknowledged == null
+            || world.installed().stream().anyMatch(node -> node.data.has(acknowledged));
+    world.check(
+        kept
+            || settled
+            || world.setup.diskKind() != NodeData.AOF
+            || world.count(Tally.LOST_DISKS) > 0
+            || isExcused(),
+        "WRITES: no node has the acknowledged %s",
+        acknowledged);
+    world.count(Tally.WRITES_ON_NO_DISK, kept ? 0 : 1);
+    settled = true;
+  }
+
   /** A lease is harmless if its server process has exited or is no longer a master. */
   void checkLeases() {
     for (SimClient client : world.clients) {
       SimNode leased = client.master;
-      if (client.leaseUntil > world.clock.now && leased != world.master() && world.guaranteed) {
+      if (client.leaseUntil > world.clock.now
+          && leased != null
+          && leased != world.master()
+          && world.guaranteed) {
         boolean mayWrite =
             Math.max(leased.stoppedUntil, leased.writesPausedUntil) < client.leaseUntil;
         world.check(

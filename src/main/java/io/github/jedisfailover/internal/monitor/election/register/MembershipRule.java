@@ -1,7 +1,5 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
-import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.Comparator;
@@ -21,7 +19,7 @@ import org.jspecify.annotations.NullMarked;
  * availability.
  */
 @NullMarked
-final class MembershipRule {
+public final class MembershipRule {
   /** After this time an absent member no longer counts towards the majority. */
   static final long DROP_MILLIS = 60_000;
 
@@ -40,9 +38,9 @@ final class MembershipRule {
   private static final long FORGET_MILLIS = 600_000;
 
   private final Map<NodeAddress, Long> absentSince = new TreeMap<>();
-  private final Map<NodeAddress, Long> presentSince = new TreeMap<>();
+
   private final Set<NodeAddress> onceConfigured = new HashSet<>();
-  private long forgotAt = Context.NEVER;
+  private long forgotAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
 
   /**
    * Returns the members that the record should have. A new node replaces an absent one at once, so
@@ -50,7 +48,7 @@ final class MembershipRule {
    *
    * @param responsive the nodes that have joined the leader and answer
    */
-  Set<NodeAddress> target(
+  public Set<NodeAddress> target(
       ElectionRecord record, List<NodeReport> responsive, Collection<NodeAddress> seeds, long now) {
 
     Set<NodeAddress> members = record.members().current();
@@ -75,12 +73,8 @@ final class MembershipRule {
           group.contains(address) || members.contains(address) && seeds.contains(address);
       if (belongs && processes.add(node.runId())) {
         present.add(address);
-        long since = presentSince.computeIfAbsent(address, any -> now);
-        long awaited =
-            expected.stream()
-                .filter(member -> !mayHaveMoved(record, member, node, since, now))
-                .count();
-        if (preference.applyAsInt(node) < 2 || target.size() + awaited < USUAL) {
+
+        if (preference.applyAsInt(node) < 2 || target.size() + expected.size() < USUAL) {
           target.add(address);
         }
       }
@@ -89,7 +83,7 @@ final class MembershipRule {
     Set<NodeAddress> absent = new TreeSet<>(members);
     absent.addAll(replicasWithData(record));
     absent.removeAll(present);
-    presentSince.keySet().retainAll(present);
+
     absentSince.keySet().retainAll(absent);
     absent.forEach(node -> absentSince.putIfAbsent(node, now));
 
@@ -105,14 +99,6 @@ final class MembershipRule {
       }
     }
     return target.isEmpty() ? members : target;
-  }
-
-  /** While DNS is outdated, a new server that appears after a named member has left replaces it. */
-  private boolean mayHaveMoved(
-      ElectionRecord record, NodeAddress member, NodeReport node, long appearedAt, long now) {
-    return record.group().nodes().names().containsValue(member)
-        && now - appearedAt <= absentMillis(member, now)
-        && node.info().data().startup().uptimeSeconds() * 1_000 < DROP_MILLIS;
   }
 
   private long absentMillis(NodeAddress node, long now) {
@@ -131,7 +117,8 @@ final class MembershipRule {
    * because one of them is not configured and has been absent for long. The core still counts such
    * a replica until others have its writes. Call {@link #target} first.
    */
-  boolean shouldForgetReplicas(ElectionRecord record, Collection<NodeAddress> seeds, long now) {
+  public boolean shouldForgetReplicas(
+      ElectionRecord record, Collection<NodeAddress> seeds, long now) {
     for (NodeAddress node : replicasWithData(record)) {
       long attachedLimit = onceConfigured.contains(node) ? FORGET_REMOVED_MILLIS : DROP_MILLIS;
       long limit = record.group().attached().contains(node) ? attachedLimit : FORGET_MILLIS;
@@ -145,7 +132,7 @@ final class MembershipRule {
     return false;
   }
 
-  void forgotReplicas(long now) {
+  public void forgotReplicas(long now) {
     forgotAt = now;
   }
 }

@@ -1,12 +1,8 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
-import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
-import io.github.jedisfailover.internal.monitor.election.register.Members;
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
-import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
@@ -30,7 +26,18 @@ class MembershipRuleTest {
         new PersistentState.Group("g", A, 0, 0, List.of(replicas), List.of())
             .withAttached(List.of(replicas));
     return new ElectionRecord(
-        "id", 1, 1, Members.of(Set.copyOf(SEEDS)), 1, 1_000, false, true, 0, group, List.of());
+        "id",
+        1,
+        1,
+        Members.of(Set.copyOf(SEEDS)),
+        1,
+        1_000,
+        false,
+        true,
+        0,
+        group,
+        List.of(),
+        List.of());
   }
 
   private static List<NodeReport> answering(NodeAddress... nodes) {
@@ -38,7 +45,10 @@ class MembershipRuleTest {
         .map(
             node ->
                 new NodeReport(
-                    node, InfoParser.parse("run_id:" + node.host().repeat(40)), Register.parse("")))
+                    node,
+                    InfoParser.parse("run_id:" + node.host().repeat(40)),
+                    Register.parse(""),
+                    null))
         .toList();
   }
 

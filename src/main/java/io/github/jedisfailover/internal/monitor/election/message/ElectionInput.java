@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.message;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 
-/** Everything that can happen to a {@link Participant}. */
+/** Everything that can happen to a {@code Participant}. */
 @NullMarked
 public sealed interface ElectionInput {
-  /** The time of {@link Participant#wakeAt()} has come. */
+  /** The time of {@code Participant.wakeAt()} has come. */
   record Tick() implements ElectionInput {}
 
   /**

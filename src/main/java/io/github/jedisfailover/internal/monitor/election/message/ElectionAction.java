@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.message;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.NullMarked;
 
-/** What the driver of a {@link Participant} must do, in the order given. */
+/** What the driver of a {@code Participant} must do, in the order given. It connects to routes. */
 @NullMarked
 public sealed interface ElectionAction {
   /** Opens one connection. Commands may follow at once, and are sent in order. */
@@ -23,7 +23,7 @@ public sealed interface ElectionAction {
   record Close(long link) implements ElectionAction {}
 
   /** Tries a TCP handshake, which results in one {@link ElectionInput.Dialed}. */
-  record Dial(CoreAction.Dial dial) implements ElectionAction {}
+  record Dial(CoreAction.Dial dial, NodeAddress route) implements ElectionAction {}
 
   /** Adds a host name to the configured nodes, so that it is resolved like them. */
   record AddNode(NodeAddress name) implements ElectionAction {}

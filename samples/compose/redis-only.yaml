@@ -1,0 +1,25 @@
+# Three Redis servers for an application that runs on the host. They have no password, so use them only for development.
+name: redis-only
+
+x-redis: &redis
+  image: ${REDIS_IMAGE:-redis:8}
+  healthcheck:
+    test: [CMD, sh, -c, "redis-cli INFO replication | grep -Eq '^(role:master|master_link_status:up)'"]
+    interval: 1s
+    start_period: 1m
+
+services:
+  redis-0:
+    <<: *redis
+    command: redis-server --protected-mode no --repl-diskless-sync-delay 0
+    ports: ["127.0.0.1:${REDIS_0_PORT:-6379}:6379"]
+  redis-1:
+    <<: *redis
+    command: redis-server --protected-mode no --repl-diskless-sync-delay 0 --replicaof redis-0 6379
+    ports: ["127.0.0.1:${REDIS_1_PORT:-6380}:6379"]
+    depends_on: [redis-0]
+  redis-2:
+    <<: *redis
+    command: redis-server --protected-mode no --repl-diskless-sync-delay 0 --replicaof redis-0 6379
+    ports: ["127.0.0.1:${REDIS_2_PORT:-6381}:6379"]
+    depends_on: [redis-0]

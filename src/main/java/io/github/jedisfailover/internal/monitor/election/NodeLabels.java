@@ -1,0 +1,149 @@
+package io.github.jedisfailover.internal.monitor.election;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.identity.LabelRule;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Labels the members that the record has accepted, and has them save the label with the state. */
+@NullMarked
+final class NodeLabels {
+  /** In {@link Register#SETTING}, this word declares that a rewritten file is safe. */
+  private static final String ALLOWS_REWRITE = "jedis-failover-rewrite=yes";
+
+  private static final String FORBIDS_REWRITE = "jedis-failover-rewrite=no";
+
+  private static final int ID_DIGITS = 8;
+
+  private final Context context;
+  private final LeaderLinks links;
+
+  NodeLabels(Context context, LeaderLinks links) {
+    this.context = context;
+    this.links = links;
+  }
+
+  /** A process that the record does not name yet may be a stranger, or may be detached for now. */
+  private List<LeaderLink> accepted(ElectionRecord record) {
+    return links
+        .carriers(record.members().all())
+        .filter(link -> record.addressOf(link.seizure().report().runId()).isPresent())
+        .toList();
+  }
+
+  /**
+   * A founder labels all members at once. Its addresses may be routes of its own, and other clients
+   * have no other way to recognize a member until that has replicated.
+   */
+  ElectionRecord first(ElectionRecord record) {
+    boolean founds = record.labels().isEmpty() && record.masterRunId().isEmpty();
+    return founds ? update(record, links.carriers(record.members().all()).toList()) : fit(record);
+  }
+
+  /** Returns the record with current entries, and prepares the labels for its commit. */
+  ElectionRecord update(ElectionRecord record) {
+    return update(record, accepted(record));
+  }
+
+  private ElectionRecord update(ElectionRecord record, List<LeaderLink> members) {
+    NodeMap map = context.routes.map();
+    List<LabelRule.Holder> holders = new ArrayList<>();
+    for (LeaderLink link : members) {
+      String runId = link.seizure().report().runId();
+      if (link.label.isEmpty()) {
+        link.label = map.label(runId).isEmpty() ? newId() : map.label(runId);
+      }
+      holders.add(
+          new LabelRule.Holder(
+              record.addressOf(runId).orElse(link.address), link.label, link.saved));
+    }
+    return fit(record.withLabels(LabelRule.next(record, holders, map.seeds().names())));
+  }
+
+  private String newId() {
+    return Long.toHexString(context.random.getAsLong() | Long.MIN_VALUE).substring(ID_DIGITS);
+  }
+
+  /** Redis 6.2 limits the length of the state, and a failover matters more than the labels. */
+  ElectionRecord fit(ElectionRecord record) {
+    return links.carriers(record.members().all()).allMatch(link -> link.hasRoomFor(record))
+        ? record
+        : record.withLabels(List.of());
+  }
+
+  /** Each file gets all entries, because any of them can be the newest after a cold start. */
+  void save(ElectionRecord committed) {
+    for (LeaderLink link : accepted(committed)) {
+      NodeReport node = link.seizure().report();
+      if (link.savedLabels == null && wasSaved(node, committed)) {
+        link.savedLabels = committed.labels();
+      }
+      if (committed.labels().equals(link.savedLabels) || !link.hasStored(committed)) {
+        continue;
+      }
+      link.savedLabels = committed.labels();
+      if (node.register().hasWord(ALLOWS_REWRITE) || Boolean.TRUE.equals(link.saved)) {
+        link.save();
+      } else if (!node.register().hasWord(FORBIDS_REWRITE)) {
+        saveIfSafe(link);
+      }
+    }
+  }
+
+  /**
+   * A rewrite adds the modules and the ACL users to the file. If they came from the command line or
+   * an included file, they are then declared twice, and the server cannot restart.
+   */
+  private void saveIfSafe(LeaderLink link) {
+    NodeChannel channel = link.seizure().channel;
+    InfoReport info = link.seizure().report().info();
+    if (info.rewritesModules()) {
+      warn(link, "modules");
+      return;
+    }
+    channel.send(
+        List.of(List.of("CONFIG", "GET", "aclfile")),
+        file -> {
+          if (!NodeReport.setting(file.get(0)).orElse("").isEmpty() || !info.hasConfigFile()) {
+            link.save();
+            return;
+          }
+          // A denied command also shows that a restricted user exists.
+          channel.send(
+              List.of(List.of("ACL", "USERS")),
+              users -> {
+                if (users.get(0).equals(List.of("default"))) {
+                  link.save();
+                } else {
+                  warn(link, "ACL users");
+                }
+              });
+        });
+  }
+
+  private void warn(LeaderLink link, String cause) {
+    if (!context.warnedOfRewrite) {
+      context.warnedOfRewrite = true;
+      context.log(
+          CoreAction.Level.WARNING,
+          "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart of all nodes, an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
+              .formatted(link.address, cause, ALLOWS_REWRITE, Register.SETTING));
+    }
+  }
+
+  /** Whether an earlier leader has had this process save the same entries. */
+  private static boolean wasSaved(NodeReport node, ElectionRecord committed) {
+    ElectionRecord found = node.register().record();
+    return node.isValid()
+        && found != null
+        && found.labels().equals(committed.labels())
+        && committed.labelled(node.register().label()).filter(LabelledNode::saved).isPresent();
+  }
+}

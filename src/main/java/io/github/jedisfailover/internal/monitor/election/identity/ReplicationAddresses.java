@@ -1,0 +1,230 @@
+package io.github.jedisfailover.internal.monitor.election.identity;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns at which addresses the servers reach each other, and translates between these and the
+ * recorded addresses. It learns while replication works, because a failover has no links to read.
+ */
+@NullMarked
+public final class ReplicationAddresses {
+  /** What is known of the last process at each recorded address. */
+  private final Map<NodeAddress, Server> servers = new TreeMap<>();
+
+  private final Supplier<Lookup> lookup;
+  private final Supplier<NodeMap> map;
+
+  /** Whether the last link has used the master's own address instead of the recorded one. */
+  private boolean serversDiffer;
+
+  /** Whether it has used a recorded loopback address, so that the servers share this machine. */
+  private boolean oneMachine;
+
+  private static final class Server {
+    final String runId;
+    final NodeAddress route;
+
+    /** The server's end of this client's connection. */
+    final @Nullable NodeAddress local;
+
+    /** Where a replica has reached it. */
+    @Nullable NodeAddress proven;
+
+    /** From {@code replica-announce-ip} and {@code replica-announce-port}. */
+    @Nullable NodeAddress announced;
+
+    /** Its end of the link to its master, with the port at which it listens. */
+    @Nullable NodeAddress linked;
+
+    Server(NodeReport node, NodeAddress route) {
+      this.route = route;
+      runId = node.runId();
+      local = node.local();
+    }
+
+    Stream<NodeAddress> reported() {
+      return Stream.of(proven, announced, linked).flatMap(Stream::ofNullable);
+    }
+
+    Stream<NodeAddress> all() {
+      return Stream.concat(reported(), Stream.of(local, route).flatMap(Stream::ofNullable));
+    }
+
+    int port() {
+      return (local == null ? route : local).port();
+    }
+  }
+
+  public ReplicationAddresses(Supplier<Lookup> lookup, Supplier<NodeMap> map) {
+    this.lookup = lookup;
+    this.map = map;
+  }
+
+  /** Called when the leader has connected to a node. A restarted one may have another's address. */
+  public void connected(NodeReport node, NodeAddress route) {
+    Server before = servers.get(node.address());
+    if (before == null || !before.runId.equals(node.runId())) {
+      servers.put(node.address(), new Server(node, route));
+    }
+  }
+
+  public void retain(Set<NodeAddress> nodes) {
+    servers.keySet().retainAll(nodes);
+  }
+
+  /**
+   * @param host empty if it is not set
+   * @param port 0 if it is not set
+   */
+  public void announces(NodeAddress node, String host, int port) {
+    Server server = servers.get(node);
+    if (server != null && (!host.isEmpty() || port > 0)) {
+      String own = Objects.requireNonNullElse(server.local, server.route).host();
+      server.announced =
+          new NodeAddress(host.isEmpty() ? own : host, port > 0 ? port : server.port());
+    }
+  }
+
+  /**
+   * Takes the two ends of a working replication link.
+   *
+   * @param master {@code null} unless the replica has the replication ID of the running master
+   */
+  public void linked(
+      NodeAddress replica, NodeAddress local, NodeAddress peer, @Nullable NodeAddress master) {
+    Server server = servers.get(replica);
+    if (server != null) {
+      server.linked = new NodeAddress(local.host(), server.port());
+    }
+    Server source = master == null ? null : servers.get(master);
+    if (master != null && source != null) {
+      NodeAddress known = recorded(replica, peer);
+      boolean chained =
+          servers.keySet().stream()
+              .anyMatch(a -> !a.equals(master) && lookup.get().resolve(a).equals(known));
+      if (!chained) {
+        source.proven = peer;
+        boolean recorded = lookup.get().resolve(master).equals(peer);
+        // With NAT between the servers, their own addresses are of no use to each other.
+        serversDiffer =
+            !recorded
+                && Stream.of(source.local, source.linked, source.announced).anyMatch(peer::equals);
+        oneMachine = recorded && lookup.get().isLoopback(peer);
+      }
+    }
+  }
+
+  /** The addresses at which the replica may reach the master, the most likely one first. */
+  public List<NodeAddress> candidates(NodeAddress master, NodeAddress replica) {
+    Lookup names = lookup.get();
+    Server source = servers.get(master);
+    List<NodeAddress> all = new ArrayList<>();
+    if (source != null) {
+      // With TLS, a name that stands for the same address keeps working when the node moves.
+      source.all().forEach(a -> all.add(names.resolve(master).equals(a) ? master : a));
+    }
+    boolean shared =
+        !map.get().routes().containsKey(master)
+            && (names.isLoopback(master) ? oneMachine : !serversDiffer);
+    all.add(shared ? 0 : all.size(), master);
+    return all.stream()
+        .distinct()
+        .filter(address -> !leadsToItself(address, master, replica))
+        .filter(
+            address ->
+                source == null || shared && address.equals(master) || !isForwarded(address, source))
+        .sorted(Comparator.comparing(a -> names.isLoopback(a) && !(shared && a.equals(master))))
+        .toList();
+  }
+
+  /** A loopback address that the server does not have is a forwarded port on some client's host. */
+  private boolean isForwarded(NodeAddress address, Server server) {
+    NodeAddress resolved = lookup.get().resolve(address);
+    return server.local != null
+        && lookup.get().isLoopback(address)
+        && !resolved.equals(server.local)
+        && server.reported().noneMatch(resolved::equals);
+  }
+
+  /** Whether a replica has reached this process of the master at the address. */
+  public boolean isProven(NodeAddress master, NodeAddress address) {
+    Server server = servers.get(master);
+    return server != null && lookup.get().resolve(address).equals(server.proven);
+  }
+
+  /** Servers on different hosts can have equal addresses behind NAT, which are then of no use. */
+  private boolean leadsToItself(NodeAddress address, NodeAddress master, NodeAddress replica) {
+    Server target = servers.get(replica);
+    if (target == null) {
+      return false;
+    }
+    NodeAddress resolved = lookup.get().resolve(address);
+    boolean ownHost = address.port() == target.port() && isLocalhost(resolved);
+    boolean sameMachine = oneMachine && address.equals(master);
+    return resolved.equals(target.local)
+        || !sameMachine && (resolved.equals(target.linked) || ownHost && !bindsLoopback(target));
+  }
+
+  private static boolean isLocalhost(NodeAddress address) {
+    return List.of("127.0.0.1", "::1", "localhost").contains(address.host());
+  }
+
+  /** Servers that share one machine can listen on the same port of different loopback addresses. */
+  private boolean bindsLoopback(Server server) {
+    return server.local != null
+        && lookup.get().isLoopback(server.local)
+        && !isLocalhost(server.local);
+  }
+
+  /** Whether this client's route to the node is an address that the servers use for it. */
+  public boolean isRouteOfServers(NodeAddress node) {
+    Server server = servers.get(node);
+    Lookup names = lookup.get();
+    return server != null
+        && server.reported().map(names::resolve).anyMatch(names.resolve(server.route)::equals);
+  }
+
+  /** Replaces the addresses in a node's reply with the recorded ones. */
+  public InfoReport translate(NodeAddress node, InfoReport info) {
+    NodeAddress upstream = info.masterAddress();
+    return info.withAddresses(
+        upstream == null ? null : recorded(node, upstream),
+        info.replicas().stream().map(replica -> recorded(node, replica)).toList());
+  }
+
+  /** A loopback address means the same to two servers only if they share a host. */
+  private NodeAddress recorded(NodeAddress reporter, NodeAddress reported) {
+    if (!lookup.get().isLoopback(reported) && !map.get().addressOf(reported).equals(reported)) {
+      return map.get().addressOf(reported);
+    }
+    Server direct = servers.get(reported);
+    if (direct != null && direct.route.equals(reported)
+        || reported.equals(CoreAction.Detach.NOBODY)) {
+      return reported;
+    }
+    Server from = servers.get(reporter);
+    boolean remote = from != null && from.local != null && !lookup.get().isLoopback(from.local);
+    List<NodeAddress> matches =
+        servers.entrySet().stream()
+            .filter(
+                e -> !e.getKey().equals(reporter) && e.getValue().all().anyMatch(reported::equals))
+            .filter(e -> !remote || !lookup.get().isLoopback(reported))
+            .map(Map.Entry::getKey)
+            .toList();
+    return matches.size() == 1 ? matches.get(0) : reported;
+  }
+}

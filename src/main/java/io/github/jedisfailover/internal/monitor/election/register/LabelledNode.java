@@ -1,0 +1,21 @@
+package io.github.jedisfailover.internal.monitor.election.register;
+
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What the record knows about the node that carries one label. Earlier releases drop these entries,
+ * and the next leader rebuilds them from the nodes' labels.
+ *
+ * @param id the node ID in the label
+ * @param address where the node's last recorded process was known
+ * @param saved whether the label is in the node's configuration file
+ * @param names the host names that stand for the node
+ */
+@NullMarked
+public record LabelledNode(String id, NodeAddress address, boolean saved, List<NodeAddress> names) {
+  public LabelledNode {
+    names = names.stream().distinct().sorted().toList();
+  }
+}

@@ -1,0 +1,112 @@
+package io.github.jedisfailover.acceptance.samples;
+
+import static io.github.jedisfailover.acceptance.samples.SampleDeployment.SERVERS;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.docs.DocumentedCommand;
+import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.testing.RedisServers;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Redis runs in Compose, and the client on the host knows only the published ports. */
+@Tag("alone")
+class RedisOnlySampleIT {
+  private static final String FILE = "samples/compose/redis-only.yaml";
+
+  private final RedisServers local = RedisServers.open();
+  private final List<String> nodes = new ArrayList<>();
+  private ComposeProject project;
+
+  @BeforeEach
+  void configure() throws Exception {
+    project = new ComposeProject(Path.of(FILE), local.scratch("compose"));
+    project.environment.put(
+        "REDIS_IMAGE", System.getenv().getOrDefault("JEDIS_FAILOVER_REDIS_IMAGE", ""));
+    for (int i = 0; i < SERVERS.size(); i++) {
+      int port = local.ports().any(RedisServers.LOOPBACK);
+      nodes.add("localhost:" + port);
+      project.environment.put("REDIS_" + i + "_PORT", String.valueOf(port));
+      project.place(SERVERS.get(i), 10 + i);
+    }
+  }
+
+  @AfterEach
+  void remove() {
+    try (local) {
+      if (project != null) {
+        project.close();
+      }
+    }
+  }
+
+  @Test
+  void theServersReplicateFromTheNewMasterAfterAKill() throws Exception {
+    documented("up");
+    try (RedisFailoverClient client =
+        RedisFailoverClient.builder()
+            .nodes(nodes.toArray(String[]::new))
+            .election(ElectionMode.NODES)
+            .build()) {
+      writeAndAwaitReplication(client, "before", SERVERS);
+      await().untilAsserted(() -> assertThat(client.health().status()).isEqualTo(HealthStatus.UP));
+
+      documented("kill");
+      writeAndAwaitReplication(client, "after the kill", List.of("redis-1", "redis-2"));
+
+      documented("start");
+      writeAndAwaitReplication(client, "after the restart", SERVERS);
+      assertThat(redis("redis-0", "ROLE")).startsWith("slave");
+      assertThat(redis("redis-0", "DBSIZE")).isEqualTo("3");
+    }
+    documented("down");
+  }
+
+  /** Waits until one of the servers is the master, and all others replicate directly from it. */
+  private void writeAndAwaitReplication(
+      RedisFailoverClient client, String key, List<String> servers) {
+    await("a write " + key)
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .until(() -> "OK".equals(client.set(key, "value")));
+    await("replication " + key)
+        .untilAsserted(
+            () -> {
+              List<String> states =
+                  servers.stream().map(server -> redis(server, "INFO replication")).toList();
+              assertThat(states)
+                  .filteredOn(state -> state.contains("role:master"))
+                  .as("%s", states)
+                  .singleElement()
+                  .satisfies(
+                      master ->
+                          assertThat(master.lines())
+                              .filteredOn(line -> line.contains("state=online"))
+                              .hasSize(servers.size() - 1));
+              assertThat(servers).allMatch(s -> redis(s, "GET '" + key + "'").equals("value"));
+            });
+  }
+
+  private String redis(String server, String command) {
+    return project.run("docker exec " + project.container(server) + " redis-cli " + command);
+  }
+
+  /** The project names the file in a variable, together with its overrides. */
+  private void documented(String verb) throws Exception {
+    project.run(
+        DocumentedCommand.of(RedisOnlySampleIT.class).stream()
+            .filter(command -> command.text().contains(FILE + " " + verb))
+            .findFirst()
+            .orElseThrow(),
+        Map.of(" -f " + FILE, ""));
+  }
+}

@@ -1,0 +1,83 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Checks that one client's routes do not become, or do not remain, the group's addresses. */
+final class RouteCheck {
+  private final ElectionWorld world;
+
+  /** The newest record that a node has stored, with the addresses as they were written. */
+  private ElectionRecord newest;
+
+  RouteCheck(ElectionWorld world) {
+    this.world = world;
+  }
+
+  /** Returns the record with the nodes' own addresses, by which the other checks know them. */
+  ElectionRecord stored(ElectionRecord record, SimClient writer) {
+    if (record == null) {
+      return null;
+    }
+    if (newest == null
+        || !newest.groupId().equals(record.groupId())
+        || ElectionRecord.AGE.compare(record, newest) > 0) {
+      if (newest != null
+          && newest.term() == record.term()
+          && newest.groupId().equals(record.groupId())) {
+        for (NodeAddress member : record.members().all()) {
+          NodeAddress own = world.node(member).address;
+          world.check(
+              member.equals(own)
+                  || !newest.members().all().contains(own)
+                  || newest.members().all().contains(member),
+              "ROUTES: %s replaces the member %s with its route %s",
+              writer,
+              own,
+              member);
+        }
+        world.count(
+            Tally.REPAIRS,
+            Tunnels.isRoute(newest.master())
+                    && world.node(newest.master()).address.equals(record.master())
+                ? 1
+                : 0);
+      }
+      newest = record;
+    }
+    Map<NodeAddress, NodeAddress> own = new TreeMap<>();
+    Stream.concat(record.nodes().stream(), record.labels().stream().map(LabelledNode::address))
+        .filter(Tunnels::isRoute)
+        .forEach(route -> own.put(route, world.node(route).address));
+    return own.isEmpty() ? record : AddressRepair.apply(record, own);
+  }
+
+  /**
+   * Empty unless a leader inside the network has left the route of a running member in the record.
+   */
+  String problem() {
+    return newest.members().all().stream()
+        .filter(
+            member ->
+                Tunnels.isRoute(member)
+                    && world.node(member).alive
+                    && world.leaders().get(0).tunnels == Tunnels.NONE)
+        .map(member -> "the route " + member + " is still a member")
+        .findFirst()
+        .orElse("");
+  }
+
+  /** Whether a member is recorded by one client's route, and has restarted without its label. */
+  boolean hasLostMember() {
+    return newest.members().all().stream()
+        .filter(Tunnels::isRoute)
+        .map(world::node)
+        .anyMatch(node -> Register.parse(node.setting).label().isEmpty());
+  }
+}
