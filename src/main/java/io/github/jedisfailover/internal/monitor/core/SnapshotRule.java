@@ -33,7 +33,7 @@ final class SnapshotRule {
     List<NodeView> nodes = new ArrayList<>();
     NodeAddress current = g.currentMaster();
     boolean asked = false;
-    List<WatchedNode> vacated = PresumedMoves.of(g, s.now);
+    List<WatchedNode> vacated = PresumedMoves.of(s, g);
     for (WatchedNode n : g.nodes()) {
       asked |= n.infoAt() != NEVER;
       if (n.member()

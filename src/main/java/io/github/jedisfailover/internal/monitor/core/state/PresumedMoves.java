@@ -10,7 +10,8 @@ import org.jspecify.annotations.NullMarked;
 /**
  * Pairs absent named replicas with members that have just started at addresses without a name,
  * while DNS is outdated. This is a guess. It only hides the address from clients, and starts its
- * removal from the counted replicas, which has its own checks.
+ * removal from the counted replicas, which has its own checks. Only voters guess, because a leader
+ * of node election identifies nodes by their labels.
  */
 @NullMarked
 public final class PresumedMoves {
@@ -20,9 +21,10 @@ public final class PresumedMoves {
   private PresumedMoves() {}
 
   /** The replicas whose addresses are presumably vacated. */
-  public static List<WatchedNode> of(Group g, long now) {
+  public static List<WatchedNode> of(CoreState s, Group g) {
+    long now = s.now;
     Collection<NodeAddress> named = g.seeds.bound().values();
-    if (named.isEmpty() || g.replicas.size() < named.size()) {
+    if (s.elected || named.isEmpty() || g.replicas.size() < named.size()) {
       return List.of();
     }
     List<WatchedNode> newcomers = new ArrayList<>(g.nodes());

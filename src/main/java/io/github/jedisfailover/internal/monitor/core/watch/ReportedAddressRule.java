@@ -15,6 +15,8 @@ import org.jspecify.annotations.NullMarked;
  * Finds a missing named node through the replicas, while the JVM's DNS cache still has its previous
  * address. A replica knows the addresses of its own replicas and of its master. A reported address
  * counts as a former one, and is left alone, until the server there confirms the report.
+ *
+ * <p>Only voters use this rule, because a leader of node election identifies nodes by their labels.
  */
 @NullMarked
 public final class ReportedAddressRule {
@@ -29,8 +31,11 @@ public final class ReportedAddressRule {
     this.s = state;
   }
 
-  /** How long a named member has not answered, at most; 0 if none is missing. */
+  /** How long a named member has not answered, at most; 0 if there is none to search for. */
   long missingMillis(Group g) {
+    if (s.elected) {
+      return 0;
+    }
     long longest = 0;
     for (NodeAddress address : g.seeds.bound().values()) {
       WatchedNode n = g.node(address);

@@ -121,7 +121,7 @@ public final class SeedRule {
       g.seeds.addresses().forEach(a -> watch(g, a).joinOnFirstInfo());
     }
     g.seeds.unlearn(address -> watch(g, address).isAbsent(s.now));
-    PresumedMoves.of(g, s.now).stream()
+    PresumedMoves.of(s, g).stream()
         .map(WatchedNode::address)
         .filter(g.attachments().nodes::contains)
         .forEach(g.attachments()::beginRemoval);

@@ -107,16 +107,6 @@ final class SimLink {
       ask(() -> new CoreInput.InfoRead(target, node.info(), question.number()));
     } else if (action instanceof CoreAction.AskSavePoints) {
       ask(() -> new CoreInput.SavePointsRead(target, node.data.hasSavePoints()));
-    } else if (action instanceof CoreAction.AskUpstream) {
-      connection.ask(
-          node.replication::upstream,
-          peer -> {
-            if (peer == null) {
-              next();
-            } else {
-              finish(fromNode(new CoreInput.UpstreamRead(target, peer)));
-            }
-          });
     } else if (action instanceof CoreAction.TryOrders) {
       ask(() -> new CoreInput.OrdersTried(target, Map.of()));
     } else {
