@@ -94,6 +94,7 @@ final class Leader implements LeaderLinks.Listener {
   private Map<String, String> fedHosts = Map.of();
   private Map<NodeAddress, NodeAddress> fedRoutes;
 
+  private @Nullable ElectionRecord sent;
   private @Nullable ElectionRecord committed;
   private List<CoreAction> awaitingCommit = List.of();
   private long tickedAt;
@@ -125,6 +126,7 @@ final class Leader implements LeaderLinks.Listener {
     links = new LeaderLinks(context, rank, first, elected, this);
     announcer = new Announcer(context, first, own);
     labels = new NodeLabels(context, links);
+    context.routes.use(first);
     record = labels.first(first);
     addresses = new LeaderAddresses(context);
     elected.stream().filter(Seizure::isSeized).forEach(addresses::joined);
@@ -299,6 +301,12 @@ final class Leader implements LeaderLinks.Listener {
 
   private boolean workOnce() {
     Members holders = current().members();
+    if (unrepaired == null && (record != sent || record == committed)) {
+      ElectionRecord labelled = labels.withNewMembers(record);
+      record = record == committed && labelled != record ? labelled.next() : labelled;
+    }
+    sent = record;
+
     links.write(
         record, holders, committed != null && unrepaired == null && renamesMaster(committed));
     if (record != committed) {
@@ -400,10 +408,7 @@ final class Leader implements LeaderLinks.Listener {
       leasesEndAt = Math.max(leasesEndAt, context.now + record.leaseMillis() + LEASE_MARGIN_MILLIS);
     }
     for (NodeAddress node : links.finishJoins()) {
-      links
-          .carrier(node)
-          .filter(link -> link.address.equals(node))
-          .ifPresent(link -> addresses.joined(link.seizure()));
+      addresses.joined(links.seizure(node));
       linkUp(node);
     }
     if (before != null && !record.suspect() && !before.group().equals(record.group())) {

@@ -61,12 +61,12 @@ final class LeaderAddresses {
 
   void joined(Seizure seizure) {
     NodeAddress node = seizure.channel.node();
-    if (seizure.isAlias()) {
-      return;
-    }
-    addresses.connected(seizure.report(), seizure.channel.route);
+    addresses.connected(seizure.report(), seizure.carrier().channel.route);
+
     nodes.remove(node);
-    seizure.channel.send(List.of(ANNOUNCED), replies -> announced(node, replies.get(0)));
+    if (!seizure.isAlias()) {
+      seizure.channel.send(List.of(ANNOUNCED), replies -> announced(node, replies.get(0)));
+    }
   }
 
   private void announced(NodeAddress node, Object reply) {
@@ -226,10 +226,12 @@ final class LeaderAddresses {
       NodeAddress route = routes.get(address);
       if (route != null
           && record.addressOf(node.runId()).equals(Optional.of(address))
-          && addresses.isRouteOfServers(address)) {
+          && addresses.isUsedByServers(address, route)) {
         context.routes.probe(address, REPAIR_PROBE_MILLIS);
         tried &= context.routes.isProbed(address);
-        if (!context.routes.leadsTo(address, node.runId())) {
+        // A name was recorded in place of its address while it did not resolve.
+        boolean resolved = route.equals(context.routes.lookup().seeds().names().get(address));
+        if (resolved || !context.routes.leadsTo(address, node.runId())) {
           repairs.put(address, route);
         }
       }

@@ -177,6 +177,10 @@ final class LeaderLinks implements Seizure.Owner {
         .map(link -> links.get(link.seizure().carrier().channel.node()));
   }
 
+  Seizure seizure(NodeAddress node) {
+    return Objects.requireNonNull(links.get(node)).seizure();
+  }
+
   Stream<LeaderLink> carriers(Collection<NodeAddress> nodes) {
     return nodes.stream().flatMap(node -> carrier(node).stream()).distinct();
   }

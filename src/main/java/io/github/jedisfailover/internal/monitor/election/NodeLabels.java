@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.identity.LabelRule;
@@ -45,6 +46,29 @@ final class NodeLabels {
   ElectionRecord first(ElectionRecord record) {
     boolean founds = record.labels().isEmpty() && record.masterRunId().isEmpty();
     return founds ? update(record, links.carriers(record.members().all()).toList()) : fit(record);
+  }
+
+  /**
+   * Adds the entries of the members that must get a label with their first register. Clients with
+   * other routes could not count that member otherwise. A node with a host name waits until it is
+   * accepted, because a stranger must not take the name.
+   */
+  ElectionRecord withNewMembers(ElectionRecord record) {
+    List<LeaderLink> unlabelled =
+        links
+            .carriers(record.members().all())
+            .filter(link -> link.label.isEmpty() && lacksEntry(link, record))
+            .toList();
+    ElectionRecord next = unlabelled.isEmpty() ? record : update(record, unlabelled);
+    return next.labels().equals(record.labels()) ? record : next;
+  }
+
+  private boolean lacksEntry(LeaderLink link, ElectionRecord record) {
+    boolean named =
+        !IpText.isIp(link.address.host())
+            || record.group().nodes().names().containsValue(link.address);
+    return (!named || IpText.isLoopback(link.address.host()))
+        && record.labelled(context.routes.map().label(link.seizure().report().runId())).isEmpty();
   }
 
   /** Returns the record with current entries, and prepares the labels for its commit. */

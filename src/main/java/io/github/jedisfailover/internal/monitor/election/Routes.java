@@ -104,9 +104,15 @@ final class Routes {
 
   /** The process may have exited, unless another connection still leads to it. */
   void forget(NodeAddress route) {
-    if (context.channels.values().stream().noneMatch(c -> c.identified && c.route.equals(route))) {
-      outdated |= seen.remove(route) != null;
+    NodeReport node = seen.get(route);
+    if (node != null && !isConnected(route)) {
+      outdated = true;
+      seen.values().removeIf(n -> n.runId().equals(node.runId()) && !isConnected(n.address()));
     }
+  }
+
+  private boolean isConnected(NodeAddress route) {
+    return context.channels.values().stream().anyMatch(c -> c.identified && c.route.equals(route));
   }
 
   /** A client with routes of its own must find out which node has returned at one of them. */

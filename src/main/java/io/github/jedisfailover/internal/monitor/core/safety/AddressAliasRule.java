@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.safety;
 
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -45,7 +46,7 @@ public final class AddressAliasRule {
       return n.aliasOf() == null || isAnotherServer(g, n) ? withoutAlias(n) : g.node(n.aliasOf());
     }
     WatchedNode node = same.stream().min(preference(g)).orElse(n);
-    same.stream().filter(o -> o != node).forEach(o -> merge(o, node));
+    same.stream().filter(o -> o != node).forEach(o -> merge(g, o, node));
     return withoutAlias(node);
   }
 
@@ -77,16 +78,34 @@ public final class AddressAliasRule {
     return n;
   }
 
-  private void merge(WatchedNode alias, WatchedNode node) {
+  private void merge(Group g, WatchedNode alias, WatchedNode node) {
     if (node.address().equals(alias.aliasOf())) {
       return;
     }
     s.log("Node " + alias.address() + " is the same server as " + node.address());
     boolean stored = alias.member() || alias.named();
     alias.becomeAliasOf(node);
-    if (stored) {
+    if (s.elected && moveAttachment(g, alias, node) || stored) {
       s.persist();
     }
+  }
+
+  /**
+   * A failover with {@code copies} would wait for an alias that the master has listed. The address
+   * remains if another process may have acknowledged writes there.
+   */
+  private static boolean moveAttachment(Group g, WatchedNode alias, WatchedNode node) {
+    GroupRecord.Member recorded = g.record().members().get(alias.address());
+    boolean moved =
+        node != g.master()
+            && IpText.isIp(alias.address().host())
+            && (recorded == null || recorded.runId().equals(node.runId()))
+            && g.attachments().nodes.remove(alias.address());
+    if (moved) {
+      g.attachments().nodes.add(node.address());
+      g.attachments().leaving.remove(alias.address());
+    }
+    return moved;
   }
 
   /**

@@ -37,7 +37,10 @@ public final class ReplicaRule {
         m.info() == null ? null : m.status(g.record()),
         address -> {
           WatchedNode other = address == null ? null : g.node(g.known(s.names, address));
-          return other != null && other.member();
+          // A replica may not have been told yet that its master has moved.
+          boolean left =
+              s.elected && address != null && g.seeds.isFormer(address) && !n.info().linkUp();
+          return other != null && other.member() || left;
         });
   }
 

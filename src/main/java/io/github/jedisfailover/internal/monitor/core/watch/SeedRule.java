@@ -193,7 +193,14 @@ public final class SeedRule {
   private boolean isInUse(Group g, NodeAddress address) {
     return g.node(address) != null
         || isListed(g, address)
-        || g.attachments().nodes.contains(address);
+        || g.attachments().nodes.contains(address)
+        || s.elected && g.replicas.values().stream().anyMatch(r -> mayFollow(r, address));
+  }
+
+  private static boolean mayFollow(WatchedNode replica, NodeAddress address) {
+    return replica.member()
+        && !replica.sDown()
+        && (replica.info() == null || address.equals(replica.info().masterAddress()));
   }
 
   /** Whether no member answers or is configured any more, while a configured node answers. */

@@ -102,7 +102,9 @@ final class Identities {
         && IpText.isIp(address.host())
         && !lookup.leadsTo(address)
         && (record.group().nodes().names().containsValue(address)
-            || record.labels().stream().anyMatch(n -> n.saved() && n.address().equals(address)));
+            || record.labels().stream()
+                .filter(n -> n.saved() || !n.names().isEmpty())
+                .anyMatch(n -> n.address().equals(address)));
   }
 
   /** With TLS a route is a name, so it would lead to another node as soon as DNS is current. */

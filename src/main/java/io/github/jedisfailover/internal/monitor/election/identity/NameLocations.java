@@ -75,7 +75,7 @@ record NameLocations(
         node != null
             && lookup.resolve(route).equals(node.local())
             && lookup.isLoopback(record.master());
-    boolean shared = map.routes().isEmpty() || !lookup.isLoopback(address) || oneMachine;
+    boolean shared = !map.hasPrivatePorts() || !lookup.isLoopback(address) || oneMachine;
     return Optional.of(address).filter(any -> shared || record.nodes().contains(address));
   }
 

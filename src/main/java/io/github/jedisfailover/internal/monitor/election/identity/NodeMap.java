@@ -88,7 +88,7 @@ public final class NodeMap {
     shared = new NameLocations(this, record, identities, lookup, seen, unusable).seeds(previous);
     Set<NodeAddress> all = new LinkedHashSet<>(shared.seeds());
     for (NodeAddress route : lookup.seeds().seeds()) {
-      if (!routes.isEmpty() && lookup.isLoopback(route)) {
+      if (hasPrivatePorts() && lookup.isLoopback(route)) {
         all.add(addressOf(route));
       }
     }
@@ -126,7 +126,7 @@ public final class NodeMap {
     // A new node behind a forwarded port joins under its own address.
     for (NodeReport node : configured) {
       NodeAddress own = node.local();
-      if (!routes.isEmpty()
+      if (hasPrivatePorts()
           && own != null
           && lookup.isLoopback(node.address())
           && !lookup.isLoopback(own)
@@ -144,8 +144,14 @@ public final class NodeMap {
         });
   }
 
+  /** Whether the group knows its nodes by other addresses than this client's loopback ports. */
+  boolean hasPrivatePorts() {
+    return !routes.isEmpty()
+        || record != null && record.members().all().stream().noneMatch(lookup::isLoopback);
+  }
+
   /** Whether the route has become a member's recorded address. */
-  private boolean isAddress(NodeAddress route) {
+  boolean isAddress(NodeAddress route) {
     return record != null
         && (record.master().equals(route) || record.members().all().contains(route));
   }
@@ -205,14 +211,15 @@ public final class NodeMap {
   }
 
   /**
-   * Where this client connects for the address. If the address would lead it to another node, the
-   * result is one at which nothing listens.
+   * Where this client connects for the address. If the address would lead it to another node, or is
+   * only its own port for one, the result is one at which nothing listens.
    */
   public NodeAddress route(NodeAddress address) {
     boolean misleads =
         record != null
             && routes.containsValue(address)
             && (address.equals(record.master())
+                || lookup.isLoopback(address) && !isAddress(address)
                 || record.group().nodes().record().members().containsKey(address)
                 || record.labels().stream().anyMatch(node -> node.address().equals(address)));
     return routes.getOrDefault(address, misleads ? CoreAction.Detach.NOBODY : address);

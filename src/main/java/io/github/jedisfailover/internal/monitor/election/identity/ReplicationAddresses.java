@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class ReplicationAddresses {
-  /** What is known of the last process at each recorded address. */
+  /** What is known of the last process at each recorded address. Aliases share one entry. */
   private final Map<NodeAddress, Server> servers = new TreeMap<>();
 
   private final Supplier<Lookup> lookup;
@@ -31,7 +31,10 @@ public final class ReplicationAddresses {
   /** Whether the last link has used the master's own address instead of the recorded one. */
   private boolean serversDiffer;
 
-  /** Whether it has used a recorded loopback address, so that the servers share this machine. */
+  /** Whether it has used the recorded address. */
+  private boolean recordedWorks;
+
+  /** Whether that is a loopback address, so that the servers share this machine. */
   private boolean oneMachine;
 
   private static final class Server {
@@ -76,10 +79,12 @@ public final class ReplicationAddresses {
 
   /** Called when the leader has connected to a node. A restarted one may have another's address. */
   public void connected(NodeReport node, NodeAddress route) {
-    Server before = servers.get(node.address());
-    if (before == null || !before.runId.equals(node.runId())) {
-      servers.put(node.address(), new Server(node, route));
-    }
+    servers.put(
+        node.address(),
+        servers.values().stream()
+            .filter(server -> server.runId.equals(node.runId()))
+            .findFirst()
+            .orElseGet(() -> new Server(node, route)));
   }
 
   public void retain(Set<NodeAddress> nodes) {
@@ -115,15 +120,16 @@ public final class ReplicationAddresses {
       NodeAddress known = recorded(replica, peer);
       boolean chained =
           servers.keySet().stream()
-              .anyMatch(a -> !a.equals(master) && lookup.get().resolve(a).equals(known));
+              .anyMatch(
+                  a -> !source.equals(servers.get(a)) && lookup.get().resolve(a).equals(known));
       if (!chained) {
         source.proven = peer;
-        boolean recorded = lookup.get().resolve(master).equals(peer);
+        recordedWorks = lookup.get().resolve(master).equals(peer);
         // With NAT between the servers, their own addresses are of no use to each other.
         serversDiffer =
-            !recorded
+            !recordedWorks
                 && Stream.of(source.local, source.linked, source.announced).anyMatch(peer::equals);
-        oneMachine = recorded && lookup.get().isLoopback(peer);
+        oneMachine = recordedWorks && lookup.get().isLoopback(peer);
       }
     }
   }
@@ -137,9 +143,10 @@ public final class ReplicationAddresses {
       // With TLS, a name that stands for the same address keeps working when the node moves.
       source.all().forEach(a -> all.add(names.resolve(master).equals(a) ? master : a));
     }
-    boolean shared =
-        !map.get().routes().containsKey(master)
-            && (names.isLoopback(master) ? oneMachine : !serversDiffer);
+    NodeAddress route = map.get().routes().get(master);
+    boolean trusted =
+        route == null || recordedWorks && source != null && !route.equals(source.local);
+    boolean shared = trusted && (names.isLoopback(master) ? oneMachine : !serversDiffer);
     all.add(shared ? 0 : all.size(), master);
     return all.stream()
         .distinct()
@@ -191,11 +198,11 @@ public final class ReplicationAddresses {
   }
 
   /** Whether this client's route to the node is an address that the servers use for it. */
-  public boolean isRouteOfServers(NodeAddress node) {
+  public boolean isUsedByServers(NodeAddress node, NodeAddress route) {
     Server server = servers.get(node);
     Lookup names = lookup.get();
     return server != null
-        && server.reported().map(names::resolve).anyMatch(names.resolve(server.route)::equals);
+        && server.reported().map(names::resolve).anyMatch(names.resolve(route)::equals);
   }
 
   /** Replaces the addresses in a node's reply with the recorded ones. */
@@ -212,19 +219,29 @@ public final class ReplicationAddresses {
       return map.get().addressOf(reported);
     }
     Server direct = servers.get(reported);
-    if (direct != null && direct.route.equals(reported)
-        || reported.equals(CoreAction.Detach.NOBODY)) {
+    if (direct != null && direct.route.equals(reported)) {
+      return memberAddress(direct, reported);
+    } else if (reported.equals(CoreAction.Detach.NOBODY)) {
       return reported;
     }
     Server from = servers.get(reporter);
     boolean remote = from != null && from.local != null && !lookup.get().isLoopback(from.local);
-    List<NodeAddress> matches =
+    List<Map.Entry<NodeAddress, Server>> matches =
         servers.entrySet().stream()
             .filter(
-                e -> !e.getKey().equals(reporter) && e.getValue().all().anyMatch(reported::equals))
+                e -> !e.getValue().equals(from) && e.getValue().all().anyMatch(reported::equals))
             .filter(e -> !remote || !lookup.get().isLoopback(reported))
-            .map(Map.Entry::getKey)
             .toList();
-    return matches.size() == 1 ? matches.get(0) : reported;
+    return matches.stream().map(Map.Entry::getValue).distinct().count() == 1
+        ? memberAddress(matches.get(0).getValue(), matches.get(0).getKey())
+        : reported;
+  }
+
+  /** Among the addresses of one process, that of the member comes first. */
+  private NodeAddress memberAddress(Server server, NodeAddress address) {
+    return Stream.concat(Stream.of(address), servers.keySet().stream())
+        .filter(a -> server.equals(servers.get(a)) && map.get().isAddress(a))
+        .findFirst()
+        .orElse(address);
   }
 }

@@ -41,7 +41,7 @@ final class Ending {
   }
 
   void awaitHealthOrOperator() {
-    if (await(() -> isReported(SETTLE) || isReported("is not made a replica"))) {
+    if (await(() -> isReported(isServing() ? "is not made a replica" : SETTLE))) {
       return;
     }
     if (!isServing()) {
@@ -133,7 +133,7 @@ final class Ending {
     long proven =
         group.attached().stream()
             .map(world::node)
-            .filter(node -> !node.replication.hasCopiedStranger)
+            .filter(node -> !node.replication.hasCopiedStranger && !node.foreign)
             .filter(node -> node.alive && group.nodes().level().contains(node.runId))
             .count();
     return proven > 0 && group.attached().size() - proven < world.setup.copies();
