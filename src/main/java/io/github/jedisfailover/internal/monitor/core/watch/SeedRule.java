@@ -199,8 +199,9 @@ public final class SeedRule {
 
   private static boolean mayFollow(WatchedNode replica, NodeAddress address) {
     return replica.member()
-        && !replica.sDown()
-        && (replica.info() == null || address.equals(replica.info().masterAddress()));
+        && (replica.info() == null
+            ? !replica.sDown()
+            : address.equals(replica.info().masterAddress()));
   }
 
   /** Whether no member answers or is configured any more, while a configured node answers. */

@@ -86,10 +86,12 @@ record NameLocations(
     NodeReport occupant = answer == null ? null : seen.get(answer);
     boolean known = bound().containsKey(name);
     boolean recorded = occupant != null && identities.isRecorded(occupant);
-    boolean unlabelled = occupant != null && identities.entry(occupant).isEmpty();
+    boolean unnamed =
+        occupant != null
+            && identities.entry(occupant).filter(entry -> !entry.names().isEmpty()).isEmpty();
     // A label only identifies a restarted process. Between running ones, the name goes with DNS.
     boolean replaced =
-        (unlabelled || recorded)
+        (unnamed || recorded)
             && keeper(name)
                 .filter(node -> node.isValid() || identities.isRecorded(node))
                 .isPresent();

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.Map;
@@ -9,8 +8,6 @@ import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Real participants elect a leader on simulated nodes, under random faults. {@link RecordCheck},
@@ -55,20 +52,6 @@ class ElectionSimulationTest {
     if (SEEDS >= ENOUGH_FOR_TOTALS) {
       assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
     }
-  }
-
-  /**
-   * Replicas replicate from an unrelated server, founders race, or a node receives the master's
-   * address.
-   */
-  @ParameterizedTest
-  @ValueSource(
-      longs = {
-        2344, 3418, 3551, 4964, 5346, 6929, 7849, 7897, 9235, 11672, 12034, 12779, 13543, 16952,
-        17192
-      })
-  void survivesRareHistoriesWithNames(long seed) {
-    assertThatCode(() -> new ElectionRun(seed, true, null).play()).doesNotThrowAnyException();
   }
 
   private static Map<Tally, Long> play(boolean names) {

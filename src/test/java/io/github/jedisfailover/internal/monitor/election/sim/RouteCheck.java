@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -71,6 +72,11 @@ final class RouteCheck {
         .map(member -> "the route " + member + " is still a member")
         .findFirst()
         .orElse("");
+  }
+
+  /** The forwarded ports among the newest record's addresses. */
+  List<NodeAddress> recordedRoutes() {
+    return newest.nodes().stream().filter(Tunnels::isRoute).toList();
   }
 
   /** Whether a member is recorded by one client's route, and has restarted without its label. */

@@ -1,0 +1,172 @@
+package io.github.jedisfailover.internal.monitor.election.sim;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Another node or server gets a node's address. {@link IdentityCheck} protects the strangers. */
+class ReusedAddressSimulationTest {
+  private static Setup setup(int copies, boolean hasFiles) {
+    return new Setup(
+        3,
+        copies,
+        Scene.DOWN_AFTER,
+        1,
+        NodeData.AOF,
+        true,
+        hasFiles,
+        "",
+        Setup.Naming.WITHOUT_ROLE);
+  }
+
+  private static SimClient startSavedGroup(Scene s) {
+    SimClient leader = s.startLeader();
+    s.clock.run(2_000);
+    return leader;
+  }
+
+  /** Returns the node at its new address, where it has not started yet. */
+  private static SimNode replaceWithStranger(Scene s, SimNode node) {
+    s.crash(node);
+    SimNode next = new Moves(s.world).move(node, s.world.addVacancy());
+    node.startForeign("", true);
+    s.world.clients.forEach(client -> client.configure(s.world.names()));
+    s.world.identities.addStranger(node, false);
+    return next;
+  }
+
+  @Test
+  void replicasThatHaveCopiedAStrangerAreNotPromoted() {
+    Scene.play(
+        setup(1, true),
+        s -> {
+          List.of(s.node(1), s.node(2)).forEach(n -> n.replication.follow(s.node(0).address));
+          SimClient leader = startSavedGroup(s);
+          NodeData.Write last = s.node(0).data.write();
+          s.stop(leader);
+          SimNode next = replaceWithStranger(s, s.node(0));
+          s.await("both have copied it", () -> s.world.count(Tally.COPIED_STRANGERS) == 2);
+          leader.mend();
+          s.clock.run(5_000);
+          assertThat(leader.hasWritableMaster()).isFalse();
+          next.start(0);
+          new Ending(s.world, Set.of(s.node(0), next)).awaitHealthOrOperator();
+          assertThat(s.world.master().data.has(last)).isTrue();
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void theLastMasterStaysIfAReplicaGetsItsAddress(boolean hasFiles) {
+    Scene.play(
+        setup(0, hasFiles),
+        s -> {
+          startSavedGroup(s);
+          s.crash(s.node(1), s.node(2));
+          NodeData.Write last = s.node(0).data.write();
+          s.crash(s.node(0));
+          Moves moves = new Moves(s.world);
+          SimNode master = moves.move(s.node(0), s.world.addVacancy());
+          List.of(moves.move(s.node(1), s.node(0)), s.node(2), master).forEach(n -> n.start(0));
+          s.awaitHealth();
+          assertThat(s.world.master()).isSameAs(master);
+          assertThat(master.data.has(last)).isTrue();
+        });
+  }
+
+  @Test
+  void aStrangerAtTheMastersAddressGetsNoStepDown() {
+    Scene.play(
+        setup(0, true),
+        s -> {
+          SimClient leader = startSavedGroup(s);
+          s.once("StepDown", any -> replaceWithStranger(s, s.node(0)).start(0));
+          s.switchOver(leader, s.node(1));
+          s.clock.run(10_000);
+          assertThat(s.node(0).foreign && s.node(0).isMaster()).isTrue();
+          assertThat(s.world.master()).isSameAs(s.node(1));
+        });
+  }
+
+  @Test
+  void theFirstSurveyDropsAnAddressThatItsNameHasLeft() {
+    Scene.play(
+        setup(0, true),
+        s -> {
+          s.startClient();
+          s.clock.run(1);
+          replaceWithStranger(s, s.node(2)).start(0);
+          s.awaitHealth();
+          assertThat(s.node(2).foreign).isTrue();
+          assertThat(s.node(2).setting).isEmpty();
+        });
+  }
+
+  @Test
+  void aStrangerGetsNoRegisterAtTheAddressOfAMemberThatHasJustMoved() {
+    Scene.play(
+        setup(0, false),
+        s -> {
+          SimClient leader = startSavedGroup(s);
+          s.crash(s.node(2));
+          SimNode next = new Moves(s.world).move(s.node(2), s.world.addVacancy());
+          next.start(0);
+          s.await(
+              "the name has moved",
+              () -> s.world.records.committed.group().nodes().names().containsValue(next.address));
+          assertThat(s.members()).contains(s.node(2));
+          s.stop(leader);
+          s.node(2).startForeign("", true);
+          s.startClient();
+          s.clock.run(5_000);
+          assertThat(s.node(2).setting).isEmpty();
+        });
+  }
+
+  /** The leader has never seen this process, and its replication ID is two masters old. */
+  @Test
+  void aReplicaThatStillFollowsTheMastersFormerAddressIsAttached() {
+    Scene.play(
+        new Setup(
+            5, 0, Scene.DOWN_AFTER, 1, NodeData.AOF, true, true, "", Setup.Naming.WITHOUT_ROLE),
+        s -> {
+          SimClient leader = startSavedGroup(s);
+          SimNode replica = s.node(4);
+          s.crash(replica);
+          s.clock.run(100);
+          s.stop(leader);
+          replica.start(0);
+          replica.replication.follow(s.node(0).address);
+          s.await("it has synchronized", () -> replica.replication.up);
+          s.crash(s.node(0), s.node(1), s.node(2), s.node(3));
+          SimNode next = new Moves(s.world).move(s.node(0), s.world.addVacancy());
+          List.of(next, s.node(1), s.node(2), s.node(3)).forEach(node -> node.start(0));
+          s.once("MakeReplicaOf", any -> s.cut(leader, replica));
+          leader.mend();
+          s.clock.run(8_000);
+          s.stop(leader);
+          SimClient successor = s.startClient();
+          s.await("it is attached", () -> successor.status.leads() && replica.replication.up);
+        });
+  }
+
+  @Test
+  void aNameThatResolvesLateIsRecordedByItsAddress() {
+    Scene.play(
+        setup(0, true),
+        s -> {
+          SimNode late = s.node(2);
+          s.world.dns.set(late.name, null, s.clock.now);
+          SimClient client = s.startClient();
+          s.world.dns.set(late.name, late.address, s.clock.now);
+          s.await("the client leads", () -> client.status.leads());
+          s.awaitHealth();
+          assertThat(s.world.records.committed.members().all()).contains(late.address);
+        });
+  }
+}
