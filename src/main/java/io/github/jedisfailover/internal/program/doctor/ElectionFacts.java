@@ -57,8 +57,18 @@ public record ElectionFacts(
    *
    * @param host the node's IP address, so that two names of one host are recognized
    * @param whyForeign empty unless the state is {@link State#FOREIGN}
+   * @param origin relevant only if the state is {@link State#FOREIGN}
    */
-  public record NodeRegister(NodeAddress node, String host, State state, String whyForeign) {}
+  public record NodeRegister(
+      NodeAddress node, String host, State state, String whyForeign, Origin origin) {}
+
+  /** Where a node's election state comes from. */
+  public enum Origin {
+    THIS_GROUP,
+    OTHER_GROUP,
+    LATER_VERSION,
+    NONE
+  }
 
   /** The state of a register. */
   public enum State {

@@ -108,24 +108,34 @@ final class ElectionRules {
   }
 
   private Stream<Finding> registers() {
-    Map<String, List<NodeAddress>> reasons = new TreeMap<>();
+    Map<String, List<NodeRegister>> reasons = new TreeMap<>();
     in(State.FOREIGN)
-        .forEach(
-            r -> reasons.computeIfAbsent(r.whyForeign(), any -> new ArrayList<>()).add(r.node()));
+        .forEach(r -> reasons.computeIfAbsent(r.whyForeign(), any -> new ArrayList<>()).add(r));
     return Stream.concat(
         reasons.entrySet().stream()
             .map(
                 reason ->
                     Finding.at(
                         Rule.REGISTER_FOREIGN,
-                        reason.getValue(),
+                        reason.getValue().stream().map(NodeRegister::node).toList(),
                         "The node takes no part in node election, because " + reason.getKey() + ".",
-                        "Check the master name and the list of nodes. If the node has left the other group, remove the word that begins with jedis-failover from its setting ignore-warnings.")),
+                        adviceForForeign(reason.getValue().get(0).origin()))),
         Finding.ifAny(
             in(State.DAMAGED).map(NodeRegister::node).toList(),
             Rule.REGISTER_DAMAGED,
             "The election state in the setting ignore-warnings is damaged, and does not count towards a majority.",
             "The next leader overwrites it. Exclude the setting from configuration tools."));
+  }
+
+  private static String adviceForForeign(ElectionFacts.Origin origin) {
+    return switch (origin) {
+      case THIS_GROUP -> "Make each host name in the list of nodes resolve to its own server.";
+      case OTHER_GROUP ->
+          "Check the master name, the list of nodes and DNS. If the node has left the other group, remove the words that begin with jedis-failover: or jedis-failover-node= from its setting ignore-warnings. It can then be made a replica, which deletes its data.";
+      case LATER_VERSION -> "Upgrade the applications and this command to that version.";
+      case NONE ->
+          "Another server may have taken a former address of a node. Leave that server alone, and check that the list of nodes leads to the group's own servers. If the server does belong to the group, add it to nodes in the applications. It can then be made a replica, which deletes its data.";
+    };
   }
 
   private Stream<NodeRegister> in(State state) {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -94,11 +95,28 @@ final class LinkRules {
                 + " instead of the master "
                 + master.get().address()
                 + ". This adds lag, and the monitors do not rely on the replica.",
-            "Run REPLICAOF "
-                + master.get().address().host()
-                + " "
-                + master.get().address().port()
-                + " on the replica."));
+            replicationAddress(facts, master.get(), replica)
+                .map(to -> "Run REPLICAOF %s %d on the replica.".formatted(to.host(), to.port()))
+                .orElse(
+                    "Run REPLICAOF on the replica, with the address at which that server reaches the master.")));
+  }
+
+  /**
+   * The address at which another replica reaches the master. The operator's own route may be a
+   * forwarded port, and a loopback address works only on the master's host.
+   */
+  private static Optional<NodeAddress> replicationAddress(
+      Facts facts, NodeFacts master, NodeFacts replica) {
+    boolean local = replica.info().masterAddress().filter(LinkRules::isLoopback).isPresent();
+    return facts.replicas().stream()
+        .filter(r -> r.info().linkUp() && facts.masterOf(r).equals(Optional.of(master.address())))
+        .flatMap(r -> r.info().masterAddress().stream())
+        .filter(address -> local || !isLoopback(address))
+        .findFirst();
+  }
+
+  private static boolean isLoopback(NodeAddress address) {
+    return IpText.isLoopback(address.host());
   }
 
   /** By its own address, or by another of which we know only that it leads to no other node. */

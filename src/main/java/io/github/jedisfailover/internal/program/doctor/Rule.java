@@ -31,7 +31,9 @@ public enum Rule {
   NO_LEADER(DANGER, true, "No client leads node election."),
   TOO_FEW_REGISTERS(DANGER, true, "Too few nodes have a valid register to elect a leader."),
   REGISTER_FOREIGN(
-      DANGER, true, "A node has the election state of another group or a later version."),
+      DANGER,
+      true,
+      "A server is not a node of this group, or has the election state of a later version."),
   NO_REPLICA(DANGER, false, "The master has no replica."),
   NO_CANDIDATE(DANGER, false, "All replicas have `replica-priority 0`."),
   FAILOVER_PREVENTED(

@@ -231,19 +231,10 @@ final class ServerRules {
   /** No command shows whether a module was named in the file or on the command line. */
   private static Stream<Finding> modules(Facts facts) {
     return Finding.ifAny(
-        facts.nodes(
-            n -> !n.before7() && !n.info().field("config_file").isEmpty() && loadsModules(n)),
+        facts.nodes(n -> !n.before7() && n.info().rewritesModules()),
         Rule.MODULES_REWRITTEN,
-        "Each role change runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart.",
-        "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. If that is done, use --ignore modules-rewritten.");
-  }
-
-  /** Redis lists its built-in vector sets as a module, and Valkey its Lua engine. */
-  private static boolean loadsModules(NodeFacts node) {
-    return node.info()
-        .text()
-        .lines()
-        .anyMatch(line -> line.matches("module:name=(?!vectorset,|lua,).*"));
+        "Each role change runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart. Node election therefore does not save its state when such a node joins, unless ignore-warnings allows that.",
+        "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. Then use --ignore modules-rewritten and, with node election, add the word jedis-failover-rewrite=yes to ignore-warnings.");
   }
 
   /** Sentinels and voters need no majority of the nodes. */

@@ -162,7 +162,9 @@ class DoctorIT {
       RedisGroup group, Monitors monitors, Rule rule, String setting, String bad, String good) {
     group.nodes().forEach(n -> n.command("CONFIG", "SET", setting, bad));
     List<Rule> expected =
-        rule == Rule.OPEN_TO_ALL ? List.of(rule, Rule.PASSWORD_UNSET) : List.of(rule);
+        rule == Rule.OPEN_TO_ALL
+            ? List.of(rule, Rule.PASSWORD_UNSET, Rule.REPLICATION_USER_SHARED)
+            : List.of(rule);
     assertThat(rules(monitors.first()))
         .as("%s %s", setting, bad)
         .containsExactlyElementsOf(expected);

@@ -28,6 +28,7 @@ final class Deployment {
   /** The state of node election. */
   static final class Election {
     final Map<String, ElectionFacts.State> registers = new TreeMap<>();
+    ElectionFacts.Origin origin = ElectionFacts.Origin.OTHER_GROUP;
     final Map<String, String> hosts = new HashMap<>();
     List<String> members = List.of(MASTER, ONE, TWO);
     List<String> missing = List.of();
@@ -68,7 +69,8 @@ final class Deployment {
           NodeAddress.parse(node),
           hosts.getOrDefault(node, node),
           registers.getOrDefault(node, ElectionFacts.State.VALID),
-          "");
+          "",
+          origin);
     }
   }
 

@@ -20,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class DoctorTest {
@@ -33,6 +34,46 @@ class DoctorTest {
     assertThat(Rule.values())
         .filteredOn(rule -> !rule.affectsExitStatus())
         .containsExactly(Rule.REPLICATION_USER_SHARED);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "OTHER_GROUP, jedis-failover-node=",
+    "NONE, Leave that server alone",
+    "THIS_GROUP, host name",
+    "LATER_VERSION, Upgrade"
+  })
+  void theAdviceForAForeignServerDependsOnItsState(ElectionFacts.Origin origin, String advice) {
+    Deployment deployment = Deployment.good();
+    var election = deployment.elect();
+    election.registers.put(ONE, ElectionFacts.State.FOREIGN);
+    election.origin = origin;
+
+    assertThat(advice(deployment.facts(), Rule.REGISTER_FOREIGN)).contains(advice);
+  }
+
+  @Test
+  void aChainedReplicaIsPointedToTheAddressThatTheServersUse() {
+    Deployment deployment = Deployment.good();
+    deployment.server(ONE).replicaOf("redis-0:7000");
+    deployment.server(TWO).replicaOf(ONE);
+    Facts facts =
+        deployment
+            .facts()
+            .withAliases(Map.of(NodeAddress.parse("redis-0:7000"), NodeAddress.parse(MASTER)));
+
+    assertThat(advice(facts, Rule.REPLICA_OF_OTHER)).contains("REPLICAOF redis-0 7000 ");
+
+    deployment.server(ONE).info.put("master_link_status", "down");
+    assertThat(advice(deployment.facts(), Rule.REPLICA_OF_OTHER)).contains("with the address at");
+  }
+
+  private static String advice(Facts facts, Rule rule) {
+    return Doctor.examine(facts).stream()
+        .filter(f -> f.rule() == rule)
+        .findFirst()
+        .orElseThrow()
+        .mend();
   }
 
   /** What is spoilt, and all that must be found then, no more. */

@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.internal.program.cli.deployment.ElectionQuestions.Answer;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
+import io.github.jedisfailover.internal.program.doctor.ElectionFacts.Origin;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts.State;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -221,7 +222,18 @@ final class ElectionSurvey {
         foreign.isEmpty()
             ? answer.report().map(ElectionSurvey::state).orElse(State.UNKNOWN)
             : State.FOREIGN,
-        foreign);
+        foreign,
+        answer.report().map(this::origin).orElse(Origin.NONE));
+  }
+
+  private Origin origin(NodeReport node) {
+    if (node.register().kind() == Register.Kind.OTHER_FORMAT) {
+      return Origin.LATER_VERSION;
+    } else if (node.register().record() == null) {
+      return Origin.NONE;
+    }
+    boolean ours = registers.whyForeign(node).isEmpty() && registers.recordOf(node).isPresent();
+    return ours ? Origin.THIS_GROUP : Origin.OTHER_GROUP;
   }
 
   private static State state(NodeReport node) {
