@@ -256,7 +256,17 @@ class ElectionSetupIT {
               .build()) {
         eventually().until(() -> client.health().reasons().isEmpty());
         RedisNode node = group.master();
-        String words = "x".repeat(Register.MAX_LENGTH_BEFORE_7 - setting(node).length() - 100);
+        // The leader first removes the labels to make room, so they do not count.
+        Register found = Register.parse(setting(node));
+        Register unlabelled =
+            new Register(
+                found.kind(),
+                "",
+                found.runId(),
+                found.clientId(),
+                found.promised(),
+                record(node).withLabels(List.of()));
+        String words = "x".repeat(Register.MAX_LENGTH_BEFORE_7 - unlabelled.text().length() - 100);
 
         node.command("CONFIG", "SET", Register.SETTING, words);
 

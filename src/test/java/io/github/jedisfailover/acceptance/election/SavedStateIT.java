@@ -17,14 +17,17 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import redis.clients.jedis.DefaultJedisClientConfig;
 
 /** The leader saves the election state when a node joins, and each server can still restart. */
 class SavedStateIT {
@@ -156,24 +159,116 @@ class SavedStateIT {
     assertRestartsAfterJoining(List.of("--include", users.toString()));
   }
 
+  @Test
+  void aServerWithTheDefaultUserInItsArgumentsCanRestartAfterItHasJoined() {
+    assertRestartsAfterJoining(
+        List.of("--user", "default", "on", "nopass", "~*", "&*", "+@all", "-flushall"));
+  }
+
+  @Test
+  void aServerWithTheDefaultUsersPasswordInAnIncludedFileCanRestartAfterItHasJoined()
+      throws IOException {
+    Path users =
+        Files.writeString(directory.resolve("users.conf"), "user default on >secret ~* &* +@all");
+    Access access =
+        new Access() {
+          @Override
+          public List<String> serverArguments(NodeAddress address) {
+            return List.of("--masterauth", "secret");
+          }
+
+          @Override
+          public DefaultJedisClientConfig.Builder client() {
+            return DefaultJedisClientConfig.builder().password("secret");
+          }
+        };
+    assertRestartsAfterJoining(
+        with(access, List.of("--requirepass", "secret"), List.of("--include", users.toString())));
+  }
+
   private static void assertRestartsAfterJoining(List<String> arguments) {
-    try (ElectionStage stage = withReplicas(arguments)) {
-      RedisNode plain = stage.group().nodes().get(0);
+    assertRestartsAfterJoining(withReplicas(arguments));
+  }
+
+  private static void assertRestartsAfterJoining(ElectionStage stage) {
+    try (stage) {
       stage.awaitHealthy(stage.client());
-      // The leader decides about all files at once, and then records the result.
-      eventually().until(() -> record(plain).labels().stream().anyMatch(LabelledNode::saved));
+      awaitFirstSaved(stage);
 
       stage.group().nodes().get(1).restart();
     }
   }
 
+  /** The leader decides about all files at once, and then records the result. */
+  private static void awaitFirstSaved(ElectionStage stage) {
+    RedisNode first = stage.group().nodes().get(0);
+    eventually()
+        .until(
+            () ->
+                Optional.ofNullable(NodeFiles.saved(first).record())
+                    .filter(file -> file.labels().stream().anyMatch(LabelledNode::saved))
+                    .isPresent());
+  }
+
+  @Test
+  void serversWithAPasswordInTheirArgumentsAreSaved() {
+    try (ElectionStage stage = new ElectionStage(Access.password("secret"), s -> s.group(2))) {
+      adopt(stage).restart();
+    }
+  }
+
+  @Test
+  void serversWithAnAclFileAreSaved() throws IOException {
+    Path users = Files.writeString(directory.resolve("users.acl"), "user app on >secret ~* +@all");
+    try (ElectionStage stage = withReplicas(List.of("--aclfile", users.toString()))) {
+      adopt(stage);
+      stage.group().nodes().get(1).restart();
+    }
+  }
+
+  @Test
+  void theForbiddingWordTakesPrecedenceOverTheAllowingOne() {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      RedisNode node = stage.group().nodes().get(1);
+      node.command(
+          "CONFIG",
+          "SET",
+          Register.SETTING,
+          "jedis-failover-rewrite=no jedis-failover-rewrite=yes");
+
+      stage.awaitHealthy(stage.client());
+      awaitFirstSaved(stage);
+
+      assertThat(node.configuration()).isEmpty();
+    }
+  }
+
+  @Test
+  void theAllowingWordTakesEffectOnARunningServer() {
+    try (ElectionStage stage = new ElectionStage(2)) {
+      RedisNode node = stage.group().nodes().get(1);
+      node.command("ACL", "SETUSER", "app");
+      stage.awaitHealthy(stage.client());
+      awaitFirstSaved(stage);
+      assertThat(node.configuration()).isEmpty();
+
+      node.command("CONFIG", "SET", Register.SETTING, "jedis-failover-rewrite=yes");
+
+      awaitLabelsSaved(stage.group());
+    }
+  }
+
   /** Only the two replicas get the arguments. */
   private static ElectionStage withReplicas(List<String> arguments) {
-    String[] words = arguments.toArray(String[]::new);
+    return with(Access.OPEN, List.of(), arguments);
+  }
+
+  private static ElectionStage with(Access access, List<String> ofMaster, List<String> ofReplicas) {
+    String[] words = ofReplicas.toArray(String[]::new);
     return new ElectionStage(
-        Access.OPEN,
+        access,
         servers -> {
-          RedisNode master = servers.start();
+          RedisNode master = servers.start(ofMaster.toArray(String[]::new));
           RedisGroup group =
               new RedisGroup(List.of(master, servers.start(words), servers.start(words)));
           group.nodes().subList(1, 3).forEach(node -> node.replicaOf(master));

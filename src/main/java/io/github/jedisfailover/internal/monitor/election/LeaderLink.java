@@ -8,9 +8,11 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ final class LeaderLink {
     JOINING,
     JOINED
   }
+
+  /** The leader tries again to save the state if one of these changes. */
+  record SaveAttempt(List<LabelledNode> labels, RewriteRule.Permission permission) {}
 
   final NodeAddress address;
   @Nullable Seizure seizure;
@@ -55,8 +60,8 @@ final class LeaderLink {
   /** The node ID that this leader writes; empty until the process is recorded. */
   String label = "";
 
-  /** The entries at the last attempt to save the state; {@code null} before the first. */
-  @Nullable List<LabelledNode> savedLabels;
+  /** The last attempt to save the state, even if it was skipped; {@code null} before the first. */
+  @Nullable SaveAttempt saveAttempt;
 
   /** Whether that attempt has succeeded; {@code null} until the node has replied. */
   @Nullable Boolean saved;
@@ -69,6 +74,13 @@ final class LeaderLink {
   private int failures;
   private long stored = -1;
   private String written = "";
+
+  /** The entries in the last write; {@code null} if the node does not have that write. */
+  private @Nullable List<LabelledNode> writtenLabels;
+
+  /** How often another client was seen to have changed the setting. */
+  private int changes;
+
   private long writeAt;
   private long checkAt;
   private long rewriteAt = Long.MAX_VALUE;
@@ -100,8 +112,11 @@ final class LeaderLink {
         .hasRoomFor(seizure().register(seizure().report().runId(), record.term(), record, label));
   }
 
+  /** Saves the state without a role change, unless the operator forbids that. */
   void save() {
-    seizure().channel.send(REWRITE, replies -> saved = NodeChannel.error(replies).isEmpty());
+    if (RewriteRule.permission(seizure().report().register()) != RewriteRule.Permission.FORBIDDEN) {
+      seizure().channel.send(REWRITE, replies -> saved = NodeChannel.error(replies).isEmpty());
+    }
   }
 
   boolean hasStored(ElectionRecord record) {
@@ -132,10 +147,11 @@ final class LeaderLink {
     closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
     subscribers = List.of();
     label = "";
-    savedLabels = null;
+    saveAttempt = null;
     saved = null;
     stored = -1;
     written = "";
+    writtenLabels = null;
     writeAt = context.now;
     checkAt = context.now;
   }
@@ -153,32 +169,43 @@ final class LeaderLink {
     }
     if (context.isDue(checkAt)) {
       checkAt = Long.MAX_VALUE;
-      String expected = written;
+      Consumer<Object> comparison = comparison();
       seizure()
           .channel
           .send(
               List.of(NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS),
-              replies -> checked(expected, replies));
+              replies -> {
+                checkAt = context.now + CHECK_MILLIS;
+                subscribers = replies.get(1);
+                comparison.accept(replies.get(0));
+              });
     }
   }
 
-  /** An operator or a configuration tool may have overwritten the setting. */
-  private void checked(String expected, List<Object> replies) {
-    checkAt = context.now + CHECK_MILLIS;
-    subscribers = replies.get(1);
-    NodeReport.setting(replies.get(0))
-        .filter(value -> !value.equals(expected))
-        .ifPresent(
-            value -> {
-              seizure().reread(value);
-              if (!expected.isEmpty()) {
-                stored = -1;
-                context.log(
-                    CoreAction.Level.WARNING,
-                    "Another client has changed '%s' on %s. The election state is restored. Exclude this setting from configuration tools"
-                        .formatted(Register.SETTING, address));
-              }
-            });
+  /** Takes the reply to the next read. An operator or a tool may have overwritten the setting. */
+  private Consumer<Object> comparison() {
+    String expected = written;
+    int known = changes;
+    return reply ->
+        NodeReport.setting(reply)
+            .filter(value -> !value.equals(expected) && changes == known)
+            .ifPresent(
+                value -> {
+                  seizure().reread(value);
+                  if (!expected.isEmpty()) {
+                    restore();
+                  }
+                });
+  }
+
+  private void restore() {
+    changes++;
+    stored = -1;
+    writtenLabels = null;
+    context.log(
+        CoreAction.Level.WARNING,
+        "Another client has changed '%s' on %s. The election state is restored. Exclude this setting from configuration tools"
+            .formatted(Register.SETTING, address));
   }
 
   /**
@@ -191,6 +218,15 @@ final class LeaderLink {
       return;
     }
     writeAt = Long.MAX_VALUE;
+    if (writtenLabels != null && !writtenLabels.equals(record.labels())) {
+      // Labels are not urgent, and must not erase words that were added since the last check.
+      Consumer<Object> comparison = comparison();
+      seizure()
+          .channel
+          .send(List.of(NodeReport.READ), replies -> comparison.accept(replies.get(0)));
+    }
+    writtenLabels = record.labels();
+    int known = changes;
     written =
         seizure()
             .write(
@@ -199,7 +235,7 @@ final class LeaderLink {
                 record,
                 label,
                 error -> {
-                  stored = error.isEmpty() ? record.sequence() : stored;
+                  stored = error.isEmpty() && changes == known ? record.sequence() : stored;
                   written = error.isEmpty() ? written : "";
                   problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
                   writeAt = context.now + (error.isEmpty() ? 0 : RETRY_MILLIS);

@@ -9,6 +9,8 @@ import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule.Permission;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -16,11 +18,6 @@ import org.jspecify.annotations.NullMarked;
 /** Labels the members that the record has accepted, and has them save the label with the state. */
 @NullMarked
 final class NodeLabels {
-  /** In {@link Register#SETTING}, this word declares that a rewritten file is safe. */
-  private static final String ALLOWS_REWRITE = "jedis-failover-rewrite=yes";
-
-  private static final String FORBIDS_REWRITE = "jedis-failover-rewrite=no";
-
   private static final int ID_DIGITS = 8;
 
   private final Context context;
@@ -106,16 +103,18 @@ final class NodeLabels {
   void save(ElectionRecord committed) {
     for (LeaderLink link : accepted(committed)) {
       NodeReport node = link.seizure().report();
-      if (link.savedLabels == null && wasSaved(node, committed)) {
-        link.savedLabels = committed.labels();
+      LeaderLink.SaveAttempt attempt =
+          new LeaderLink.SaveAttempt(committed.labels(), RewriteRule.permission(node.register()));
+      if (link.saveAttempt == null && wasSaved(node, committed)) {
+        link.saveAttempt = attempt;
       }
-      if (committed.labels().equals(link.savedLabels) || !link.hasStored(committed)) {
+      if (attempt.equals(link.saveAttempt) || !link.hasStored(committed)) {
         continue;
       }
-      link.savedLabels = committed.labels();
-      if (node.register().hasWord(ALLOWS_REWRITE) || Boolean.TRUE.equals(link.saved)) {
+      link.saveAttempt = attempt;
+      if (attempt.permission() == Permission.ALLOWED || Boolean.TRUE.equals(link.saved)) {
         link.save();
-      } else if (!node.register().hasWord(FORBIDS_REWRITE)) {
+      } else if (attempt.permission() == Permission.UNSTATED) {
         saveIfSafe(link);
       }
     }
@@ -126,24 +125,38 @@ final class NodeLabels {
    * an included file, they are then declared twice, and the server cannot restart.
    */
   private void saveIfSafe(LeaderLink link) {
-    NodeChannel channel = link.seizure().channel;
     InfoReport info = link.seizure().report().info();
     if (info.rewritesModules()) {
       warn(link, "modules");
       return;
     }
+    link.seizure()
+        .channel
+        .send(
+            List.of(List.of("CONFIG", "GET", "aclfile"), NodeReport.CLIENT_ID),
+            replies -> {
+              if (NodeReport.setting(replies.get(0)).orElse("").isEmpty() && info.hasConfigFile()) {
+                saveWithoutUsers(link, replies.get(1).toString());
+              } else {
+                link.save();
+              }
+            });
+  }
+
+  /** A named user proves that users are declared, and its denied ACL LIST would be logged. */
+  private void saveWithoutUsers(LeaderLink link, String clientId) {
+    NodeChannel channel = link.seizure().channel;
     channel.send(
-        List.of(List.of("CONFIG", "GET", "aclfile")),
-        file -> {
-          if (!NodeReport.setting(file.get(0)).orElse("").isEmpty() || !info.hasConfigFile()) {
-            link.save();
+        List.of(List.of("CLIENT", "LIST", "ID", clientId)),
+        own -> {
+          if (!List.of(own.get(0).toString().split("\\s")).contains("user=default")) {
+            warn(link, "ACL users");
             return;
           }
-          // A denied command also shows that a restricted user exists.
           channel.send(
-              List.of(List.of("ACL", "USERS")),
-              users -> {
-                if (users.get(0).equals(List.of("default"))) {
+              List.of(List.of("ACL", "LIST"), List.of("CONFIG", "GET", "requirepass")),
+              replies -> {
+                if (RewriteRule.hasOnlyBuiltInUser(replies.get(0), replies.get(1))) {
                   link.save();
                 } else {
                   warn(link, "ACL users");
@@ -158,7 +171,7 @@ final class NodeLabels {
       context.log(
           CoreAction.Level.WARNING,
           "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart of all nodes, an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
-              .formatted(link.address, cause, ALLOWS_REWRITE, Register.SETTING));
+              .formatted(link.address, cause, RewriteRule.ALLOWS, Register.SETTING));
     }
   }
 

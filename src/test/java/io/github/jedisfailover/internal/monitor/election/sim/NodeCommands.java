@@ -22,7 +22,7 @@ final class NodeCommands {
     SimNode node = connection.node;
     return switch (words.get(0)) {
       case "PING" -> "PONG";
-      case "ACL" -> List.of("default");
+      case "ACL" -> List.of("user default on nopass ~* &* +@all");
       case "INFO" -> text(node.info());
       case "CONFIG" -> config(connection, words);
       case "CLIENT" -> client(connection, words);
@@ -94,7 +94,7 @@ final class NodeCommands {
             .append(" fd=8 name=")
             .append(c.name);
         text.append(" age=9 idle=").append(world.clock.now / 1_000 - c.usedAt / 1_000);
-        text.append(" flags=N\n");
+        text.append(" flags=N user=default\n");
       }
     }
     return text.toString();
