@@ -64,6 +64,11 @@ final class ComposeProject implements AutoCloseable {
     override(service, "dns", List.of("127.0.0.1"));
   }
 
+  /** The host's address in the containers' network. */
+  String gateway() {
+    return subnet + 1;
+  }
+
   String container(String service) {
     return name + "-" + service + "-1";
   }

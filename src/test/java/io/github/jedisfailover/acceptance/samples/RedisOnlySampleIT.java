@@ -2,17 +2,25 @@ package io.github.jedisfailover.acceptance.samples;
 
 import static io.github.jedisfailover.acceptance.samples.SampleDeployment.SERVERS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.docs.DocumentedCommand;
 import io.github.jedisfailover.health.HealthStatus;
+import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.SearchPath;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -23,6 +31,9 @@ import redis.clients.jedis.exceptions.JedisException;
 @Tag("alone")
 class RedisOnlySampleIT {
   private static final String FILE = "samples/compose/redis-only.yaml";
+
+  /** In each container, this port leads to the server while its own port is blocked. */
+  private static final int SIDE_PORT = 16_379;
 
   private final RedisServers local = RedisServers.open();
   private final List<String> nodes = new ArrayList<>();
@@ -52,7 +63,52 @@ class RedisOnlySampleIT {
 
   @Test
   void theServersReplicateFromTheNewMasterAfterAKill() throws Exception {
+    killAndRestart(server -> {});
+  }
+
+  /**
+   * As with Docker Desktop, the host cannot reach the addresses that the servers report. On Linux,
+   * a container cannot tell a published port from a direct connection, so the test publishes
+   * another port.
+   */
+  @Test
+  void theHostNeedsNoRouteToTheContainers() throws Exception {
+    String missing = Partition.missing();
+    assumeTrue(missing.isEmpty(), missing);
+    SearchPath.assumeInstalled("nsenter");
+    nodes.clear();
+    for (String server : SERVERS) {
+      int port = local.ports().any(RedisServers.LOOPBACK);
+      nodes.add("localhost:" + port);
+      project.override(server, "ports", List.of("127.0.0.1:" + port + ":" + SIDE_PORT));
+    }
+    killAndRestart(this::blockHost);
+  }
+
+  /** The rules are in the container's network namespace, and end with it. */
+  private void blockHost(String server) {
+    String pid = inspect(server, "{{.State.Pid}}");
+    String iptables = "nsenter --target " + pid + " --net iptables -w -A PREROUTING -p tcp ";
+    project.run(iptables + "-t raw -s " + project.gateway() + " --dport 6379 -j DROP");
+    project.run(iptables + "-t nat --dport " + SIDE_PORT + " -j REDIRECT --to-ports 6379");
+
+    String address = inspect(server, "{{range .NetworkSettings.Networks}}{{.IPAddress}}{{end}}");
+    assertThatThrownBy(
+            () -> {
+              try (Socket direct = new Socket()) {
+                direct.connect(new InetSocketAddress(address, 6379), 200);
+              }
+            })
+        .isInstanceOf(SocketTimeoutException.class);
+  }
+
+  private String inspect(String server, String format) {
+    return project.run("docker inspect --format '" + format + "' " + project.container(server));
+  }
+
+  private void killAndRestart(Consumer<String> onStart) throws Exception {
     documented("up");
+    SERVERS.forEach(onStart);
     try (RedisFailoverClient client =
         RedisFailoverClient.builder()
             .nodes(nodes.toArray(String[]::new))
@@ -65,6 +121,7 @@ class RedisOnlySampleIT {
       writeAndAwaitReplication(client, "after the kill", List.of("redis-1", "redis-2"));
 
       documented("start");
+      onStart.accept("redis-0");
       writeAndAwaitReplication(client, "after the restart", SERVERS);
       assertThat(redis("redis-0", "ROLE")).startsWith("slave");
       assertThat(redis("redis-0", "DBSIZE")).isEqualTo("3");
