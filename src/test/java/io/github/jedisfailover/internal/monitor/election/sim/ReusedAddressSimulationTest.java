@@ -2,8 +2,18 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -167,6 +177,35 @@ class ReusedAddressSimulationTest {
           s.await("the client leads", () -> client.status.leads());
           s.awaitHealth();
           assertThat(s.world.records.committed.members().all()).contains(late.address);
+        });
+  }
+
+  /** The name would otherwise return to its running owner whenever the new node is labelled. */
+  @Test
+  void aNameFollowsDnsToALabelledNodeThatHasNoNameYet() {
+    Scene.play(
+        setup(0, true),
+        s -> {
+          startSavedGroup(s);
+          SimNode owner = s.node(0);
+          SimNode next = s.world.addVacancy();
+          next.start(0);
+          List<LabelledNode> labels = new ArrayList<>(s.world.records.committed.labels());
+          labels.add(new LabelledNode("0000000a", next.address, false, List.of()));
+          ElectionRecord record = s.world.records.committed.withLabels(labels);
+          Register state = Register.parse(owner.setting);
+          List<NodeReport> reports =
+              List.of(
+                  new NodeReport(owner.address, owner.info(), state, owner.address),
+                  new NodeReport(
+                      next.address, next.info(), state.withLabel("0000000a"), next.address));
+          Map<NodeAddress, NodeAddress> answer = Map.of(owner.name, next.address);
+          Lookup lookup =
+              new Lookup(new CoreInput.Seeds(Setup.GROUP, List.of(next.address), answer), Map.of());
+
+          NodeMap map = new NodeMap(lookup, record, reports, null, new NodeMap(lookup));
+
+          assertThat(map.seeds().names()).isEqualTo(answer);
         });
   }
 }
