@@ -345,6 +345,21 @@ class HostNameSeedsTest {
   }
 
   @Test
+  void aLeaderOfNodeElectionDoesNotGuessThatAReplicaHasMoved() {
+    Script leader = Script.elected();
+    TestGroup.NODES.forEach(node -> leader.data.put(node, TestGroup.SYNCED));
+    leader.give(new CoreInput.Watch(TestGroup.SETTINGS, MASTER, seeds(), true, names));
+    leader.run(2_500);
+    leader.silent.add(REPLICA_1);
+    leader.give(new CoreInput.LinkDown(Script.redis(REPLICA_1), "reset"));
+    leader.run(500);
+    leader.data.put(MOVED, FROM_AOF);
+    leader.listed = List.of(MOVED, REPLICA_2);
+    leader.run(2_000);
+    assertThat(leader.published().nodes()).extracting(NodeView::address).contains(REPLICA_1, MOVED);
+  }
+
+  @Test
   void aReplicaThatRejoinsBeforeItsNameMovesIsShownOnce() {
     g.disconnect(REPLICA_1);
     g.run(500);

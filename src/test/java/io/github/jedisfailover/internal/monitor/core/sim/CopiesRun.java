@@ -11,10 +11,22 @@ import java.util.Random;
  * recovery and then checks the data.
  */
 final class CopiesRun {
+  /** The limits that excuse a run from ending with a master that has all acknowledged writes. */
+  enum Exemption {
+    /** Too few replicas can prove that they have the writes, so the monitors wait for settle. */
+    OPERATOR,
+    /** The master crashed after an election, before a counted replica had caught up again. */
+    OPERATOR_AFTER_ONE_CRASH,
+    /** The master and each replica that had acknowledged a write lost it in a crash. */
+    WRITES_ON_NO_NODE
+  }
+
   private static final int LONGEST_END = 60_000;
   private final SimWorld w;
   private final boolean calm;
   private boolean leftToPeople;
+  private boolean afterOneCrash;
+  private boolean writesOnNoNode;
 
   /** The permanently removed node, or {@code null} if there is none. */
   private SimRedis removed;
@@ -182,12 +194,27 @@ final class CopiesRun {
       if (w.now >= limit) {
         leftToPeople = new DataGoals(w).told();
         w.invariants.check(leftToPeople, "no master for all, and people are not told why");
+        checkOperatorIsNeeded();
         return;
       }
       w.runFor(500);
     }
     SimRedis master = w.nodes.get(w.monitors.get(0).master());
     w.invariants.check(w.copies.areAllIn(master), "the last master lacks confirmed writes");
+  }
+
+  /**
+   * An operator is needed only after several crashes, or after a crash that follows an election.
+   * The acknowledged writes must then still exist.
+   */
+  private void checkOperatorIsNeeded() {
+    int crashes = w.nodes.values().stream().mapToInt(n -> n.incarnation).sum();
+    crashes += removed == null ? 0 : 1;
+    afterOneCrash = crashes == 1 && w.monitors.stream().anyMatch(m -> m.masterEpoch() > 0);
+    w.invariants.check(crashes > 1 || afterOneCrash, "an operator is needed after too few faults");
+    writesOnNoNode = w.nodes.values().stream().noneMatch(w.copies::areAllIn);
+    w.invariants.check(
+        !writesOnNoNode || w.copies.areLostOnlyInCrashes(), "no node has all confirmed writes");
   }
 
   /** Whether all clients write to one master and the other nodes replicate from it. */
@@ -208,6 +235,14 @@ final class CopiesRun {
 
   int promotions() {
     return w.copies.promotions;
+  }
+
+  boolean needed(Exemption exemption) {
+    return switch (exemption) {
+      case OPERATOR -> leftToPeople;
+      case OPERATOR_AFTER_ONE_CRASH -> afterOneCrash;
+      case WRITES_ON_NO_NODE -> writesOnNoNode;
+    };
   }
 
   boolean leftToPeople() {

@@ -3,9 +3,13 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
+import io.github.jedisfailover.internal.monitor.core.sim.CopiesRun.Exemption;
 import io.github.jedisfailover.testsupport.Seeds;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,18 +22,29 @@ import org.junit.jupiter.params.provider.ValueSource;
 class CopiesSimulationTest {
   private static final long FIRST = Seeds.FIRST;
   private static final long SEEDS = Seeds.count(50, 500);
+
+  /** How many of 1,000 runs may need each exemption. */
+  private static final Map<Exemption, Integer> CAPS =
+      Map.of(
+          Exemption.OPERATOR,
+          240,
+          Exemption.OPERATOR_AFTER_ONE_CRASH,
+          6,
+          Exemption.WRITES_ON_NO_NODE,
+          30);
+
   private final AtomicLong confirmations = new AtomicLong();
   private final AtomicLong promotions = new AtomicLong();
-  private final AtomicLong told = new AtomicLong();
+  private final Map<Exemption, Long> exemptions = new ConcurrentSkipListMap<>();
 
   @Test
   void losesNoAcknowledgedWrite() {
     LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> run(seed, false));
     System.out.printf(
-        "simulation of copies: %d seeds from %d, %d confirmations, %d promotions, %d left to people%n",
-        SEEDS, FIRST, confirmations.get(), promotions.get(), told.get());
+        "simulation of copies: %d seeds from %d, %d confirmations, %d promotions, %s%n",
+        SEEDS, FIRST, confirmations.get(), promotions.get(), exemptions);
     assertThat(promotions.get()).as("promotions").isGreaterThanOrEqualTo(SEEDS / 2);
-    assertThat(told.get()).as("left to people").isLessThanOrEqualTo(Math.max(1, SEEDS / 2));
+    Caps.check(exemptions, CAPS, SEEDS);
   }
 
   /**
@@ -72,7 +87,7 @@ class CopiesSimulationTest {
     LongStream.range(FIRST, FIRST + Math.max(1, SEEDS / 5))
         .parallel()
         .forEach(seed -> run(seed, true));
-    assertThat(told.get()).as("left to people").isZero();
+    assertThat(exemptions).isEmpty();
   }
 
   private void run(long seed, boolean calm) {
@@ -82,6 +97,8 @@ class CopiesSimulationTest {
     }
     confirmations.addAndGet(run.confirmations());
     promotions.addAndGet(run.promotions());
-    told.addAndGet(run.leftToPeople() ? 1 : 0);
+    Stream.of(Exemption.values())
+        .filter(run::needed)
+        .forEach(e -> exemptions.merge(e, 1L, Long::sum));
   }
 }

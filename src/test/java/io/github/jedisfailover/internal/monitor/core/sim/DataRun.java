@@ -5,8 +5,10 @@ import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +22,7 @@ final class DataRun {
   final SimWorld w;
   private final DataGoals goals;
   private final boolean recreatesAll;
+  private final Set<Verdict> excused = EnumSet.noneOf(Verdict.class);
 
   DataRun(long seed, Departures departures, boolean names, Story story) {
     w =
@@ -71,7 +74,10 @@ final class DataRun {
     return this;
   }
 
-  /** The whole deployment restarts from its AOFs. The master has stopped last. */
+  /**
+   * All nodes restart from their AOFs, and the master has stopped last. In half of these runs, the
+   * monitors keep running with their DNS caches.
+   */
   private void recreateAll(Accidents accidents) {
     w.runFor(3_500);
     List<SimRedis> nodes = w.nodeOrder.stream().map(w.nodes::get).toList();
@@ -84,13 +90,26 @@ final class DataRun {
     w.runFor(1_500);
     DataSet last = master.data.copy();
     accidents.end(master, true);
-    accidents.stopMonitors(2_100, false);
+    boolean keepsCaches = w.seed / 14 % 2 == 1;
+    if (!keepsCaches) {
+      accidents.stopMonitors(2_100, false);
+    }
     nodes.forEach(node -> accidents.start(node, 0));
-    w.runFor(12_000);
+    boolean confused = false;
+    for (long end = w.now + 12_000;
+        w.now < end || goals.master() == null && w.now < end + 30_000; ) {
+      confused |= w.names.leadsToAnotherNode(master);
+      w.runFor(100);
+    }
     SimRedis next = goals.master();
+    if (!w.audit.checks || next != null && last.in(next.data) == last.writes) {
+      return;
+    }
+    boolean late = master.foundAt - master.endedAt >= w.settings.downAfterMillis() - 100;
     w.invariants.check(
-        !w.audit.checks || w.faults || next != null && last.in(next.data) == last.writes,
+        keepsCaches && next != null && (confused || late),
         "the master " + next + " lacks writes on the last master's disk");
+    excused.add(confused ? Verdict.OUTDATED_DNS : Verdict.MASTER_FOUND_LATE);
   }
 
   private void playAccidents(Accidents accidents, Random dice) {
@@ -104,6 +123,14 @@ final class DataRun {
       accidents.one(new Random(w.seed * 31 + i));
       w.runFor(100 + dice.nextInt(4_000));
     }
+  }
+
+  /** The documented limits that have excused a failed check in this run. */
+  Set<Verdict> exemptions() {
+    Set<Verdict> all = EnumSet.copyOf(excused);
+    all.addAll(w.audit.exceptions);
+    all.addAll(w.names.mistakes);
+    return all;
   }
 
   boolean needsOperator() {
@@ -148,6 +175,9 @@ final class DataRun {
     if (!w.audit.exceptions.isEmpty()) {
       return w.audit.exceptions.get(0);
     }
+    if (!exemptions().isEmpty()) {
+      return exemptions().iterator().next();
+    }
     BitSet acknowledgedByBoth = (BitSet) lost.clone();
     acknowledgedByBoth.and(sentinel.w.audit.acknowledged);
     return acknowledgedByBoth.cardinality() <= theirs ? Verdict.SERVED_SOONER : Verdict.CHANCE;
@@ -177,11 +207,12 @@ final class DataRun {
             : SentinelChoice.among(w, recorded, monitor, w.now - recorded.endedAt, null)
                 .orElse(null);
     if (theirs == null) {
-      return Verdict.CHANCE; // Sentinel finds no candidate in this state either.
+      return Verdict.NO_CANDIDATE;
     }
     SimRedis source = theirs.copying.up ? w.nodes.get(theirs.masterAddress) : null;
     if (source != null && source.foreign) {
-      return Verdict.LEFT_ALONE; // Sentinel would promote a copy of another application's data.
+      return Verdict
+          .COPIED_STRANGER; // Sentinel would promote a copy of another application's data.
     }
     boolean empty =
         theirs.data.keys(w.now) == 0

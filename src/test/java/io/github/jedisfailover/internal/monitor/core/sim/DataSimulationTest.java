@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -22,14 +23,46 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 class DataSimulationTest {
   private static final long FIRST = Seeds.FIRST;
+  private static final String OPERATOR = "operator needed";
 
   /** The totals of fewer histories are not significant. */
   private static final long ENOUGH = 500;
 
   private static final long SEEDS = Seeds.count(50, ENOUGH);
 
+  /** How many of 1,000 histories may need each exemption. {@link Verdict} gives the reasons. */
+  private static final Map<Verdict, Integer> CAPS =
+      Map.ofEntries(
+          Map.entry(Verdict.CHANCE, 320),
+          Map.entry(Verdict.SERVED_SOONER, 70),
+          Map.entry(Verdict.GUARD, 15),
+          Map.entry(Verdict.EARLY_FAILOVER, 180),
+          Map.entry(Verdict.EMPTY_SNAPSHOT, 7),
+          Map.entry(Verdict.MASTER_IS_REPLICA, 2),
+          Map.entry(Verdict.UNPROVEN_SNAPSHOT, 12),
+          Map.entry(Verdict.LATE_MONITORS, 4),
+          Map.entry(Verdict.EMPTY_REPLICA, 3),
+          Map.entry(Verdict.OUTDATED_DNS, 15),
+          Map.entry(Verdict.MISSED_MOVE, 1),
+          Map.entry(Verdict.MASTER_FOUND_LATE, 10),
+          Map.entry(Verdict.STRANGER_BY_DNS, 55),
+          Map.entry(Verdict.STRANGER_WITHOUT_NAME, 6),
+          Map.entry(Verdict.STRANGER_AT_MASTER, 12),
+          Map.entry(Verdict.COPIED_STRANGER, 2),
+          Map.entry(Verdict.NO_CANDIDATE, 10),
+          Map.entry(Verdict.NO_STATE, 6),
+          Map.entry(Verdict.LEFT_ALONE, 25),
+          Map.entry(Verdict.OPERATOR_PROMOTION, 15),
+          Map.entry(Verdict.BYPASSING_CLIENTS, 5));
+
+  /** How many of 1,000 histories may need an operator, even if Sentinel needs one too. */
+  private static final Map<String, Integer> OPERATOR_CAP = Map.of(OPERATOR, 45);
+
   private final Map<Verdict, Long> histories = new EnumMap<>(Verdict.class);
-  private final Map<Verdict, Long> exceptions = new EnumMap<>(Verdict.class);
+
+  /** A history can need several exemptions, and can need one without ending worse. */
+  private final Map<Verdict, Long> exemptions = new EnumMap<>(Verdict.class);
+
   private final Map<String, Long> totals = new TreeMap<>();
 
   private final SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
@@ -44,7 +77,7 @@ class DataSimulationTest {
   void followsHostNamesToOtherAddresses() {
     compareAll(true);
     assertThat(totals.get("moves")).isGreaterThanOrEqualTo(SEEDS / 2);
-    assertThat(exceptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
+    assertThat(exemptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
         .isLessThanOrEqualTo(1 + SEEDS / 1_000);
   }
 
@@ -63,14 +96,16 @@ class DataSimulationTest {
     histories.forEach(
         (verdict, count) ->
             System.out.printf(
-                "%7d histories, %5d decisions: %s%n",
-                count, exceptions.getOrDefault(verdict, 0L), verdict.text));
+                "%7d histories, %5d exempted: %s%n",
+                count, exemptions.getOrDefault(verdict, 0L), verdict.text));
     if (!failures.isEmpty()) {
       long first = failures.firstKey();
       throw new AssertionError(
           "seeds " + failures.keySet() + " fail. The first:\n" + story(first, names),
           failures.get(first));
     }
+    Caps.check(exemptions, CAPS, SEEDS);
+    Caps.check(Map.of(OPERATOR, totals.get(OPERATOR)), OPERATOR_CAP, SEEDS);
     if (SEEDS >= ENOUGH) {
       assertThat(totals.get("decisions")).isGreaterThan(SEEDS / 2);
       assertThat(totals.get("writes lost")).isLessThan(totals.get("writes lost by Sentinel"));
@@ -92,15 +127,20 @@ class DataSimulationTest {
 
   private synchronized void count(Verdict verdict, DataRun ours, DataRun sentinel) {
     histories.merge(verdict, 1L, Long::sum);
-    for (Verdict exception : ours.w.audit.exceptions) {
-      exceptions.merge(exception, 1L, Long::sum);
-      histories.putIfAbsent(exception, 0L);
+    Set<Verdict> needed = ours.exemptions();
+    if (verdict.isWorse()) {
+      needed.add(verdict);
     }
+    for (Verdict exemption : needed) {
+      exemptions.merge(exemption, 1L, Long::sum);
+      histories.putIfAbsent(exemption, 0L);
+    }
+    totals.merge("strangers", (long) ours.w.names.strangers(), Long::sum);
     totals.merge("moves", (long) ours.w.names.moves, Long::sum);
     totals.merge("decisions", (long) ours.w.audit.decisions, Long::sum);
     totals.merge("writes lost", (long) ours.lost().cardinality(), Long::sum);
     totals.merge("writes lost by Sentinel", (long) sentinel.lost().cardinality(), Long::sum);
-    totals.merge("operator needed", ours.needsOperator() ? 1L : 0, Long::sum);
+    totals.merge(OPERATOR, ours.needsOperator() ? 1L : 0, Long::sum);
     totals.merge("operator needed by Sentinel", sentinel.needsOperator() ? 1L : 0, Long::sum);
   }
 

@@ -201,8 +201,7 @@ final class DecisionAudit {
     if (!w.names.used) {
       return Optional.empty();
     }
-    NodeAddress cached = by.resolver.lastAddress(old.name);
-    if (!cached.equals(old.address) && w.nodes.get(cached).alive) {
+    if (w.names.leadsToAnotherNode(by, old)) {
       return Optional.of(Verdict.OUTDATED_DNS);
     }
     if (w.names.hasMissed(by, old, servedAt)) {
@@ -233,7 +232,7 @@ final class DecisionAudit {
     boolean unobserved = !wasWatchedSince(Math.min(old.endedAt, w.now) - 2 * WARM_UP_MILLIS);
     if (next.order == SimRedis.Order.PEOPLE) {
       return Optional.of(Verdict.OPERATOR_PROMOTION);
-    } else if (old.alive && !old.master()) {
+    } else if (isOutdatedReplica(old)) {
       return Optional.of(Verdict.MASTER_IS_REPLICA);
     } else if (down) {
       return Optional.of(Verdict.LATE_MONITORS);
@@ -252,10 +251,15 @@ final class DecisionAudit {
     return gone ? Optional.of(Verdict.EARLY_FAILOVER) : Optional.empty();
   }
 
+  /** Whether the former master runs as a replica, and its disk was lost or outdated. */
+  private boolean isOutdatedReplica(SimRedis old) {
+    return old.alive && !old.master() && served.in(old.data) < served.writes;
+  }
+
   private Optional<Verdict> excuseForPassingOver(SimRedis old, SimRedis next, SimRedis theirs) {
     if (next.order == SimRedis.Order.PEOPLE) {
       return Optional.of(Verdict.OPERATOR_PROMOTION);
-    } else if (old.alive && !old.master()) {
+    } else if (isOutdatedReplica(old)) {
       return Optional.of(Verdict.MASTER_IS_REPLICA);
     } else if (theirs.loadedEmptySnapshotWithoutId()) {
       return Optional.of(Verdict.EMPTY_SNAPSHOT);

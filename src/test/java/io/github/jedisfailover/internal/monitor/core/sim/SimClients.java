@@ -25,7 +25,7 @@ final class SimClients {
     for (SimMonitor m : w.monitors) {
       SimRedis node = m.alive && !m.stalled(w.now) ? w.nodes.get(m.master()) : null;
       if (node != null && w.connected(m.address, node.address) && m.admits(node)) {
-        w.names.checkNotForeign(node, "used as the master");
+        w.names.checkNotForeign(m, node, "used as the master");
         write(node, m.index, false);
       }
     }

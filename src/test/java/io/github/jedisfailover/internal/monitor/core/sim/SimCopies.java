@@ -15,6 +15,10 @@ final class SimCopies {
     boolean isIn(DataSet data) {
       return Timeline.common(line, writes, data.line, data.writes) >= writes;
     }
+
+    boolean wasLostInCrashOf(SimRedis node) {
+      return node.reloads.stream().anyMatch(r -> isIn(r.before()) && !isIn(r.after()));
+    }
   }
 
   private final SimWorld w;
@@ -113,6 +117,13 @@ final class SimCopies {
                 + data);
       }
     }
+  }
+
+  /** Whether each acknowledged write that no node has was lost in more crashes than it survives. */
+  boolean areLostOnlyInCrashes() {
+    return confirmed.stream()
+        .filter(c -> w.nodes.values().stream().noneMatch(n -> c.isIn(n.data)))
+        .allMatch(c -> w.nodes.values().stream().filter(c::wasLostInCrashOf).count() > needed);
   }
 
   /** Whether the master has all acknowledged writes. Called after the faults have ended. */

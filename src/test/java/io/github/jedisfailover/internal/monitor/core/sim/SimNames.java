@@ -5,8 +5,10 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,8 +34,17 @@ final class SimNames {
   private final List<NodeAddress> listed = new ArrayList<>();
   private final List<NodeAddress> addresses;
 
-  /** Foreign servers at former addresses, to which no monitor's DNS answers have led. */
-  private final Set<SimRedis> strangers = new HashSet<>();
+  /** Foreign servers at former addresses, and why each monitor could take them for a node. */
+  private final Map<SimRedis, Map<SimMonitor, Verdict>> strangers = new LinkedHashMap<>();
+
+  /** The strangers that such a monitor has stored as a node, with its reason. */
+  private final Map<SimRedis, Verdict> recorded = new HashMap<>();
+
+  /** The strangers that a monitor has used, promoted or overwritten. */
+  private final Set<SimRedis> mistaken = new HashSet<>();
+
+  /** The reasons for those mistakes. */
+  final Set<Verdict> mistakes = EnumSet.noneOf(Verdict.class);
 
   /** The addresses that DNS has given each monitor since it last lost its state. */
   private final Map<SimMonitor, Set<NodeAddress>> resolved = new HashMap<>();
@@ -124,6 +135,16 @@ final class SimNames {
     w.at(SimResolver.PERIOD_MILLIS, () -> poll(m, life));
   }
 
+  /** Whether a monitor's DNS answer for this node's name leads to another running server. */
+  boolean leadsToAnotherNode(SimRedis node) {
+    return w.monitors.stream().anyMatch(m -> m.alive && leadsToAnotherNode(m, node));
+  }
+
+  boolean leadsToAnotherNode(SimMonitor m, SimRedis node) {
+    NodeAddress cached = m.resolver.lastAddress(node.name);
+    return !cached.equals(node.address) && w.nodes.get(cached).alive;
+  }
+
   /** Whether the node has moved to this address and away again before the monitor resolved it. */
   boolean hasMissed(SimMonitor m, SimRedis node, NodeAddress address) {
     return Collections.frequency(moved, node) > 1
@@ -159,6 +180,20 @@ final class SimNames {
     }
   }
 
+  /** Restarts the node at once at an unused address. Its former address drops packets. */
+  void restartElsewhere(SimRedis node) {
+    NodeAddress from = node.address;
+    node.end(w.now, true);
+    node.silent = true;
+    SimRedis nobody = newAddress(node);
+    place(node, nobody.address);
+    place(nobody, from);
+    dns.set(node.name, node.address, w.now);
+    node.start(w.now);
+    w.connections.changed(from);
+    w.connections.changed(node.address);
+  }
+
   /** Chooses a new address, a former one, or that of another stopped node. */
   private SimRedis anyTarget(SimRedis node) {
     List<SimRedis> free =
@@ -169,6 +204,10 @@ final class SimNames {
     if (!free.isEmpty() && dice.nextBoolean()) {
       return free.get(dice.nextInt(free.size()));
     }
+    return newAddress(node);
+  }
+
+  private SimRedis newAddress(SimRedis node) {
     NodeAddress fresh = new NodeAddress("10.0.0." + (addresses.size() + 1), node.address.port());
     addresses.add(fresh);
     return vacate(fresh, node.silent);
@@ -204,12 +243,13 @@ final class SimNames {
   }
 
   private void startStranger(SimRedis node) {
-    if (!node.alive && w.monitors.stream().noneMatch(m -> m.alive && mistakes(m, node))) {
+    if (!node.alive) {
       w.tell("a stranger starts at the former address %s", node);
       node.foreign = true;
       node.disk.kind = SimDisk.Kind.AOF;
       node.start(w.now);
-      strangers.add(node);
+      strangers.put(node, new LinkedHashMap<>());
+      noteReasons();
     }
   }
 
@@ -222,32 +262,56 @@ final class SimNames {
               .allMatch(m -> !m.alive || node.address.equals(m.seeds.names().get(node.name)));
       node.foundAt = found ? Math.min(node.foundAt, w.now) : NOT_YET;
     }
-    strangers.removeIf(node -> w.monitors.stream().anyMatch(m -> m.alive && mistakes(m, node)));
+    noteReasons();
+  }
+
+  int strangers() {
+    return strangers.size();
+  }
+
+  private void noteReasons() {
+    strangers.forEach(
+        (node, reasons) -> {
+          for (SimMonitor m : w.monitors) {
+            if (m.alive) {
+              reasonToMistake(m, node).ifPresent(reason -> reasons.putIfAbsent(m, reason));
+            }
+          }
+        });
+    w.monitors.forEach(this::persisted);
   }
 
   /**
-   * Unless DNS shows that the name has moved, a foreign server looks like a restart from an AOF.
+   * Voters read no labels. Unless DNS shows that the name has moved, a foreign server looks like a
+   * restart from an AOF.
    */
-  private boolean mistakes(SimMonitor m, SimRedis node) {
-    return m.seeds.names().containsValue(node.address)
-        || !resolved.getOrDefault(m, Set.of()).contains(node.address)
-        || stored(m).filter(g -> g.master().equals(node.address)).stream()
-            .flatMap(g -> g.nodes().names().entrySet().stream())
-            .anyMatch(
-                e -> e.getValue().equals(node.address) && !m.seeds.names().containsKey(e.getKey()));
+  private Optional<Verdict> reasonToMistake(SimMonitor m, SimRedis node) {
+    if (m.seeds.names().containsValue(node.address)) {
+      return Optional.of(Verdict.STRANGER_BY_DNS);
+    }
+    if (!resolved.getOrDefault(m, Set.of()).contains(node.address)) {
+      return Optional.of(Verdict.STRANGER_WITHOUT_NAME);
+    }
+    return stored(m).filter(g -> g.master().equals(node.address)).stream()
+        .flatMap(g -> g.nodes().names().entrySet().stream())
+        .filter(e -> e.getValue().equals(node.address) && !m.seeds.names().containsKey(e.getKey()))
+        .findAny()
+        .map(any -> Verdict.STRANGER_AT_MASTER);
   }
 
   /**
-   * Empty if each monitor has recorded each running node under its name, at its current address.
+   * Empty if each monitor has recorded each running node under its name, at its current address. A
+   * stranger that was taken for the node keeps the name.
    */
   String problem() {
     for (SimMonitor m : w.monitors) {
       for (int i = 0; i < listed.size(); i++) {
         SimRedis node = w.nodes.get(w.nodeOrder.get(i));
-        NodeAddress recorded =
+        NodeAddress known =
             stored(m).map(g -> g.nodes().names().get(node.name)).orElse(node.address);
-        if (node.alive && !node.foreign && !recorded.equals(node.address)) {
-          return "%s knows %s at %s instead of %s".formatted(m, node.name, recorded, node);
+        boolean displaced = mistaken.contains(w.nodes.get(known));
+        if (node.alive && !node.foreign && !known.equals(node.address) && !displaced) {
+          return "%s knows %s at %s instead of %s".formatted(m, node.name, known, node);
         }
       }
     }
@@ -258,9 +322,30 @@ final class SimNames {
     return Optional.ofNullable(m.disk).flatMap(disk -> disk.group(SimWorld.GROUP));
   }
 
-  void checkNotForeign(SimRedis node, String action) {
-    if (strangers.contains(node)) {
-      throw new AssertionError("the stranger " + node + " is " + action);
+  /** Fails if the node is a stranger, unless this monitor could take it for a node of the group. */
+  void checkNotForeign(SimMonitor by, SimRedis node, String action) {
+    Map<SimMonitor, Verdict> reasons = strangers.get(node);
+    if (reasons != null) {
+      Verdict reason = reasons.getOrDefault(by, recorded.get(node));
+      if (reason == null) {
+        throw new AssertionError("the stranger " + node + " is " + action + " by " + by);
+      }
+      mistakes.add(reason);
+      mistaken.add(node);
     }
+  }
+
+  /** A monitor passes a stranger that it has recorded on to the other monitors. */
+  void persisted(SimMonitor m) {
+    strangers.forEach(
+        (node, reasons) -> {
+          if (reasons.containsKey(m) && stored(m).filter(g -> has(g, node)).isPresent()) {
+            recorded.putIfAbsent(node, reasons.get(m));
+          }
+        });
+  }
+
+  private static boolean has(PersistentState.Group group, SimRedis node) {
+    return group.master().equals(node.address) || group.replicas().contains(node.address);
   }
 }

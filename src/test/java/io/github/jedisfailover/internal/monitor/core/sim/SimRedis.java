@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
@@ -36,6 +37,11 @@ final class SimRedis {
   final SimCopying copying = new SimCopying(this);
   private final Timeline root;
   DataSet data;
+
+  /** The data before and after each restart or loss of the disk. */
+  final List<Reload> reloads = new ArrayList<>();
+
+  record Reload(DataSet before, DataSet after) {}
 
   /** Major version of Redis. */
   int version = SEVEN;
@@ -120,7 +126,7 @@ final class SimRedis {
     masterName = configuredName;
     ordered(Order.ITS_FILE, now);
     boolean replica = masterAddress != null;
-    data = disk.load(data, root.fork(0), newHistory(), replica, version >= SEVEN);
+    reload(disk.load(data, root.fork(0), newHistory(), replica, version >= SEVEN));
     expireKeys(now);
     keysLoaded = data.keys();
     writesAtStart = data.writes;
@@ -132,7 +138,12 @@ final class SimRedis {
   void loseDisk() {
     disk.lose();
     foreign = false; // an empty one belongs to whoever fills it
-    data = new DataSet(root.fork(0), 0, data.id);
+    reload(new DataSet(root.fork(0), 0, data.id));
+  }
+
+  private void reload(DataSet loaded) {
+    reloads.add(new Reload(data.copy(), loaded.copy()));
+    data = loaded;
   }
 
   /** Only a master does. */

@@ -116,7 +116,7 @@ final class SimServers {
     if (action instanceof CoreAction.MakeMaster) {
       w.tell("%s makes %s the master: %s", m, node, node.data);
 
-      w.names.checkNotForeign(node, "promoted");
+      w.names.checkNotForeign(m, node, "promoted");
       w.audit.promoting(node, m);
       if (w.copies != null) {
         w.copies.promoting(node);
@@ -143,7 +143,7 @@ final class SimServers {
 
   private void follow(SimRedis node, SimMonitor m, NodeAddress master) {
     w.tell("%s tells %s, %s, to copy %s", m, node, node.data, master);
-    w.names.checkNotForeign(node, "overwritten");
+    w.names.checkNotForeign(m, node, "overwritten");
     node.follow(master, SimRedis.Order.MONITOR, w.now);
   }
 

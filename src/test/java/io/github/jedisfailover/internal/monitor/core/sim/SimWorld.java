@@ -325,6 +325,7 @@ final class SimWorld extends SimNet {
     int life = m.life;
     if (action instanceof CoreAction.Persist a) {
       m.disk = a.state();
+      names.persisted(m);
     } else if (action instanceof CoreAction.OpenLink a) {
       m.links.put(a.target(), false);
       connections.connect(m, life, a.target());

@@ -17,6 +17,12 @@ enum Verdict {
   EMPTY_REPLICA("worse: a replica without keys that has not joined the last master looks blank"),
   OUTDATED_DNS("worse: under an outdated DNS answer, another node is taken for the master"),
   MISSED_MOVE("worse: the master moved again before DNS showed its first move"),
+  MASTER_FOUND_LATE("worse: after a restart of all nodes, DNS shows the master after downAfter"),
+  STRANGER_BY_DNS("worse: an outdated DNS answer leads to a stranger, which is taken for a node"),
+  STRANGER_WITHOUT_NAME("worse: a stranger is taken for a node whose name the monitor never saw"),
+  STRANGER_AT_MASTER("worse: a stranger is taken for the master, whose name does not resolve"),
+  COPIED_STRANGER("worse: an operator is needed, because the replicas replicate from a stranger"),
+  NO_CANDIDATE("worse by chance: an operator is needed where Sentinel has no candidate either"),
   NO_STATE("worse: monitors without state find several masters"),
   LEFT_ALONE("worse: a node looks foreign (rows C and D), or is not known as a member"),
   OPERATOR_PROMOTION("worse: the monitors follow a mistaken promotion (row 1)"),
@@ -26,5 +32,9 @@ enum Verdict {
 
   Verdict(String text) {
     this.text = text;
+  }
+
+  boolean isWorse() {
+    return this != BETTER && this != BETTER_BY_CHANCE && this != SAME;
   }
 }
