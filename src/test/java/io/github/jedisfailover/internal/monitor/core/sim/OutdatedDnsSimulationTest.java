@@ -13,9 +13,9 @@ class OutdatedDnsSimulationTest {
   private static final long DOWN_AFTER_MILLIS = 10_000;
 
   private final SimWorld w =
-      new SimWorld(1, Departures.ALL, null, OutdatedDnsSimulationTest::settings, true);
+      new SimWorld(1, Departures.ALL, null, (seed, usual) -> settings(usual), true);
 
-  private static MasterSettings settings(long seed, MasterSettings usual) {
+  private static MasterSettings settings(MasterSettings usual) {
     return usual
         .with(MasterOption.DOWN_AFTER, DOWN_AFTER_MILLIS)
         .with(MasterOption.FAILOVER_TIMEOUT, 3 * DOWN_AFTER_MILLIS);
