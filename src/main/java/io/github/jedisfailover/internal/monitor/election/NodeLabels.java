@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.monitor.election.register.RewriteRule.Permission;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
@@ -61,10 +62,10 @@ final class NodeLabels {
   }
 
   private boolean lacksEntry(LeaderLink link, ElectionRecord record) {
+    NodeAddress member = memberAt(link, record);
     boolean named =
-        !IpText.isIp(link.address.host())
-            || record.group().nodes().names().containsValue(link.address);
-    return (!named || IpText.isLoopback(link.address.host()))
+        !IpText.isIp(member.host()) || record.group().nodes().names().containsValue(member);
+    return (!named || IpText.isLoopback(member.host()))
         && record.labelled(context.routes.map().label(link.seizure().report().runId())).isEmpty();
   }
 
@@ -83,9 +84,19 @@ final class NodeLabels {
       }
       holders.add(
           new LabelRule.Holder(
-              record.addressOf(runId).orElse(link.address), link.label, link.saved));
+              record.addressOf(runId).orElseGet(() -> memberAt(link, record)),
+              link.label,
+              link.saved));
     }
     return fit(record.withLabels(LabelRule.next(record, holders, map.seeds().names())));
+  }
+
+  /** The connection may have been opened for another address of the member. */
+  private NodeAddress memberAt(LeaderLink link, ElectionRecord record) {
+    return record.members().all().stream()
+        .filter(member -> links.carrier(member).filter(link::equals).isPresent())
+        .findFirst()
+        .orElse(link.address);
   }
 
   private String newId() {

@@ -104,6 +104,8 @@ public final class AddressAliasRule {
     if (moved) {
       g.attachments().nodes.add(node.address());
       g.attachments().leaving.remove(alias.address());
+      g.attachments().agreed.remove(alias.address());
+      g.attachments().pending.remove(alias.address());
     }
     return moved;
   }

@@ -39,7 +39,12 @@ public final class ReplicaRule {
           WatchedNode other = address == null ? null : g.node(g.known(s.names, address));
           // A replica may not have been told yet that its master has moved.
           boolean left =
-              s.elected && address != null && g.seeds.isFormer(address) && !n.info().linkUp();
+              s.elected
+                  && address != null
+                  && g.seeds.isFormer(address)
+                  && !n.reportsMaster()
+                  && address.equals(n.info().masterAddress())
+                  && !n.info().linkUp();
           return other != null && other.member() || left;
         });
   }

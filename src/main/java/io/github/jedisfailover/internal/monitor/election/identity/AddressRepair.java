@@ -28,28 +28,12 @@ public final class AddressRepair {
     this.changes = changes;
   }
 
-  /** Omits the changes whose new address another node keeps. */
+  /** Omits the changes whose new address another member keeps. */
   public static Map<NodeAddress, NodeAddress> possible(
       ElectionRecord record, Map<NodeAddress, NodeAddress> wanted) {
     Map<NodeAddress, NodeAddress> changes = new TreeMap<>(wanted);
     Set<NodeAddress> taken = record.members().all();
     taken.add(record.master());
-    // A process can be recorded under both addresses, which then merge.
-    record
-        .group()
-        .nodes()
-        .record()
-        .members()
-        .forEach(
-            (address, member) -> {
-              if (record
-                  .addressOf(member.runId())
-                  .map(wanted::get)
-                  .filter(address::equals)
-                  .isEmpty()) {
-                taken.add(address);
-              }
-            });
     boolean shrunk = true;
     while (shrunk) {
       shrunk = changes.values().removeIf(to -> taken.contains(to) && !changes.containsKey(to));
@@ -97,7 +81,15 @@ public final class AddressRepair {
   private PersistentState.Nodes nodes(PersistentState.Nodes before) {
     GroupRecord known = before.record();
     Map<NodeAddress, GroupRecord.Member> members = new TreeMap<>();
-    known.members().forEach((address, member) -> members.put(of(address), member));
+    // An entry at the new address describes the same process, or an earlier one.
+    known
+        .members()
+        .forEach(
+            (address, member) -> {
+              if (changes.containsKey(address) || !members.containsKey(address)) {
+                members.put(of(address), member);
+              }
+            });
     if (!changes.isEmpty()) {
       members.values().removeIf(member -> known.accepts(member.runId()));
     }

@@ -31,10 +31,10 @@ public final class ReplicationAddresses {
   /** Whether the last link has used the master's own address instead of the recorded one. */
   private boolean serversDiffer;
 
-  /** Whether it has used the recorded address. */
-  private boolean recordedWorks;
+  /** Whether it has used the recorded address, and that is none of the master's own. */
+  private boolean behindNat;
 
-  /** Whether that is a loopback address, so that the servers share this machine. */
+  /** Whether it has used a recorded loopback address, so that the servers share this machine. */
   private boolean oneMachine;
 
   private static final class Server {
@@ -124,12 +124,13 @@ public final class ReplicationAddresses {
                   a -> !source.equals(servers.get(a)) && lookup.get().resolve(a).equals(known));
       if (!chained) {
         source.proven = peer;
-        recordedWorks = lookup.get().resolve(master).equals(peer);
+        boolean recorded = lookup.get().resolve(master).equals(peer);
+        boolean own =
+            Stream.of(source.local, source.linked, source.announced).anyMatch(peer::equals);
         // With NAT between the servers, their own addresses are of no use to each other.
-        serversDiffer =
-            !recordedWorks
-                && Stream.of(source.local, source.linked, source.announced).anyMatch(peer::equals);
-        oneMachine = recordedWorks && lookup.get().isLoopback(peer);
+        serversDiffer = !recorded && own;
+        behindNat = recorded && !own;
+        oneMachine = recorded && lookup.get().isLoopback(peer);
       }
     }
   }
@@ -144,8 +145,7 @@ public final class ReplicationAddresses {
       source.all().forEach(a -> all.add(names.resolve(master).equals(a) ? master : a));
     }
     NodeAddress route = map.get().routes().get(master);
-    boolean trusted =
-        route == null || recordedWorks && source != null && !route.equals(source.local);
+    boolean trusted = route == null || behindNat && source != null && !route.equals(source.local);
     boolean shared = trusted && (names.isLoopback(master) ? oneMachine : !serversDiffer);
     all.add(shared ? 0 : all.size(), master);
     return all.stream()

@@ -2,8 +2,18 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients reach the nodes through forwarded ports. {@link RouteCheck} watches the record. */
 class PrivateRouteSimulationTest {
@@ -24,6 +34,20 @@ class PrivateRouteSimulationTest {
           SimClient inside = s.startClient();
           s.await("the other client leads", () -> inside.status.leads());
           s.node(2).start(0);
+        });
+  }
+
+  /** The latency decides which of a node's two addresses carries the founder's connection. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 10})
+  void theFirstRecordLabelsEachMemberOfAFounderWithTwoRoutes(int latency) {
+    Scene.play(
+        new Setup(5, 0, Scene.DOWN_AFTER, latency, NodeData.AOF, true, true, ""),
+        s -> {
+          s.world.tunnels = new Tunnels(7_000, true, false);
+          s.startClient();
+          s.await("the first commit", () -> s.world.records.committed != null);
+          assertThat(s.world.records.committed.labels()).hasSize(5);
         });
   }
 
@@ -70,5 +94,65 @@ class PrivateRouteSimulationTest {
           s.await("a replica is promoted", () -> s.world.master() != s.node(0));
           s.node(0).start(0);
         });
+  }
+
+  /**
+   * The leader cannot tell a move from a forwarded port, so the record keeps the former address.
+   * The test ends at the command, because the other checks identify nodes by that address.
+   */
+  @Test
+  void aReplicaIsNotSentToTheFormerAddressOfAMasterBehindAForwardedPort() {
+    Scene s =
+        new Scene(
+            new Setup(
+                3,
+                0,
+                Scene.DOWN_AFTER,
+                1,
+                NodeData.AOF,
+                true,
+                true,
+                "",
+                Setup.Naming.WITHOUT_ROLE));
+    SimClient inside = s.startLeader();
+    s.clock.run(2_000);
+    s.stop(inside);
+    s.world.tunnels = Tunnels.PUBLISHED_PORTS;
+    SimClient outside = s.startClient();
+    s.await("the client outside leads", () -> outside.status.leads());
+    s.crash(s.node(1));
+    SimNode moved = new Moves(s.world).move(s.node(1), s.world.addVacancy());
+    moved.start(0);
+    outside.configure(s.world.names());
+    s.await("it replicates again", () -> moved.replication.up);
+    s.clock.run(2_000);
+
+    s.switchOver(outside, s.node(1));
+    s.await("the master has stepped down", () -> !s.node(0).isMaster());
+
+    assertThat(s.node(0).replication.master).isEqualTo(moved.address);
+  }
+
+  @Test
+  void anEarlierProcessAtTheServersAddressDoesNotPreventARepair() {
+    Scene s = new Scene(new Setup(3, 0, Scene.DOWN_AFTER, 1, NodeData.AOF, true, true, ""));
+    s.startLeader();
+    NodeAddress own = s.node(2).address;
+    NodeAddress route = Tunnels.PUBLISHED_PORTS.routes(s.world, List.of(own)).get(0);
+    ElectionRecord routed = AddressRepair.apply(s.world.records.committed, Map.of(own, route));
+    PersistentState.Nodes nodes = routed.group().nodes();
+    GroupRecord stale =
+        nodes
+            .record()
+            .with(own, new GroupRecord.Member("e".repeat(40), GroupRecord.Role.FORMER, false));
+    PersistentState.Group group =
+        routed.group().with(new PersistentState.Nodes(stale, Set.of(), "", 1, Map.of(), Set.of()));
+    ElectionRecord record = routed.with(new PersistentState(routed.groupId(), 0, List.of(group)));
+
+    ElectionRecord repaired =
+        AddressRepair.apply(record, AddressRepair.possible(record, Map.of(route, own)));
+
+    assertThat(repaired.members().all()).contains(own);
+    assertThat(repaired.addressOf(s.node(2).runId)).contains(own);
   }
 }

@@ -19,7 +19,7 @@ final class Scene {
 
   private final StringBuilder story = new StringBuilder();
 
-  private Scene(Setup setup) {
+  Scene(Setup setup) {
     world = new ElectionWorld(clock, setup, story);
   }
 
