@@ -19,7 +19,6 @@ import org.jspecify.annotations.NullMarked;
 /** Labels the members that the record has accepted, and has them save the label with the state. */
 @NullMarked
 final class NodeLabels {
-  private static final int ID_DIGITS = 8;
 
   private final Context context;
   private final LeaderLinks links;
@@ -80,7 +79,7 @@ final class NodeLabels {
     for (LeaderLink link : members) {
       String runId = link.seizure().report().runId();
       if (link.label.isEmpty()) {
-        link.label = map.label(runId).isEmpty() ? newId() : map.label(runId);
+        link.label = map.label(runId).isEmpty() ? LabelledNode.idFor(runId) : map.label(runId);
       }
       holders.add(
           new LabelRule.Holder(
@@ -97,10 +96,6 @@ final class NodeLabels {
         .filter(member -> links.carrier(member).filter(link::equals).isPresent())
         .findFirst()
         .orElse(link.address);
-  }
-
-  private String newId() {
-    return Long.toHexString(context.random.getAsLong() | Long.MIN_VALUE).substring(ID_DIGITS);
   }
 
   /** Redis 6.2 limits the length of the state, and a failover matters more than the labels. */

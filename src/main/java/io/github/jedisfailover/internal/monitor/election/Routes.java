@@ -98,7 +98,13 @@ final class Routes {
    * @param node with its route as the address
    */
   void saw(NodeReport node) {
-    seen.put(node.address(), node);
+    NodeReport before = seen.get(node.address());
+    // The first read on a connection does not show the server's own address yet.
+    NodeAddress local =
+        node.local() == null && before != null && before.runId().equals(node.runId())
+            ? before.local()
+            : node.local();
+    seen.put(node.address(), new NodeReport(node.address(), node.info(), node.register(), local));
     outdated = true;
   }
 

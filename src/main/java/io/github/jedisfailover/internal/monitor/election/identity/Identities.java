@@ -32,11 +32,19 @@ final class Identities {
     this.lookup = lookup;
     Map<String, List<NodeReport>> claims = new TreeMap<>();
     for (NodeReport node : seen) {
-      if (hasOwnRegister(node) && !node.register().label().isEmpty()) {
-        claims.computeIfAbsent(node.register().label(), any -> new ArrayList<>()).add(node);
+      if (!claim(node).isEmpty()) {
+        claims.computeIfAbsent(claim(node), any -> new ArrayList<>()).add(node);
       }
     }
     claims.forEach((id, nodes) -> keeper(id, nodes).ifPresent(node -> keepers.put(id, node)));
+  }
+
+  /** The record can name a process before that has received its label. */
+  private String claim(NodeReport node) {
+    String label = hasOwnRegister(node) ? node.register().label() : "";
+    return label.isEmpty()
+        ? record.labelled(LabelledNode.idFor(node.runId())).map(LabelledNode::id).orElse("")
+        : label;
   }
 
   /** A cloned volume repeats a label. Unless one process is recorded, none of them keeps it. */
@@ -61,8 +69,8 @@ final class Identities {
 
   /** The node ID that this process keeps; empty if it counts as unlabelled. */
   String label(NodeReport node) {
-    NodeReport keeper = keepers.get(node.register().label());
-    return keeper != null && keeper.runId().equals(node.runId()) ? node.register().label() : "";
+    NodeReport keeper = keepers.get(claim(node));
+    return keeper != null && keeper.runId().equals(node.runId()) ? claim(node) : "";
   }
 
   Optional<LabelledNode> entry(NodeReport node) {

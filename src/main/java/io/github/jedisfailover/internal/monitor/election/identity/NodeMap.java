@@ -222,7 +222,20 @@ public final class NodeMap {
                 || lookup.isLoopback(address) && !isAddress(address)
                 || record.group().nodes().record().members().containsKey(address)
                 || record.labels().stream().anyMatch(node -> node.address().equals(address)));
-    return routes.getOrDefault(address, misleads ? CoreAction.Detach.NOBODY : address);
+    return routes.getOrDefault(address, misleads ? CoreAction.Detach.NOBODY : forwarded(address));
+  }
+
+  /** The master lists a replica by its own address, which the core must recognize as an alias. */
+  private NodeAddress forwarded(NodeAddress own) {
+    if (lookup.contains(own) || seen.containsKey(own) || isAddress(own) || lookup.isLoopback(own)) {
+      return own;
+    }
+    List<NodeAddress> ports =
+        seen.values().stream()
+            .filter(node -> own.equals(node.local()) && lookup.isLoopback(node.address()))
+            .map(NodeReport::address)
+            .toList();
+    return ports.size() == 1 ? ports.get(0) : own;
   }
 
   /** The routes that differ from the recorded address, by that address. */

@@ -15,7 +15,14 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public record LabelledNode(String id, NodeAddress address, boolean saved, List<NodeAddress> names) {
+  private static final int ID_DIGITS = 8;
+
   public LabelledNode {
     names = names.stream().distinct().sorted().toList();
+  }
+
+  /** The ID for a node whose running process gets a new label. */
+  public static String idFor(String runId) {
+    return runId.substring(0, Math.min(runId.length(), ID_DIGITS));
   }
 }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,26 @@ class PrivateRouteSimulationTest {
   }
 
   @Test
+  void anotherClientCountsAMemberThatHasNotReceivedItsLabel() {
+    Scene.play(
+        3,
+        s -> {
+          s.world.tunnels = Tunnels.PUBLISHED_PORTS;
+          SimClient founder = s.startClient();
+          s.await("it is elected", () -> founder.status.leads());
+          s.await("the first commit", () -> s.world.records.committed != null);
+          s.stop(founder);
+          s.clock.run(100);
+          s.node(2).setting = Register.parse(s.node(2).setting).withLabel("").text();
+          s.crash(s.node(1));
+          s.world.tunnels = Tunnels.NONE;
+          SimClient inside = s.startClient();
+          s.await("the other client leads", () -> inside.status.leads());
+          s.node(1).start(0);
+        });
+  }
+
+  @Test
   void aRestartedNodeOnTheLeadersHostKeepsItsAddress() {
     Scene.play(
         3,
@@ -74,13 +95,14 @@ class PrivateRouteSimulationTest {
   }
 
   /** The leader cannot tell which replica the master lists until it reaches that replica again. */
-  @Test
-  void aFailoverWithCopiesCountsAReplicaWithTwoAddressesOnce() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFailoverWithCopiesCountsAReplicaWithTwoAddressesOnce(boolean direct) {
     Scene.play(
         3,
         1,
         s -> {
-          s.world.tunnels = new Tunnels(7_000, true, false);
+          s.world.tunnels = new Tunnels(7_000, direct, false);
           SimClient first = s.startLeader();
           s.stop(first);
           s.clock.run(3_000);
@@ -88,9 +110,8 @@ class PrivateRouteSimulationTest {
           s.cut(second, s.node(1));
           s.await("the second client leads", () -> second.status.leads());
           s.clock.run(1_000);
-          List.of(second, s.node(1)).forEach(Host::mend);
-          s.clock.run(3_000);
           s.crash(s.node(0));
+          List.of(second, s.node(1)).forEach(Host::mend);
           s.await("a replica is promoted", () -> s.world.master() != s.node(0));
           s.node(0).start(0);
         });
