@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.identity;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
@@ -220,9 +221,19 @@ public final class NodeMap {
             && routes.containsValue(address)
             && (address.equals(record.master())
                 || lookup.isLoopback(address) && !isAddress(address)
-                || record.group().nodes().record().members().containsKey(address)
+                || namesOtherProcess(record, address)
                 || record.labels().stream().anyMatch(node -> node.address().equals(address)));
     return routes.getOrDefault(address, misleads ? CoreAction.Detach.NOBODY : forwarded(address));
+  }
+
+  /** A member that is recorded by a forwarded port can also be recorded by its own address. */
+  private boolean namesOtherProcess(ElectionRecord known, NodeAddress route) {
+    GroupRecord.Member recorded = known.group().nodes().record().members().get(route);
+    NodeReport node = seen.get(route);
+    return recorded != null
+        && !(node != null
+            && node.runId().equals(recorded.runId())
+            && lookup.isLoopback(addressOf(route)));
   }
 
   /** The master lists a replica by its own address, which the core must recognize as an alias. */

@@ -2,22 +2,29 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
+import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients reach the nodes through forwarded ports. {@link RouteCheck} watches the record. */
 class PrivateRouteSimulationTest {
+  private static final NodeAddress PORT = new NodeAddress("127.0.0.1", 7_002);
+
   @Test
   void anotherClientCountsAMemberThatHasJustJoinedThroughAForwardedPort() {
     Scene.play(
@@ -156,24 +163,51 @@ class PrivateRouteSimulationTest {
 
   @Test
   void anEarlierProcessAtTheServersAddressDoesNotPreventARepair() {
-    Scene s = new Scene(new Setup(3, 0, Scene.DOWN_AFTER, 1, NodeData.AOF, true, true, ""));
-    s.startLeader();
-    NodeAddress own = s.node(2).address;
-    NodeAddress route = Tunnels.PUBLISHED_PORTS.routes(s.world, List.of(own)).get(0);
-    ElectionRecord routed = AddressRepair.apply(s.world.records.committed, Map.of(own, route));
-    PersistentState.Nodes nodes = routed.group().nodes();
-    GroupRecord stale =
-        nodes
-            .record()
-            .with(own, new GroupRecord.Member("e".repeat(40), GroupRecord.Role.FORMER, false));
-    PersistentState.Group group =
-        routed.group().with(new PersistentState.Nodes(stale, Set.of(), "", 1, Map.of(), Set.of()));
-    ElectionRecord record = routed.with(new PersistentState(routed.groupId(), 0, List.of(group)));
+    SimNode node = recordedNode();
+    ElectionRecord record = recordedByPort(node, "e".repeat(40));
 
     ElectionRecord repaired =
-        AddressRepair.apply(record, AddressRepair.possible(record, Map.of(route, own)));
+        AddressRepair.apply(record, AddressRepair.possible(record, Map.of(PORT, node.address)));
 
-    assertThat(repaired.members().all()).contains(own);
-    assertThat(repaired.addressOf(s.node(2).runId)).contains(own);
+    assertThat(repaired.members().all()).contains(node.address);
+    assertThat(repaired.addressOf(node.runId)).contains(node.address);
+  }
+
+  /** The core merges two addresses only if it reaches the process at both. */
+  @Test
+  void aProcessThatIsRecordedTwiceIsReachedAtBothAddresses() {
+    SimNode node = recordedNode();
+    Lookup lookup =
+        new Lookup(new CoreInput.Seeds(Setup.GROUP, List.of(node.address), Map.of()), Map.of());
+    NodeReport report =
+        new NodeReport(node.address, node.info(), Register.parse(node.setting), node.address);
+
+    NodeMap map =
+        new NodeMap(
+            lookup, recordedByPort(node, node.runId), List.of(report), null, new NodeMap(lookup));
+
+    assertThat(List.of(map.route(PORT), map.route(node.address))).containsOnly(node.address);
+  }
+
+  private static SimNode recordedNode() {
+    Scene s = new Scene(new Setup(3, 0, Scene.DOWN_AFTER, 1, NodeData.AOF, true, true, ""));
+    s.startLeader();
+    s.clock.run(1_000);
+    return s.node(2);
+  }
+
+  /**
+   * The node's record with a port as the member, and with this process at the node's own address.
+   */
+  private static ElectionRecord recordedByPort(SimNode node, String runId) {
+    ElectionRecord routed =
+        AddressRepair.apply(Register.parse(node.setting).record(), Map.of(node.address, PORT));
+    GroupRecord known = routed.group().nodes().record();
+    Map<NodeAddress, GroupRecord.Member> members = new TreeMap<>(known.members());
+    members.put(node.address, new GroupRecord.Member(runId, GroupRecord.Role.FORMER, false));
+    GroupRecord both = new GroupRecord(known.runId(), known.replicationId(), true, members);
+    PersistentState.Group group =
+        routed.group().with(new PersistentState.Nodes(both, Set.of(), "", 1, Map.of(), Set.of()));
+    return routed.with(new PersistentState(routed.groupId(), 0, List.of(group)));
   }
 }
