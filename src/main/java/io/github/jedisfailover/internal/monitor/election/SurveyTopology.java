@@ -235,7 +235,9 @@ final class SurveyTopology {
             ? ""
             : own == null
                 ? "does not answer (" + survey.failure(master) + ")"
-                : "has restarted or changed its role, and no monitor has checked it";
+                : own.info().master() && process.held()
+                    ? "has not been confirmed as the master by a leader yet"
+                    : "has restarted or changed its role, and no monitor has checked it";
     return new CoreAction.PublishTopology(
         context.settings.name(),
         new TopologySnapshot(new TopologySnapshot.Version(epoch, 0), List.copyOf(nodes.values())),

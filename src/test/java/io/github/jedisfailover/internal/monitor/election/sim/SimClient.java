@@ -47,6 +47,7 @@ final class SimClient extends Host {
   SimNode master;
 
   long readableReplicas;
+  String trouble = "";
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
@@ -250,6 +251,7 @@ final class SimClient extends Host {
               .map(view -> tunnels.reach(world, view.address()))
               .orElse(null);
       process = topology.process();
+      trouble = topology.trouble();
       readableReplicas =
           topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();
       world.count(
