@@ -154,7 +154,7 @@ public record MasterTable(
     }
     if (master != null && isLostWithCopies(master)) {
       return decision(
-          Row.LOST_WITH_COPIES, promoted.or(this::replacement), wouldResyncFrom(master));
+          Row.LOST_WITH_COPIES, promoted.or(() -> bestGuess(master)), wouldResyncFrom(master));
     }
     if (reachability.down() || reachability.exited()) {
       return unreachable(promoted);
@@ -211,6 +211,38 @@ public record MasterTable(
     }
     boolean replica = reachability.answers() && !master.isMaster() && !master.info().inFailover();
     return replica || !record.runId().isEmpty() && !isSameProcess(master);
+  }
+
+  /**
+   * The node to promote if none is proven to have all acknowledged writes. After a restart of all
+   * nodes, the offsets cannot be compared, and only the master is known to have received each
+   * write.
+   */
+  private Optional<ReplicationStatus> bestGuess(ReplicationStatus master) {
+    boolean available = reachability.answers() && !reachability.down() && master.obeys();
+    boolean ownData = !master.info().linkUp() && !master.info().syncing();
+    if (!settings.promotesUncertain()
+        || !available
+        || !ownData
+        || !candidates(this::hasOutlivedMaster).isEmpty()) {
+      return replacement();
+    }
+    if (master.data().loading()) {
+      return Optional.empty(); // Redis reports its append-only file only after loading it.
+    }
+    boolean complete =
+        master.data().startup().appendOnly()
+            && !master.isBlank()
+            && candidates(m -> m.isAheadOf(master)).isEmpty();
+    return complete ? Optional.of(master) : replacement();
+  }
+
+  /** Such a replica has the writes of the last second, which an append-only file may lack. */
+  private boolean hasOutlivedMaster(ReplicationStatus member) {
+    return member.hasRecordedId()
+        && !member.isStale()
+        && record.member(member.info().runId()).isPresent()
+        && !member.isBlank();
   }
 
   private List<ReplicationStatus> wouldResyncFrom(ReplicationStatus master) {

@@ -274,6 +274,11 @@ public final class MasterRule {
 
   /** Accepts the process that runs at the master's address. */
   public void accept(Group g) {
+    if (g.failingOver()
+        && g.hasUnacceptedMaster()
+        && g.term().decision().row() == MasterTable.Row.LOST_WITH_COPIES) {
+      note(g, "It remains the master with its append-only file, because 'whenUncertain' is promote");
+    }
     g.record(g.record().accept(g.master().address(), g.master().runId()));
     g.record(withMaster(g, g.record()));
     s.persist();
