@@ -3,11 +3,14 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Records what TCP shows of a node's host: closed and refused connections, and signs of life. */
 @NullMarked
 public final class HostSigns {
-  private IdleConnection idle = IdleConnection.UNKNOWN;
+  /** {@code null} until the idle connection is first reported. */
+  private @Nullable IdleConnection idle;
+
   private boolean inherited;
   private boolean rejects;
   private long closedAt = Times.NEVER;
@@ -88,8 +91,9 @@ public final class HostSigns {
     return failedDials;
   }
 
+  /** A monitor that was elected after the loss of the host has no connection that could expire. */
   public IdleConnection idle() {
-    return idle;
+    return idle != null ? idle : inherited ? IdleConnection.EXPIRED : IdleConnection.UNKNOWN;
   }
 
   public void idle(IdleConnection state) {
