@@ -232,6 +232,7 @@ public final class MasterRule {
         term.isDown() || g.hasForeignMaster(),
         term.isGone(),
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
+        !s.elected || !s.departures.endedMaster() || g.settings.awaitsLoading(),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,

@@ -49,6 +49,7 @@ class MasterTableTest {
   private boolean down;
   private boolean exited;
   private boolean restarting;
+  private boolean awaitsLoading = true;
   private boolean quorum;
   private long goneMillis;
   private long changedMillis;
@@ -61,6 +62,7 @@ class MasterTableTest {
             down,
             exited,
             restarting,
+            awaitsLoading,
             true,
             quorum,
             0,
@@ -256,6 +258,16 @@ class MasterTableTest {
     master = emptyMaster(MASTER);
     members(replica(REPLICA_1).emptied());
     assertOnly(Row.RESTARTED);
+  }
+
+  @Test
+  void row4AppliesWhileANewProcessLoadsIfAReplicaIsInSync() {
+    master = emptyMaster(MASTER).loading();
+    assertOnly(Row.UNDECIDED);
+    awaitsLoading = false;
+    assertPromotes(Row.EXITED, REPLICA_1);
+    members(replica(REPLICA_1).linkDown(60));
+    assertOnly(Row.UNDECIDED);
   }
 
   @Test
