@@ -118,7 +118,12 @@ public sealed interface CoreInput {
   record IdleChanged(Target.Redis target, IdleConnection state) implements FromLink {}
 
   /** The result of a {@link CoreAction.Dial}. */
-  record Dialed(CoreAction.Dial dial, boolean connected) implements FromLink {
+  record Dialed(CoreAction.Dial dial, boolean connected, boolean refused) implements FromLink {
+    /** A dial that has connected or got no answer. */
+    public Dialed(CoreAction.Dial dial, boolean connected) {
+      this(dial, connected, false);
+    }
+
     @Override
     public Target target() {
       return dial.target();

@@ -20,6 +20,8 @@ public final class HostSigns {
   private long aliveAt;
   private long dialedAt = Times.NEVER;
   private int failedDials;
+  private int refusedDials;
+  private long dialsRefusedSince = Times.NEVER;
 
   HostSigns(long now) {
     aliveAt = now;
@@ -61,6 +63,7 @@ public final class HostSigns {
   public void alive(long now) {
     aliveAt = now;
     failedDials = 0;
+    refusedDials = 0;
   }
 
   public long aliveAt() {
@@ -79,7 +82,19 @@ public final class HostSigns {
       alive(now);
     } else if (result.dial().startedAt() > aliveAt) {
       failedDials++;
+      refusedDials = result.refused() ? refusedDials + 1 : 0;
+      dialsRefusedSince = refusedDials == 2 ? now : dialsRefusedSince;
     }
+  }
+
+  /** Whether the last dial was refused, and there has been no sign of life since. */
+  public boolean refusesDials() {
+    return refusedDials > 0;
+  }
+
+  /** When the second dial in a row was refused; {@link Times#NEVER} unless the last two were. */
+  public long dialsRefusedSince() {
+    return refusedDials >= 2 ? dialsRefusedSince : Times.NEVER;
   }
 
   /** Whether the last attempt to connect was refused. */
