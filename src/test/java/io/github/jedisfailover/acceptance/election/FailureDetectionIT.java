@@ -219,7 +219,7 @@ class FailureDetectionIT {
   /** No client runs meanwhile, so none sees the address refuse connections. */
   private void restartUnseenWithSlowLoading(Map<String, String> settings) {
     master.command("CONFIG", "SET", "rdbcompression", "no");
-    client.eval("for i=1,20000 do redis.call('setrange',i,1000,'x') end");
+    client.eval("for i=1,3000 do redis.call('setrange',i,1000,'x') end");
     stage.group().awaitReplicated();
     master.command("SAVE");
     client.close();
@@ -227,7 +227,7 @@ class FailureDetectionIT {
     CompletableFuture.runAsync(
         () ->
             master.start(
-                "--key-load-delay", "10000", "--loading-process-events-interval-bytes", "1024"));
+                "--key-load-delay", "30000", "--loading-process-events-interval-bytes", "1024"));
     await().ignoreExceptions().until(() -> "1".equals(master.info("persistence").get("loading")));
     client = stage.client(settings);
   }
