@@ -118,7 +118,8 @@ class FailureDetectionIT {
 
   private void stall(Duration time) {
     try (Jedis jedis = new Jedis(master.address().host(), master.port(), 60_000)) {
-      jedis.sendCommand(() -> SafeEncoder.encode("DEBUG"), "SLEEP", Long.toString(time.toSeconds()));
+      jedis.sendCommand(
+          () -> SafeEncoder.encode("DEBUG"), "SLEEP", Long.toString(time.toSeconds()));
     }
   }
 

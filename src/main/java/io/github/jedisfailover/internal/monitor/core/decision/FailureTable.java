@@ -45,7 +45,10 @@ public record FailureTable(
     STOPPING,
     /** The process has exited, and every replica confirms it. */
     EXITED,
-    /** The process has exited, but its address is silent, a replica abstains, or a child process holds its connections. */
+    /**
+     * The process has exited, but its address is silent, a replica abstains, or a child process
+     * holds its connections.
+     */
     PROBABLY_EXITED,
     /** The master does not serve this monitor, but it feeds a replica or rejects the monitor. */
     ALIVE,

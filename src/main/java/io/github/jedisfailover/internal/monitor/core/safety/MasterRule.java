@@ -278,7 +278,8 @@ public final class MasterRule {
     if (g.failingOver()
         && g.hasUnacceptedMaster()
         && g.term().decision().row() == MasterTable.Row.LOST_WITH_COPIES) {
-      note(g, "It remains the master with its append-only file, because 'whenUncertain' is promote");
+      note(
+          g, "It remains the master with its append-only file, because 'whenUncertain' is promote");
     }
     g.record(g.record().accept(g.master().address(), g.master().runId()));
     g.record(withMaster(g, g.record()));

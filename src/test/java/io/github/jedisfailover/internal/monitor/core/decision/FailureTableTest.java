@@ -78,7 +78,9 @@ class FailureTableTest {
             dials);
     FailureTable.Replicas replicas =
         new FailureTable.Replicas(
-            Stream.of(links.replace("CUT", "NOT_RECONNECTED").split(" ")).map(FailureTable.Link::valueOf).collect(Collectors.toSet()),
+            Stream.of(links.replace("CUT", "NOT_RECONNECTED").split(" "))
+                .map(FailureTable.Link::valueOf)
+                .collect(Collectors.toSet()),
             signs.contains("heard") ? 0 : Long.MAX_VALUE,
             signs.contains("caughtUp"));
 
