@@ -33,6 +33,9 @@ final class ElectionWorld {
   /** Whether the replicas log in as a user that other servers do not know. */
   boolean hasReplicationUser;
 
+  /** Whether a Sentinel subscribes to the hello channel of the nodes. */
+  boolean hasSentinel;
+
   /** The routes of the clients that start from now on. */
   Tunnels tunnels = Tunnels.NONE;
 
