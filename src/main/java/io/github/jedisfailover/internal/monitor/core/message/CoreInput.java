@@ -119,11 +119,6 @@ public sealed interface CoreInput {
 
   /** The result of a {@link CoreAction.Dial}. */
   record Dialed(CoreAction.Dial dial, boolean connected, boolean refused) implements FromLink {
-    /** A dial that has connected or got no answer. */
-    public Dialed(CoreAction.Dial dial, boolean connected) {
-      this(dial, connected, false);
-    }
-
     @Override
     public Target target() {
       return dial.target();

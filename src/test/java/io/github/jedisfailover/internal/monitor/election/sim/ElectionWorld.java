@@ -48,6 +48,9 @@ final class ElectionWorld {
   /** The setting of the clients that start from now on; 0 if it is off. */
   int unreachableAfter;
 
+  /** Whether the clients that start from now on have {@code whenUncertain: promote}. */
+  boolean promotesUncertain;
+
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
 

@@ -16,6 +16,38 @@ class OrdinaryCrashSimulationTest {
   private static final int UNREACHABLE_AFTER = 3_000;
   private static final int LEASE = 2_000;
 
+  @ParameterizedTest
+  @CsvSource({"0,0", "1,0", "0,3000", "1,3000"})
+  void aMasterWhoseChildKeepsItsSocketsIsReplacedAfterTheLeases(int copies, int unreachableAfter) {
+    play(
+        copies,
+        unreachableAfter,
+        s -> {
+          s.node(0).leaveSocketsToChild(45_000);
+          s.crash(s.node(0));
+          assertReplaced(s, LEASE, 6_000);
+        });
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1_000, 1_500, 2_000, 2_500, 3_000, 4_000})
+  void anEmptyProcessBesideTheChildDoesNotOverwriteTheReplicas(int restartsAfter) {
+    play(
+        0,
+        UNREACHABLE_AFTER,
+        s -> {
+          NodeData.Write write = s.node(0).data.write();
+          s.clock.run(100);
+          s.node(0).leaveSocketsToChild(45_000);
+          s.crash(s.node(0));
+          s.node(0).data.loseDisk();
+          s.clock.run(restartsAfter);
+          s.node(0).start(0);
+          assertReplaced(s, 0, 3_000);
+          assertThat(s.world.master().data.has(write)).isTrue();
+        });
+  }
+
   @Test
   void aMasterThatRestartsUnseenIsReplacedWhileItLoads() {
     play(
