@@ -124,8 +124,7 @@ class ElectionSetupIT {
 
       assertThatThrownBy(() -> stage.client(app))
           .hasMessageContaining("'monitorPassword' to a separate user")
-          .hasMessageContaining("ACL SETUSER <user> " + ElectionChannels.ACL_COMMANDS)
-          .hasMessageContaining(ElectionChannels.ACL_CHANNELS);
+          .hasMessageContaining("ACL SETUSER <user> " + ElectionChannels.ACL_RULES);
       for (String missing :
           List.of(
               "-config|set",

@@ -145,8 +145,7 @@ class ElectionSettingsIT {
                         new NoMasterFailureAnalyzer()
                             .analyze(context.getStartupFailure())
                             .getDescription())
-                    .contains(
-                        "NOPERM", ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS));
+                    .contains("NOPERM", ElectionChannels.ACL_RULES));
   }
 
   @Test

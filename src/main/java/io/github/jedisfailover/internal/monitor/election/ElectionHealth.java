@@ -28,7 +28,6 @@ final class ElectionHealth {
   private Status status = Status.STARTING;
   private long shortSince = Context.NEVER;
   private boolean shortageLogged;
-  private String loggedManagers = "";
 
   ElectionHealth(Context context, Follower follower) {
     this.context = context;
@@ -41,7 +40,7 @@ final class ElectionHealth {
 
   /** The participant's own problem takes precedence over those that leaders have announced. */
   void report(boolean leads, SurveyVerdict verdict) {
-    boolean managed = follower.isManaged();
+    boolean managed = follower.managers.arePresent(context.now);
     // Other monitors may change the group, so an earlier leader's report no longer holds.
     announced = managed ? new Readiness(List.of(), List.of(UNCHECKED), List.of()) : announced;
     Readiness readiness = announced;
@@ -53,7 +52,7 @@ final class ElectionHealth {
       List<String> readers =
           announced.limits().stream().filter(ReadinessFields::reportsStreamReader).toList();
       readiness = new Readiness(List.of(warning), readers, List.of());
-    } else if (!context.managers.stance().allowsLeader()) {
+    } else if (managed) {
       role = "suspended";
       warning = SUSPENDED;
       readiness = new Readiness(List.of(), List.of(warning), List.of());
@@ -62,7 +61,6 @@ final class ElectionHealth {
       context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + warning);
     }
     logShortage(readiness);
-    logOutdatedManagers();
     ElectionRecord known = follower.known();
     String term =
         known == null ? "" : " (term " + known.term() + ", nodes " + known.members().all() + ")";
@@ -73,21 +71,11 @@ final class ElectionHealth {
             readiness,
             known == null ? -1 : appliedCopies(known),
             managed,
-            context.managers.senders(),
+            follower.managers.senders(context.now),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "");
     if (!next.equals(status)) {
       status = next;
       context.actions.add(next);
-    }
-  }
-
-  private void logOutdatedManagers() {
-    String remark = context.managers.remark();
-    if (!context.managers.arePresent(context.now)) {
-      loggedManagers = "";
-    } else if (!remark.isEmpty() && !remark.equals(loggedManagers)) {
-      loggedManagers = remark;
-      context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + remark);
     }
   }
 

@@ -263,10 +263,6 @@ final class LeaderLink {
   }
 
   void execute(CoreAction.ToLink action) {
-    if (action instanceof CoreAction.Reconnect) {
-      seizure().channel.fail("it seems to have restarted", CoreInput.LinkDown.Sign.NONE);
-      return;
-    }
     seizure().channel.execute(action);
     if (action instanceof CoreAction.MakeMaster) {
       rewriteAt = context.now + REWRITE_DELAY_MILLIS;

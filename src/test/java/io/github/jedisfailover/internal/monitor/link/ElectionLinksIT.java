@@ -88,8 +88,7 @@ class ElectionLinksIT {
       links.carryOut(new ElectionAction.Dial(dial, dial.target().address()));
       await().until(() -> !inputs.isEmpty());
     }
-    assertThat(inputs)
-        .containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true, false)));
+    assertThat(inputs).containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true)));
   }
 
   private LinkAccess access(Runnable provider) {

@@ -152,7 +152,7 @@ public final class MasterTerm {
   }
 
   /** Whether the accepted process has closed its connection or has exited. */
-  public boolean expectsRestart() {
+  boolean expectsRestart() {
     return restartSince != NEVER;
   }
 

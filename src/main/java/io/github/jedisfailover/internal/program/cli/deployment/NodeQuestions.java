@@ -41,8 +41,7 @@ final class NodeQuestions {
           "repl-timeout",
           "replica-read-only",
           "requirepass",
-          "save",
-          "shutdown-on-sigterm");
+          "save");
 
   private final Connection connection;
   private final MonotonicClock clock;

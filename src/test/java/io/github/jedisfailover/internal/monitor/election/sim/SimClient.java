@@ -47,7 +47,6 @@ final class SimClient extends Host {
   SimNode master;
 
   long readableReplicas;
-  String trouble = "";
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
@@ -92,7 +91,6 @@ final class SimClient extends Host {
             world
                 .setup
                 .settings(copies, world.downAfter)
-                .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
                 .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             Departures.ALL,
             clock.random.split()::nextLong);
@@ -218,11 +216,10 @@ final class SimClient extends Host {
   }
 
   private void dial(CoreAction.Dial dial, NodeAddress route) {
-    SimConnection probe = new SimConnection(world, this, route, sign -> {});
-    CoreInput.Dialed result = new CoreInput.Dialed(dial, probe.isAccepted(), probe.isRefused());
+    boolean connected = new SimConnection(world, this, route, sign -> {}).isAccepted();
     after(
-        result.connected() || result.refused() ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
-        () -> feed(new ElectionInput.Dialed(result)));
+        connected ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
+        () -> feed(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
   }
 
   private void noteTerm(List<String> command) {
@@ -253,7 +250,6 @@ final class SimClient extends Host {
               .map(view -> tunnels.reach(world, view.address()))
               .orElse(null);
       process = topology.process();
-      trouble = topology.trouble();
       readableReplicas =
           topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();
       world.count(
