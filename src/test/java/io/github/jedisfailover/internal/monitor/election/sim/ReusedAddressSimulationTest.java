@@ -76,13 +76,16 @@ class ReusedAddressSimulationTest {
     Scene.play(
         setup(0, hasFiles),
         s -> {
-          startSavedGroup(s);
+          SimClient leader = startSavedGroup(s);
+          // Only saved labels can correct outdated DNS answers.
+          long outdatedUntil = s.clock.now + (hasFiles ? 5_000 : 0);
+          s.world.installed().forEach(n -> leader.resolver.pin(n.name, n.address, outdatedUntil));
           s.crash(s.node(1), s.node(2));
           NodeData.Write last = s.node(0).data.write();
           s.crash(s.node(0));
           Moves moves = new Moves(s.world);
-          SimNode master = moves.move(s.node(0), s.world.addVacancy());
-          List.of(moves.move(s.node(1), s.node(0)), s.node(2), master).forEach(n -> n.start(0));
+          SimNode master = moves.move(s.node(0), s.node(1));
+          List.of(s.node(0), s.node(2), master).forEach(n -> n.start(0));
           s.awaitHealth();
           assertThat(s.world.master()).isSameAs(master);
           assertThat(master.data.has(last)).isTrue();
@@ -103,18 +106,25 @@ class ReusedAddressSimulationTest {
         });
   }
 
+  /** The stranger is the only master, and the survey has begun with its address. */
   @Test
   void theFirstSurveyDropsAnAddressThatItsNameHasLeft() {
-    Scene.play(
-        setup(0, true),
-        s -> {
-          s.startClient();
-          s.clock.run(1);
-          replaceWithStranger(s, s.node(2)).start(0);
-          s.awaitHealth();
-          assertThat(s.node(2).foreign).isTrue();
-          assertThat(s.node(2).setting).isEmpty();
-        });
+    Scene s = new Scene(setup(0, true));
+    s.crash(s.node(0), s.node(1), s.node(2));
+    SimNode moved = new Moves(s.world).move(s.node(2), s.world.addVacancy());
+    List.of(s.node(0), s.node(1), moved).forEach(node -> node.start(0));
+    s.node(2).startForeign("", true);
+    s.clock.run(5_000);
+    SimClient client =
+        s.world.addClient(List.of(s.node(0).name, s.node(1).name, s.node(2).address), false);
+    s.clock.run(1);
+    client.configure(s.world.names());
+
+    for (int millis = 0; millis < 5_000; millis++) {
+      s.clock.run(1);
+      assertThat(client.master).isNotSameAs(s.node(2));
+    }
+    assertThat(s.node(2).setting).isEmpty();
   }
 
   @Test
