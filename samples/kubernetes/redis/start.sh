@@ -35,8 +35,14 @@ case " $words " in
   *) words="${words:+$words }jedis-failover-rewrite=yes" ;;
 esac
 
+# Redis 6.2 has no shutdown-on-sigterm, and skips the final snapshot only if it has no save points.
+case $(redis-server --version) in
+  *" v=6."*) adapt='s/^shutdown-on-sigterm nosave$/save ""/' ;;
+  *) adapt= ;;
+esac
+
 {
-  cat "$scripts/redis.conf"
+  sed "$adapt" "$scripts/redis.conf"
   printf '\nrequirepass %s\n' "$(quoted "$REDIS_PASSWORD")"
   printf 'masterauth %s\n' "$(quoted "$REDIS_PASSWORD")"
   if [ -n "${REDIS_EXTRA_PASSWORD:-}" ]; then

@@ -43,6 +43,7 @@ public final class MonitorConfig {
   private final Duration downAfter;
   private final Duration unreachableAfter;
   private final Duration masterRebootDownAfterPeriod;
+  private final boolean hasMasterRebootDownAfterPeriod;
   private final Duration failoverTimeout;
   private final int parallelSyncs;
   private final int copies;
@@ -65,6 +66,7 @@ public final class MonitorConfig {
     this.unreachableAfter = b.unreachableAfter;
     this.masterRebootDownAfterPeriod =
         Objects.requireNonNullElse(b.masterRebootDownAfterPeriod, b.downAfter);
+    this.hasMasterRebootDownAfterPeriod = b.masterRebootDownAfterPeriod != null;
     this.failoverTimeout = b.failoverTimeout;
     this.parallelSyncs = b.parallelSyncs;
     this.copies = b.copies;
@@ -174,6 +176,17 @@ public final class MonitorConfig {
    */
   public Duration masterRebootDownAfterPeriod() {
     return masterRebootDownAfterPeriod;
+  }
+
+  /**
+   * Whether {@link #masterRebootDownAfterPeriod()} was set. With node election, a restarted master
+   * is otherwise replaced while it loads, if a replica is in sync and {@link #restartGrace()} is
+   * zero.
+   *
+   * @return {@code false} if the default applies
+   */
+  public boolean hasMasterRebootDownAfterPeriod() {
+    return hasMasterRebootDownAfterPeriod;
   }
 
   /**

@@ -121,7 +121,9 @@ class DocumentedCommandsIT {
             + "\ndir "
             + servers.scratch("settings");
     new DocumentedCommand(
-            servers.binary().path() + " " + file("redis.conf", block + more),
+            servers.binary().path()
+                + " "
+                + file("redis.conf", FinalSnapshotIT.forDefaultServer(block) + more),
             "",
             "runs",
             Pattern.compile("Ready to accept connections"))

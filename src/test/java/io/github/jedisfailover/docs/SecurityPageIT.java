@@ -86,6 +86,18 @@ class SecurityPageIT {
   }
 
   @Test
+  void theCommandsAlsoWorkForAUserThatHasAllChannels() {
+    RedisNode node = servers.start();
+    for (String user :
+        List.of(
+            rules("security.md", "ACL SETUSER", "app"),
+            rules("voters.md", "ACL SETUSER", "monitor"))) {
+      node.command("ACL", "SETUSER", user.split(" ")[0], "allchannels");
+      assertThat(node.command("ACL", ("SETUSER " + user).split(" "))).isEqualTo("OK");
+    }
+  }
+
+  @Test
   void theUsersWorkWithNodeElection() {
     String rules = rules("security.md", "user", "monitor");
     assertThat(rules)

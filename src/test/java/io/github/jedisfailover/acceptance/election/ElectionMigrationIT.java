@@ -115,10 +115,12 @@ class ElectionMigrationIT {
     RedisNode master = group.master();
     RedisNode replica = group.replicas().get(0);
 
-    master.command(
-        "PUBLISH",
-        HelloCodec.CHANNEL,
-        "127.0.0.1,1," + "a".repeat(40) + ",0,mymaster,127.0.0.1," + replica.port() + ",0");
+    for (RedisNode named : List.of(master, replica)) { // The first message suspends the election.
+      master.command(
+          "PUBLISH",
+          HelloCodec.CHANNEL,
+          "127.0.0.1,1," + "a".repeat(40) + ",0,mymaster,127.0.0.1," + named.port() + ",0");
+    }
     awaitSuspension(client);
 
     stage.awaitHealthy(client);

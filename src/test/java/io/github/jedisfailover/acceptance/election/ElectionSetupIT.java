@@ -124,7 +124,8 @@ class ElectionSetupIT {
 
       assertThatThrownBy(() -> stage.client(app))
           .hasMessageContaining("'monitorPassword' to a separate user")
-          .hasMessageContaining("ACL SETUSER <user> " + ElectionChannels.ACL_RULES);
+          .hasMessageContaining("ACL SETUSER <user> " + ElectionChannels.ACL_COMMANDS)
+          .hasMessageContaining(ElectionChannels.ACL_CHANNELS);
       for (String missing :
           List.of(
               "-config|set",

@@ -17,8 +17,13 @@ import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * The rows of the failure table on real servers. {@code downAfter} never expires, so it causes none
@@ -85,6 +90,68 @@ class FailureDetectionIT {
     assertReplaced();
   }
 
+  @Test
+  void aMasterThatRunsALongCommandIsKept() {
+    start(2, WATCHES_KERNEL);
+    client.incr("stalls");
+
+    stall(Duration.ofSeconds(10));
+
+    assertKept();
+  }
+
+  @Test
+  void aMasterWhoseNetworkIsBrieflyDownIsKept() {
+    assumeTrue(Partition.missing().isEmpty(), Partition::missing);
+    start(2, WATCHES_KERNEL);
+    client.incr("stalls");
+    try (Partition partition = Partition.open()) {
+      master.freeze();
+      partition.around(master.address());
+      await().pollDelay(Duration.ofMillis(1_500)).until(() -> true);
+    } finally {
+      master.thaw();
+    }
+
+    assertKept();
+  }
+
+  private void stall(Duration time) {
+    try (Jedis jedis = new Jedis(master.address().host(), master.port(), 60_000)) {
+      jedis.sendCommand(
+          () -> SafeEncoder.encode("DEBUG"), "SLEEP", Long.toString(time.toSeconds()));
+    }
+  }
+
+  private void assertKept() {
+    await()
+        .pollInterval(Duration.ofMillis(250))
+        .during(Duration.ofSeconds(4))
+        .until(() -> replicas.stream().allMatch(r -> r.isInSyncWith(master.address())));
+    assertThat(client.incr("stalls")).isEqualTo(2);
+    assertThat(Stage.knows(client.topology(), master)).isTrue();
+  }
+
+  @ParameterizedTest(name = "unreachableAfter: {0}")
+  @ValueSource(booleans = {false, true})
+  void aMasterThatIsKilledDuringABackgroundSaveIsReplaced(boolean watchesKernel) {
+    start(2, watchesKernel ? WATCHES_KERNEL : DEFAULTS);
+    ProcessHandle server =
+        ProcessHandle.of(Long.parseLong(master.info("server").get("process_id"))).orElseThrow();
+    master.command("CONFIG", "SET", "rdb-key-save-delay", "600000000");
+    await().until(() -> server.children().findAny().isEmpty());
+    master.command("BGSAVE");
+    List<ProcessHandle> children = server.children().toList();
+    try {
+      assertThat(children).hasSize(1);
+      server.destroyForcibly();
+
+      assertReplaced();
+    } finally {
+      children.forEach(ProcessHandle::destroyForcibly);
+    }
+  }
+
   private void fillAcceptQueue() throws IOException {
     while (true) {
       try (Socket socket = new Socket()) {
@@ -127,6 +194,43 @@ class FailureDetectionIT {
     master.kill();
 
     assertReplaced();
+  }
+
+  @Test
+  @NeedsRedis7("CONFIG SET while it loads")
+  void aRestartedMasterMayLoadIfItsPeriodWasSetToTheDefault() {
+    start(2, DEFAULTS);
+    restartUnseenWithSlowLoading(Map.of("downAfter", "10m", "masterRebootDownAfterPeriod", "10m"));
+
+    await()
+        .pollInterval(Duration.ofMillis(250))
+        .during(Duration.ofSeconds(6))
+        .until(() -> replicas.stream().allMatch(r -> r.isReplicaOf(master.address())));
+  }
+
+  @Test
+  @NeedsRedis7("CONFIG SET while it loads")
+  void aRestartedMasterIsReplacedWhileItLoads() {
+    start(2, DEFAULTS);
+    restartUnseenWithSlowLoading(DEFAULTS);
+
+    assertReplaced();
+  }
+
+  /** No client runs meanwhile, so none sees the address refuse connections. */
+  private void restartUnseenWithSlowLoading(Map<String, String> settings) {
+    master.command("CONFIG", "SET", "rdbcompression", "no");
+    client.eval("for i=1,3000 do redis.call('setrange',i,1000,'x') end");
+    stage.group().awaitReplicated();
+    master.command("SAVE");
+    client.close();
+    master.kill();
+    CompletableFuture.runAsync(
+        () ->
+            master.start(
+                "--key-load-delay", "30000", "--loading-process-events-interval-bytes", "1024"));
+    await().ignoreExceptions().until(() -> "1".equals(master.info("persistence").get("loading")));
+    client = stage.client(settings);
   }
 
   @Test

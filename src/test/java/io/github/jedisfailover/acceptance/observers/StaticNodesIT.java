@@ -66,6 +66,29 @@ class StaticNodesIT {
     }
   }
 
+  @Test
+  void aMasterThatRestartsAndIsDemotedLeadsTheClientToItsSuccessor() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(1);
+      RedisNode old = group.master();
+      RedisNode successor = group.replicas().get(0);
+      try (RedisFailoverClient redis = client(group, ReadFrom.MASTER)) {
+        successor.command("REPLICAOF", "127.0.0.1", "1");
+        old.kill();
+        await().until(() -> !redis.topology().current().master().orElseThrow().reachable());
+        old.start();
+        await("the client has seen the new replication ID")
+            .until(() -> redis.topology().current().master().orElseThrow().reachable());
+        successor.command("REPLICAOF", "NO", "ONE");
+        old.replicaOf(successor);
+
+        await().until(() -> Stage.knows(redis.topology(), successor));
+        redis.set("k", "v");
+        assertThat(successor.command("GET", "k")).isEqualTo("v");
+      }
+    }
+  }
+
   /** As long as a replica still has its connection, the promotion is refused. */
   private static boolean promoted(RedisFailoverClient redis, NodeAddress target) {
     try {

@@ -145,7 +145,8 @@ class ElectionSettingsIT {
                         new NoMasterFailureAnalyzer()
                             .analyze(context.getStartupFailure())
                             .getDescription())
-                    .contains("NOPERM", ElectionChannels.ACL_RULES));
+                    .contains(
+                        "NOPERM", ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS));
   }
 
   @Test

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
@@ -92,6 +93,16 @@ public final class Dialer {
       }
     }
     return false;
+  }
+
+  /**
+   * Whether the host or its firewall refused the connection. The operating system reports its own
+   * timeout with the same exception class. Its messages may be localized, so only the timeout is
+   * recognized by its text.
+   */
+  public static boolean isRefusal(Throwable cause) {
+    String message = String.valueOf(cause.getMessage());
+    return cause instanceof ConnectException && !message.contains("timed out");
   }
 
   /** Returns whether {@link #connect} has failed without any answer from the host. */

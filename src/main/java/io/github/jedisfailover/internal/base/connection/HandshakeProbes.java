@@ -31,6 +31,14 @@ public final class HandshakeProbes implements AutoCloseable {
   /** A thread that is blocked in DNS or in the address mapper cannot be ended. */
   static final int MAX_PER_NODE = 8;
 
+  /** How an attempt to connect has ended. */
+  public enum Result {
+    CONNECTED,
+    /** The host or its firewall has refused it at every address. */
+    REFUSED,
+    FAILED
+  }
+
   private final DaemonThreads threads;
   private final JedisClientConfig config;
   private final Map<Probe, NodeAddress> running = new ConcurrentHashMap<>();
@@ -44,9 +52,9 @@ public final class HandshakeProbes implements AutoCloseable {
   /**
    * Starts a probe, unless too many are in progress.
    *
-   * @param result receives whether the handshake was completed, or nothing after a local failure
+   * @param result receives the outcome, or nothing after a local failure
    */
-  public void start(NodeAddress node, Consumer<Boolean> result) {
+  public void start(NodeAddress node, Consumer<Result> result) {
     if (Collections.frequency(running.values(), node) < MAX_PER_NODE) {
       Probe probe = new Probe();
       running.put(probe, node);
@@ -58,9 +66,9 @@ public final class HandshakeProbes implements AutoCloseable {
   private final class Probe implements Dialer.Sockets {
     private volatile @Nullable Socket current;
 
-    Optional<Boolean> run(NodeAddress node) {
+    Optional<Result> run(NodeAddress node) {
       try {
-        return Optional.of(connects(Dialer.target(node, config)));
+        return Optional.of(connect(Dialer.target(node, config)));
       } catch (RuntimeException | Error e) {
         log.debug("[{}] Cannot probe {}", threads.owner(), node, e);
         return Optional.empty();
@@ -70,15 +78,18 @@ public final class HandshakeProbes implements AutoCloseable {
       }
     }
 
-    private boolean connects(HostAndPort target) {
+    private Result connect(HostAndPort target) {
       try {
         Dialer.connect(target, config, this);
-        return true;
+        return Result.CONNECTED;
       } catch (JedisConnectionException e) {
         if (Arrays.stream(e.getSuppressed()).anyMatch(BindException.class::isInstance)) {
           throw e; // No packet was sent.
         }
-        return false; // This includes a host name that has vanished with its container.
+        // A failure includes a host name that has vanished with its container.
+        return Arrays.stream(e.getSuppressed()).allMatch(Dialer::isRefusal)
+            ? Result.REFUSED
+            : Result.FAILED;
       }
     }
 

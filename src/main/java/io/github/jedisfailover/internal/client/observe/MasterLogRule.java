@@ -5,6 +5,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -24,16 +25,21 @@ final class MasterLogRule {
   /** How long the line about a new master waits for the first write to that master. */
   static final long FIRST_WRITE = 1_000;
 
+  /** How long an answered call shows that the master works, although no monitor reaches it. */
+  static final long ANSWERED = 3_000;
+
   /** Stands for an unknown duration. */
   static final long NONE = -1;
 
   private final Function<NodeAddress, String> downReason;
+  private final LongSupplier sinceLastAnswer;
   private final Output output;
   private boolean begun;
   private boolean everReachable; // whether any master has been reachable
   private @Nullable NodeAddress master; // the last known master
   private @Nullable Outage outage; // null while the master is reachable
   private @Nullable Change change; // null unless a change is waiting to be logged
+  private @Nullable Unexplained unexplained; // null unless that change is waiting for its reason
 
   /** Writes the lines. */
   interface Output {
@@ -46,6 +52,9 @@ final class MasterLogRule {
      * @param why the text that follows the address; empty if the reason is unknown
      */
     void lost(NodeAddress master, String why);
+
+    /** Reports a master that answers this client's calls, but not the monitor. */
+    void servesUnmonitored(NodeAddress master);
 
     /**
      * Reports that the same master is available again.
@@ -70,6 +79,8 @@ final class MasterLogRule {
   private static final class Outage {
     private final long since;
     private boolean reported;
+    private boolean reportedAsServing;
+    private String reportedReason = "";
     private long waited = NONE; // known if calls noticed the master's return first
 
     private Outage(long since) {
@@ -86,13 +97,29 @@ final class MasterLogRule {
       NodeAddress from, NodeAddress to, long epoch, String why, long at, @Nullable Outage ended) {}
 
   /**
+   * A switch away from an unreachable master, for which no reason is known yet. A client can find
+   * the new master on the nodes before the leader's heartbeat brings the reason.
+   */
+  private static final class Unexplained {
+    private final String earlierReason; // with which the old master was logged as lost
+    private long waited = NONE;
+
+    private Unexplained(String earlierReason) {
+      this.earlierReason = earlierReason;
+    }
+  }
+
+  /**
    * Creates the rule.
    *
    * @param downReason gives the reason why a master is unavailable or was replaced; empty if
    *     unknown
+   * @param sinceLastAnswer gives the time since the master last answered a call, or {@link #NONE}
    */
-  MasterLogRule(Function<NodeAddress, String> downReason, Output output) {
+  MasterLogRule(
+      Function<NodeAddress, String> downReason, LongSupplier sinceLastAnswer, Output output) {
     this.downReason = downReason;
+    this.sinceLastAnswer = sinceLastAnswer;
     this.output = output;
   }
 
@@ -100,6 +127,7 @@ final class MasterLogRule {
   void begin() {
     begun = true;
     change = null;
+    unexplained = null;
   }
 
   /**
@@ -114,7 +142,9 @@ final class MasterLogRule {
     NodeAddress next = known.map(NodeView::address).orElse(master);
     Optional<NodeAddress> failed = Optional.empty();
     if (next != null && !next.equals(master)) {
-      failed = replace(next, now.version().configEpoch(), millis);
+      failed = replace(next, now, millis);
+    } else if (change != null && unexplained != null && !isUnreachable(change.from(), now)) {
+      explain(usable ? downReason.apply(change.from()) : "");
     }
     if (!usable && outage == null && master != null) {
       Outage interrupted = endedOutage();
@@ -136,11 +166,12 @@ final class MasterLogRule {
     return change == null ? null : change.ended();
   }
 
-  private Optional<NodeAddress> replace(NodeAddress next, long epoch, long millis) {
+  private Optional<NodeAddress> replace(NodeAddress next, TopologySnapshot now, long millis) {
     if (endedOutage() == null) {
       reportChange(NONE); // An earlier switch may still be unreported.
     }
     NodeAddress old = master;
+    String earlierReason = outage == null ? "" : outage.reportedReason;
     master = next;
     outage = null;
     if (old == null) {
@@ -150,8 +181,26 @@ final class MasterLogRule {
       return Optional.empty();
     }
     String why = downReason.apply(old);
-    change = new Change(old, next, epoch, why, millis, null);
+    change = new Change(old, next, now.version().configEpoch(), why, millis, null);
+    unexplained = why.isEmpty() && isUnreachable(old, now) ? new Unexplained(earlierReason) : null;
     return why.isEmpty() ? Optional.empty() : Optional.of(old);
+  }
+
+  private static boolean isUnreachable(NodeAddress node, TopologySnapshot now) {
+    return now.nodes().stream().anyMatch(view -> view.address().equals(node) && !view.reachable());
+  }
+
+  /** Ends the wait for a reason, and writes the line if a call has reached the new master. */
+  private void explain(String why) {
+    Change pending = change;
+    Unexplained awaited = unexplained;
+    unexplained = null;
+    if (pending != null && awaited != null) {
+      change = new Change(pending.from(), pending.to(), pending.epoch(), why, pending.at(), null);
+      if (awaited.waited != NONE) {
+        reportChange(awaited.waited);
+      }
+    }
   }
 
   /**
@@ -161,7 +210,11 @@ final class MasterLogRule {
    */
   void resumed(NodeAddress at, long waited) {
     if (change != null && change.to().equals(at)) {
-      reportChange(waited);
+      if (unexplained == null) {
+        reportChange(waited);
+      } else {
+        unexplained.waited = Math.max(unexplained.waited, waited);
+      }
     } else if (outage != null && at.equals(master)) {
       outage.waited = waited;
     } else if (begun && waited >= AWAY) {
@@ -170,6 +223,9 @@ final class MasterLogRule {
   }
 
   private void reportChange(long waited) {
+    if (unexplained != null) {
+      explain(unexplained.earlierReason);
+    }
     Change pending = change;
     change = null;
     if (pending == null || !begun) {
@@ -178,13 +234,18 @@ final class MasterLogRule {
     Outage ended = pending.ended();
     if (ended == null) {
       output.replaced(pending.from(), pending.to(), pending.epoch(), pending.why(), waited);
-    } else if (ended.reported || waited >= AWAY) {
+    } else if (ended.reported || ended.reportedAsServing || waited >= AWAY) {
       output.back(pending.to(), waited);
     }
   }
 
   /** Writes the lines that are due. */
   void reportDue(long millis) {
+    if (change != null && unexplained != null && outage == null) {
+      Optional.of(downReason.apply(change.from()))
+          .filter(why -> !why.isEmpty())
+          .ifPresent(this::explain);
+    }
     if (change != null && millis - change.at() >= FIRST_WRITE) {
       reportChange(NONE);
     }
@@ -194,8 +255,22 @@ final class MasterLogRule {
         && outage != null
         && !outage.reported
         && millis - outage.since >= delay) {
-      outage.reported = true;
-      output.lost(master, downReason.apply(master));
+      reportOutage(master, outage, millis);
+    }
+  }
+
+  private void reportOutage(NodeAddress node, Outage current, long millis) {
+    String why = downReason.apply(node);
+    long ago = sinceLastAnswer.getAsLong();
+    // A reply that was in flight when the master failed proves nothing.
+    boolean answers = ago != NONE && ago < ANSWERED && millis - ago >= current.since + AWAY / 2;
+    if (!answers || !(why.isEmpty() || why.startsWith("does not answer"))) {
+      current.reported = true;
+      current.reportedReason = why;
+      output.lost(node, why);
+    } else if (!current.reportedAsServing) {
+      current.reportedAsServing = true;
+      output.servesUnmonitored(node);
     }
   }
 

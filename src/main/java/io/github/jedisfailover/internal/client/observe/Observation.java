@@ -60,7 +60,8 @@ public final class Observation implements AutoCloseable {
     this.events = events;
     this.clock = clock;
     this.figures = new LiveFigures(config, clock);
-    this.narrator = new TopologyLog(client, threads, clock, this::troubleOf);
+    this.narrator =
+        new TopologyLog(client, threads, clock, this::troubleOf, this::millisSinceLastAnswer);
     this.check = new MasterCheck(connections);
     this.checks = new MasterChecks(check, threads, clock);
     CallbackGuard guard = new CallbackGuard(client);
@@ -129,6 +130,11 @@ public final class Observation implements AutoCloseable {
       }
     }
     return false;
+  }
+
+  private long millisSinceLastAnswer() {
+    long nanos = calls.sinceLastWrite();
+    return nanos < 0 ? MasterLogRule.NONE : Duration.ofNanos(nanos).toMillis();
   }
 
   private String troubleOf(NodeAddress master) {

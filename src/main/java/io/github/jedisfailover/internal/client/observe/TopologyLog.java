@@ -9,6 +9,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -31,7 +32,7 @@ public final class TopologyLog {
   private boolean polling;
 
   /**
-   * Creates the log.
+   * Creates the log of a monitor, which makes no calls.
    *
    * @param owner the prefix of each line: the name of a client, or of a monitor and its group
    * @param downReason gives the reason why a master is unavailable or was replaced, as text that
@@ -42,10 +43,25 @@ public final class TopologyLog {
       DaemonThreads threads,
       MonotonicClock clock,
       Function<NodeAddress, String> downReason) {
+    this(owner, threads, clock, downReason, () -> MasterLogRule.NONE);
+  }
+
+  /**
+   * Creates the log of a client.
+   *
+   * @param sinceLastAnswer gives the milliseconds since the master last answered a call, or {@link
+   *     MasterLogRule#NONE}
+   */
+  TopologyLog(
+      String owner,
+      DaemonThreads threads,
+      MonotonicClock clock,
+      Function<NodeAddress, String> downReason,
+      LongSupplier sinceLastAnswer) {
     this.owner = owner;
     this.threads = threads;
     this.clock = clock;
-    this.masters = new MasterLogRule(downReason, new Masters());
+    this.masters = new MasterLogRule(downReason, sinceLastAnswer, new Masters());
   }
 
   /** Starts logging changes. The caller logs the startup itself. */
@@ -128,6 +144,12 @@ public final class TopologyLog {
       String reason = why.isEmpty() ? "does not answer" : why;
       log.warn(
           "[{}] master {} {}. Writes block until a master is available", owner, master, reason);
+    }
+
+    @Override
+    public void servesUnmonitored(NodeAddress master) {
+      log.warn(
+          "[{}] the monitor does not reach master {}, which still serves commands", owner, master);
     }
 
     @Override

@@ -52,7 +52,8 @@ final class StaticRule {
   /**
    * The master stays as long as it calls itself one, whoever else does: the other may be an old
    * master that came back. Without its word another one is followed only if it goes on from the
-   * master's history, as a promoted replica does; a node that was started empty does not.
+   * master's history, as a promoted replica does; a node that was started empty does not. Failing
+   * that, a demoted master leads to the node from which it replicates.
    *
    * @param answers of the nodes that answered
    */
@@ -70,10 +71,27 @@ final class StaticRule {
             .filter(e -> e.getValue().descendsFrom(known.history()))
             .map(Map.Entry::getKey)
             .toList();
-    if (heirs.size() != 1) {
+    List<NodeAddress> next = heirs.size() == 1 || own == null ? heirs : sourcesOf(own, answers);
+    if (next.size() != 1) {
       return known;
     }
-    return new Known(heirs.get(0), answers.get(heirs.get(0)).history());
+    return new Known(next.get(0), answers.get(next.get(0)).history());
+  }
+
+  /**
+   * The masters from which a demoted master replicates. If it restarted before its demotion, no
+   * node continues its replication ID. Once it has synchronized, it has the ID of its source, which
+   * identifies that node even if the client knows it by another address.
+   */
+  private static List<NodeAddress> sourcesOf(NodeWord demoted, Map<NodeAddress, NodeWord> answers) {
+    return answers.entrySet().stream()
+        .filter(e -> e.getValue().master())
+        .filter(
+            e ->
+                e.getKey().equals(demoted.info().masterAddress())
+                    || demoted.info().linkUp() && e.getValue().descendsFrom(demoted.history()))
+        .map(Map.Entry::getKey)
+        .toList();
   }
 
   private static Known first(Map<NodeAddress, NodeWord> answers) {

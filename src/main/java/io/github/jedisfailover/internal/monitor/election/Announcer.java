@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -150,7 +151,7 @@ final class Announcer {
               .mapToLong(ElectionChannels::participants)
               .reduce(1, Math::max);
       if (settled || links.hasRejection()) {
-        Readiness next = links.withAbsentMembers(coreReadiness.get(), committed);
+        Readiness next = withManagers(links.withAbsentMembers(coreReadiness.get(), committed));
         boolean conclusive = settled && !committing;
         readiness = readiness.after(next, conclusive);
         provisional &= !conclusive;
@@ -176,6 +177,16 @@ final class Announcer {
         links.publish(heartbeat);
       }
     }
+  }
+
+  private Readiness withManagers(Readiness others) {
+    String remark = context.managers.remark();
+    return remark.isEmpty()
+        ? others
+        : new Readiness(
+            Stream.concat(Stream.of(remark), others.obstacles().stream()).toList(),
+            others.limits(),
+            others.besides());
   }
 
   private static boolean isLost(CoreAction.PublishTopology topology) {

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +48,7 @@ final class Context {
   final Map<NodeAddress, IdleConnection> subscriptions = new TreeMap<>();
 
   final Routes routes;
+  final OtherManagers managers = new OtherManagers();
 
   boolean warnedOfRewrite;
   long now;

@@ -28,6 +28,7 @@ final class ElectionHealth {
   private Status status = Status.STARTING;
   private long shortSince = Context.NEVER;
   private boolean shortageLogged;
+  private String loggedManagers = "";
 
   ElectionHealth(Context context, Follower follower) {
     this.context = context;
@@ -40,7 +41,7 @@ final class ElectionHealth {
 
   /** The participant's own problem takes precedence over those that leaders have announced. */
   void report(boolean leads, SurveyVerdict verdict) {
-    boolean managed = follower.managers.arePresent(context.now);
+    boolean managed = follower.isManaged();
     // Other monitors may change the group, so an earlier leader's report no longer holds.
     announced = managed ? new Readiness(List.of(), List.of(UNCHECKED), List.of()) : announced;
     Readiness readiness = announced;
@@ -52,7 +53,7 @@ final class ElectionHealth {
       List<String> readers =
           announced.limits().stream().filter(ReadinessFields::reportsStreamReader).toList();
       readiness = new Readiness(List.of(warning), readers, List.of());
-    } else if (managed) {
+    } else if (!context.managers.stance().allowsLeader()) {
       role = "suspended";
       warning = SUSPENDED;
       readiness = new Readiness(List.of(), List.of(warning), List.of());
@@ -61,6 +62,7 @@ final class ElectionHealth {
       context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + warning);
     }
     logShortage(readiness);
+    logOutdatedManagers();
     ElectionRecord known = follower.known();
     String term =
         known == null ? "" : " (term " + known.term() + ", nodes " + known.members().all() + ")";
@@ -71,11 +73,21 @@ final class ElectionHealth {
             readiness,
             known == null ? -1 : appliedCopies(known),
             managed,
-            follower.managers.senders(context.now),
+            context.managers.senders(),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "");
     if (!next.equals(status)) {
       status = next;
       context.actions.add(next);
+    }
+  }
+
+  private void logOutdatedManagers() {
+    String remark = context.managers.remark();
+    if (!context.managers.arePresent(context.now)) {
+      loggedManagers = "";
+    } else if (!remark.isEmpty() && !remark.equals(loggedManagers)) {
+      loggedManagers = remark;
+      context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + remark);
     }
   }
 

@@ -3,12 +3,16 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.ManagerCheck;
 import io.github.jedisfailover.internal.monitor.election.register.MasterSilence;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.SettingsWarning;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
@@ -48,9 +52,9 @@ final class Follower {
 
   final HeartbeatSubscriptions subscriptions;
   final LeasePoll lease;
-  final OtherManagers managers = new OtherManagers();
   final MasterSilence silence = new MasterSilence();
   private final Context context;
+  private final OtherManagers managers;
   private final Readers readers;
   private final SettingsWarning settingsWarning;
   private @Nullable ElectionRecord known;
@@ -75,6 +79,7 @@ final class Follower {
 
   Follower(Context context) {
     this.context = context;
+    managers = context.managers;
     readers = new Readers(context);
     settingsWarning = new SettingsWarning(context.settings);
     subscriptions = new HeartbeatSubscriptions(context);
@@ -133,12 +138,50 @@ final class Follower {
 
   /** A hello message counts if a member delivers it and it concerns this group. */
   void heard(NodeAddress from, Hello hello) {
-    boolean ours =
-        hello.masterName().equals(context.settings.name())
-            || nodes().contains(context.asConfigured(hello.master()));
-    if (ours && members().contains(from) && managers.heard(hello, context.now)) {
+    NodeAddress master = context.asConfigured(hello.master());
+    boolean ours = hello.masterName().equals(context.settings.name()) || nodes().contains(master);
+    if (ours && members().contains(from) && managers.heard(hello, master, context.now)) {
       surveyNow();
     }
+  }
+
+  /** Must follow each change of the record, of the time, or of what is known of other monitors. */
+  void judgeManagers() {
+    if (managers.update(known, context.now) && managers.arePresent(context.now)) {
+      surveyIn(0);
+    }
+  }
+
+  /** Whether other monitors manage the group, or may do so while no leader shows otherwise. */
+  boolean isManaged() {
+    return heartbeat().isPresent()
+        ? !managers.stance().allowsLeader()
+        : !managers.stance().allowsElection();
+  }
+
+  private void poll(ManagerCheck check, ElectionRecord record) {
+    for (NodeAddress node : check.poll(context.now)) {
+      NodeAddress route = context.route(node);
+      if (!CoreAction.Detach.NOBODY.equals(route) && !readers.of(route).isBusy()) {
+        readers
+            .of(route)
+            .channel
+            .send(
+                List.of(NodeReport.INFO),
+                replies -> {
+                  if (replies.get(0) instanceof String text) {
+                    InfoReport info = InfoParser.parse(text);
+                    NodeAddress upstream = info.masterAddress();
+                    check.read(
+                        node,
+                        info,
+                        upstream == null ? null : context.asConfigured(upstream),
+                        record);
+                  }
+                });
+      }
+    }
+    context.isDue(check.pollAt());
   }
 
   /** Returns whether the heartbeat is the newest one of this group. */
@@ -174,7 +217,8 @@ final class Follower {
         .check(heartbeat.settings(), context.now)
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     heardAt = context.now;
-    if (managers.arePresent(context.now)) {
+    judgeManagers();
+    if (isManaged()) {
       return;
     }
     managers.succeeded(context.now);
@@ -182,7 +226,7 @@ final class Follower {
     surveyAt = context.now + PATIENCE_MILLIS + spread();
     Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
     subscriptions.replaceSilent(heartbeat.record());
-    if (survey == null) {
+    if (survey == null && !managers.arePresent(context.now)) {
       readers.retain(lease.isUsed() ? routes(members()) : Set.of());
     }
   }
@@ -226,8 +270,12 @@ final class Follower {
     if (routedWith != context.routes.map() && !published.snapshot().nodes().isEmpty()) {
       publish(published);
     }
-    if (known != null && !managers.arePresent(context.now)) {
-      lease.advance(known);
+    ElectionRecord record = known;
+    if (record != null) {
+      managers.check().filter(c -> context.isDue(c.pollAt())).ifPresent(c -> poll(c, record));
+      if (!isManaged()) {
+        lease.advance(record);
+      }
     }
   }
 
@@ -278,6 +326,7 @@ final class Follower {
     if (running.showsManagerOn(members())) {
       managers.seen(context.now);
     }
+    judgeManagers();
     return Optional.of(running);
   }
 
@@ -292,7 +341,7 @@ final class Follower {
         .choose(published, known, managers, heartbeat().isPresent())
         .map(next -> topology.withBusyReplicas(next, published))
         .ifPresent(this::publish);
-    if (known == null && !managers.chooseMaster(context.now)) {
+    if (known == null && !managers.chooseMaster()) {
       noteUseWithoutLeader(
           topology.undisputedMaster().filter(published.process().runIds()::contains).orElse(""));
     }

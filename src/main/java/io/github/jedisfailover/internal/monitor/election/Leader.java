@@ -271,6 +271,11 @@ final class Leader implements LeaderLinks.Listener {
     resignation = resignation.isEmpty() ? reason : resignation;
   }
 
+  /** Whether a Sentinel or voter subscribes on a member. */
+  boolean seesManager() {
+    return links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager);
+  }
+
   /** Does all work that is due. */
   void advance() {
     if (context.isDue(tickDueAt() - SentinelCore.TICK_MILLIS + STALL_MILLIS)) {
@@ -280,8 +285,6 @@ final class Leader implements LeaderLinks.Listener {
               : "too few nodes have stored a change in time");
     } else if (!current().members().hasMajority(links.responsive())) {
       resign(links.whyNoMajority());
-    } else if (links.subscribers(record.members()).anyMatch(ElectionChannels::showsManager)) {
-      resign(OtherManagers.PRESENT);
     }
     orders.forEach(order -> context.awaits(order.order()));
     feedNodes();
@@ -370,6 +373,10 @@ final class Leader implements LeaderLinks.Listener {
       if (action instanceof CoreAction.Persist persist) {
         next = next.with(persist.state());
       } else if (action instanceof CoreAction.Suspect suspect) {
+        if (suspect.suspected() && !context.managers.masterFailed()) {
+          resign(OtherManagers.PRESENT); // A failover would be abandoned halfway.
+          return;
+        }
         next = next.withFlags(suspect.suspected(), next.confirmed());
         coreAwaitsLeases = suspect.suspected();
       } else if (action instanceof CoreAction.PublishTopology topology

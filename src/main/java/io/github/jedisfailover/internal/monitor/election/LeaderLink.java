@@ -263,6 +263,10 @@ final class LeaderLink {
   }
 
   void execute(CoreAction.ToLink action) {
+    if (action instanceof CoreAction.Reconnect) {
+      seizure().channel.fail("it seems to have restarted", CoreInput.LinkDown.Sign.NONE);
+      return;
+    }
     seizure().channel.execute(action);
     if (action instanceof CoreAction.MakeMaster) {
       rewriteAt = context.now + REWRITE_DELAY_MILLIS;

@@ -86,7 +86,12 @@ public final class Participant {
   public List<ElectionAction> step(ElectionInput input, long nowMillis) {
     context.now = nowMillis;
     context.wakeAt = nowMillis + RETRY_MILLIS;
+    follower.judgeManagers();
     take(input);
+    if (leader != null && leader.seesManager()) {
+      context.managers.seen(context.now);
+    }
+    follower.judgeManagers();
     if (context.now >= context.settlesUntil) {
       context.routes.force(null);
     }
@@ -235,10 +240,11 @@ public final class Participant {
       }
       return;
     }
+    refuseOrdersBesideManagers();
     orders.forEach(leading::order);
     orders.clear();
     orderAttempts = 0;
-    if (follower.managers.arePresent(context.now)) {
+    if (!context.managers.stance().allowsLeader()) {
       leading.resign(OtherManagers.PRESENT);
     }
     leading.advance();
@@ -254,7 +260,8 @@ public final class Participant {
   }
 
   private void decide(Survey survey) {
-    boolean managed = follower.managers.arePresent(context.now);
+    boolean managed = !context.managers.stance().allowsElection();
+    refuseOrdersBesideManagers();
     Order order = orders.isEmpty() ? null : orders.getFirst().order();
     shortSince = verdict.kind() == Kind.NO_MAJORITY ? shortSince : context.now;
     boolean lasting = attempts > 3 && survey.startedAt - shortSince >= SHORTAGE_MILLIS;
@@ -273,21 +280,29 @@ public final class Participant {
           new Candidate(
               context,
               new Candidate.Mandate(
-                  survey.registers(), follower.known(), follower.managers.latest(), order),
+                  survey.registers(), follower.known(), context.managers.latest(), order),
               attempts);
       stand();
     } else {
       refuseOrders(
-          managed
-              ? "ERR " + OtherManagers.PRESENT + ". Send the command to them"
-              : next.kind() == Kind.FOLLOW
-                  ? "INPROG Failover already in progress"
-                  : "NOQUORUM " + next.problem());
+          next.kind() == Kind.FOLLOW
+              ? "INPROG Failover already in progress"
+              : "NOQUORUM " + next.problem());
       retry();
     }
     // A first attempt shows whether the nodes accept the register, before the client starts.
     if (verdict.kind() != Kind.REFUSED && (candidate == null || attempts > 0)) {
       follower.show(survey);
+    }
+  }
+
+  /** Even outdated monitors take precedence as soon as the master changes its role. */
+  private void refuseOrdersBesideManagers() {
+    if (!orders.isEmpty() && context.managers.arePresent(context.now)) {
+      String remark = context.managers.remark();
+      refuseOrders(
+          "ERR "
+              + (remark.isEmpty() ? OtherManagers.PRESENT + ". Send the command to them" : remark));
     }
   }
 

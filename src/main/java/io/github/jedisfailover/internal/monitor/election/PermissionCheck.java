@@ -54,8 +54,8 @@ final class PermissionCheck {
   static String problem(String command, String error) {
     return switch (ServerError.of(error)) {
       case NOPERM ->
-          "denies %s to the monitor's user (%s). Set 'monitorUser' and 'monitorPassword' to a separate user, because the application's user should not administer Redis. For that user, run ACL SETUSER <user> %s on every node"
-              .formatted(command, error, ElectionChannels.ACL_RULES);
+          "denies %s to the monitor's user (%s). If that is the application's user, which should not administer Redis, set 'monitorUser' and 'monitorPassword' to a separate user. For the monitor's user, %s"
+              .formatted(command, error, advice(error));
       case NOAUTH, WRONGPASS ->
           "rejects the monitor's credentials (%s). Check 'monitorUser' and 'monitorPassword' or, if they are not set, 'user' and 'password'"
               .formatted(error);
@@ -66,5 +66,13 @@ final class PermissionCheck {
                   .formatted(command);
       default -> "";
     };
+  }
+
+  /** Only a denied channel shows that the user lacks {@code allchannels}. */
+  private static String advice(String error) {
+    return error.matches(".* to access .*channel.*")
+        ? "run ACL SETUSER <user> %s on every node".formatted(ElectionChannels.ACL_RULES)
+        : "run ACL SETUSER <user> %s on every node. Unless it has all channels (&*), append %s"
+            .formatted(ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS);
   }
 }

@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.ManagerRule;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
@@ -54,11 +55,14 @@ final class SurveyTopology {
       OtherManagers managers,
       boolean led) {
     Optional<NodeAddress> used = current.snapshot().master().map(NodeView::address);
-    if (managers.chooseMaster(context.now)) {
+    if (managers.chooseMaster()) {
       return Optional.ofNullable(managers.latest())
           .flatMap(this::of)
           .or(() -> used.map(same -> of(same, MasterProcess.ANY, 0)))
           .or(() -> masterByRoles().map(this::of));
+    } else if (known != null && !managers.stance().allowsElection() && !showsIntactMaster(known)) {
+      // The other monitors may have replaced the recorded master long ago.
+      return masterByRoles().filter(node -> used.isEmpty() && !isOrphan(node)).map(this::of);
     } else if (known != null) {
       boolean announced = led && used.equals(Optional.of(known.master()));
       return announced ? Optional.empty() : Optional.of(of(known, known.group().configEpoch()));
@@ -69,6 +73,10 @@ final class SurveyTopology {
           .map(r -> of(r, mayBeUncommittedRenewal(r) ? 0 : r.group().configEpoch()));
     }
     return masterByRoles().filter(node -> !isOrphan(node)).map(this::of);
+  }
+
+  private boolean showsIntactMaster(ElectionRecord record) {
+    return masters().anyMatch(n -> ManagerRule.isIntact(record.group().nodes().record(), n.info()));
   }
 
   /** Keeps the view of replicas that may only be busy, because their reads would be aborted. */
@@ -235,7 +243,9 @@ final class SurveyTopology {
             ? ""
             : own == null
                 ? "does not answer (" + survey.failure(master) + ")"
-                : "has restarted or changed its role, and no monitor has checked it";
+                : own.info().master() && process.held()
+                    ? "has not been confirmed as the master by a leader yet"
+                    : "has restarted or changed its role, and no monitor has checked it";
     return new CoreAction.PublishTopology(
         context.settings.name(),
         new TopologySnapshot(new TopologySnapshot.Version(epoch, 0), List.copyOf(nodes.values())),

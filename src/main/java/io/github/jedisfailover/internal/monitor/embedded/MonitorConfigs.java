@@ -23,6 +23,7 @@ final class MonitorConfigs {
             config.failoverTimeout().toMillis(),
             config.parallelSyncs())
         .with(MasterOption.REBOOT_DOWN_AFTER, config.masterRebootDownAfterPeriod().toMillis())
+        .with(MasterOption.REBOOT_PERIOD_CHOSEN, config.hasMasterRebootDownAfterPeriod() ? 1 : 0)
         .with(MasterOption.COPIES, config.copies())
         .with(
             MasterOption.PROMOTE_UNCERTAIN, config.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)

@@ -1,11 +1,11 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.LocalConnectException;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput.LinkDown.Sign;
 import java.io.EOFException;
 import java.io.IOException;
-import java.net.ConnectException;
 import java.net.SocketException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -21,7 +21,7 @@ final class DisconnectCause {
 
   /** Classifies a failed attempt to connect. */
   static Sign ofAttempt(JedisException failure) {
-    return !(failure instanceof LocalConnectException) && all(failure, DisconnectCause::isRefusal)
+    return !(failure instanceof LocalConnectException) && all(failure, Dialer::isRefusal)
         ? Sign.REFUSED
         : Sign.ofReply(Connections.reason(failure));
   }
@@ -79,16 +79,6 @@ final class DisconnectCause {
       root = cause;
     }
     return Optional.of(root);
-  }
-
-  /**
-   * Whether the host or its firewall refused the connection. The operating system reports its own
-   * timeout with the same exception class. Its messages may be localized, so only the timeout is
-   * recognized by its text.
-   */
-  private static boolean isRefusal(Throwable cause) {
-    String message = String.valueOf(cause.getMessage());
-    return cause instanceof ConnectException && !message.contains("timed out");
   }
 
   /** Tests all root causes. Jedis wraps one cause for each address of the host name. */

@@ -81,14 +81,17 @@ public final class ElectionLinks implements AutoCloseable {
           .ifPresent(ElectionSubscription::reconnect);
     } else if (action instanceof ElectionAction.Dial request) {
       CoreAction.Dial dial = request.dial();
-      probes.start(
-          request.route(),
-          connected ->
-              participant.accept(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
+      probes.start(request.route(), result -> dialed(dial, result));
     }
     if (closed) {
       close(); // The action has lost a race with closing.
     }
+  }
+
+  private void dialed(CoreAction.Dial dial, HandshakeProbes.Result result) {
+    boolean connected = result == HandshakeProbes.Result.CONNECTED;
+    boolean refused = result == HandshakeProbes.Result.REFUSED;
+    participant.accept(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected, refused)));
   }
 
   private void connect(ElectionAction.Connect connect) {

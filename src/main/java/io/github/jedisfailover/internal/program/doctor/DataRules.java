@@ -19,6 +19,7 @@ final class DataRules {
     return Stream.of(
             persistence(facts),
             failing(facts),
+            finalSnapshots(facts),
             minReplicas(facts),
             refused(facts),
             writable(facts),
@@ -58,6 +59,32 @@ final class DataRules {
             + " and a restart loses data.",
         "Check the server's log. The usual causes are a full disk and too little"
             + " memory to fork.");
+  }
+
+  private static Stream<Finding> finalSnapshots(Facts facts) {
+    String problem =
+        "The server saves a snapshot when it stops, although it restarts from its append-only"
+            + " file. If it is the master, writes block until the snapshot is complete.";
+    return Stream.concat(
+        Finding.ifAny(
+            facts.nodes(n -> savesFinalSnapshot(n) && !n.before7()),
+            Rule.FINAL_SNAPSHOT,
+            problem,
+            "Run CONFIG SET shutdown-on-sigterm nosave, and add the setting to the"
+                + " configuration file."),
+        Finding.ifAny(
+            facts.nodes(n -> savesFinalSnapshot(n) && n.before7()),
+            Rule.FINAL_SNAPSHOT,
+            problem,
+            "Run CONFIG SET save \"\", and add the setting to the configuration file. This also"
+                + " ends the periodic snapshots, so run BGSAVE before each backup of dump.rdb."));
+  }
+
+  private static boolean savesFinalSnapshot(NodeFacts node) {
+    List<String> flags = List.of(node.setting("shutdown-on-sigterm").orElse("").split(" "));
+    boolean hasSavePoints = !node.setting("save").orElse("").isBlank();
+    return node.setting("appendonly").filter("yes"::equals).isPresent()
+        && (flags.contains("save") || hasSavePoints && !flags.contains("nosave"));
   }
 
   private static Stream<Finding> minReplicas(Facts facts) {

@@ -80,6 +80,7 @@ public enum Rule {
   MAXMEMORY_UNSET(NOTE, false, "`maxmemory` is 0."),
   PASSWORD_UNSET(NOTE, false, "A node that listens beyond the loopback interface has no password."),
   REPLICATION_USER_SHARED(NOTE, false, "A node has no `masteruser` that is specific to its group."),
+  FINAL_SNAPSHOT(NOTE, false, "A node with an append-only file saves a snapshot when it stops."),
   REPLICAS_FED_LATE(NOTE, false, "`repl-disable-tcp-nodelay yes` sends more reads to the master."),
   COPIES_IN_MEMORY(NOTE, false, "With `copies`, nodes acknowledge writes before they are on disk."),
   START_ROLE_UNSEEN(
@@ -106,9 +107,9 @@ public enum Rule {
     return acute;
   }
 
-  /** Whether {@code --fail-on} applies to it. Scripts that fail on notes predate the exception. */
+  /** Whether {@code --fail-on} applies to it. Scripts that fail on notes predate the exceptions. */
   public boolean affectsExitStatus() {
-    return this != REPLICATION_USER_SHARED;
+    return this != REPLICATION_USER_SHARED && this != FINAL_SNAPSHOT;
   }
 
   public String summary() {

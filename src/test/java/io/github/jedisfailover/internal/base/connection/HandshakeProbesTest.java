@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.base.connection;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.internal.base.connection.HandshakeProbes.Result;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
@@ -21,7 +22,7 @@ import redis.clients.jedis.SslOptions;
 class HandshakeProbesTest {
   private static final NodeAddress ANNOUNCED = new NodeAddress("127.0.0.1", 1);
 
-  private final List<Boolean> results = new CopyOnWriteArrayList<>();
+  private final List<Result> results = new CopyOnWriteArrayList<>();
 
   @Test
   void theKernelAtTheMappedAddressAnswersWithoutTls() throws IOException {
@@ -35,7 +36,7 @@ class HandshakeProbesTest {
       probes.start(ANNOUNCED, results::add);
       await().until(() -> results.size() == 2);
     }
-    assertThat(results).containsExactly(true, false);
+    assertThat(results).containsExactly(Result.CONNECTED, Result.REFUSED);
   }
 
   @Test
@@ -67,7 +68,7 @@ class HandshakeProbesTest {
       probes(threads, any -> new HostAndPort("[vanished", 1)).start(ANNOUNCED, results::add);
       await().until(() -> !results.isEmpty());
     }
-    assertThat(results).containsExactly(false);
+    assertThat(results).containsExactly(Result.FAILED);
   }
 
   private static HandshakeProbes probes(DaemonThreads threads, HostAndPortMapper mapper) {

@@ -17,7 +17,9 @@ class MasterLogRuleTest {
 
   private final List<String> logged = new ArrayList<>();
   private String trouble = "";
-  private final MasterLogRule rule = new MasterLogRule(master -> trouble, new Recorder());
+  private long sinceAnswer = MasterLogRule.NONE;
+  private final MasterLogRule rule =
+      new MasterLogRule(master -> trouble, () -> sinceAnswer, new Recorder());
 
   private final class Recorder implements MasterLogRule.Output {
     @Override
@@ -28,6 +30,11 @@ class MasterLogRuleTest {
     @Override
     public void lost(NodeAddress master, String why) {
       logged.add("lost " + master + ": " + why);
+    }
+
+    @Override
+    public void servesUnmonitored(NodeAddress master) {
+      logged.add("serves " + master);
     }
 
     @Override
@@ -50,6 +57,14 @@ class MasterLogRuleTest {
     return new TopologySnapshot(
         new TopologySnapshot.Version(epoch, 1),
         List.of(new NodeView(master, NodeRole.MASTER, reachable, true, false)));
+  }
+
+  private static TopologySnapshot replaced(boolean oldMasterReachable) {
+    return new TopologySnapshot(
+        new TopologySnapshot.Version(1, 1),
+        List.of(
+            new NodeView(B, NodeRole.MASTER, true, true, false),
+            new NodeView(A, NodeRole.REPLICA, oldMasterReachable, false, false)));
   }
 
   @BeforeEach
@@ -84,6 +99,87 @@ class MasterLogRuleTest {
     rule.reportDue(2_000);
     rule.resumed(B, 3);
     assertThat(logged).containsExactly("a:1 -> b:1 epoch 1:  -1");
+  }
+
+  @Test
+  void aFailoverWhoseReasonArrivesAfterTheFirstWriteIsNoSwitchover() {
+    rule.changed(replaced(false), 1_000);
+    rule.resumed(B, 180);
+    trouble = "does not answer";
+    rule.reportDue(1_250);
+    assertThat(logged).containsExactly("a:1 -> b:1 epoch 1: does not answer 180");
+    assertThat(rule.hasPendingReport()).isFalse();
+  }
+
+  @Test
+  void aFailoverWithoutAReasonKeepsThatOfTheOutage() {
+    trouble = "does not answer";
+    rule.changed(of(0, A, false), 1_000);
+    rule.reportDue(1_500);
+    trouble = "";
+    rule.changed(replaced(false), 3_000);
+    rule.resumed(B, 2_100);
+    rule.reportDue(4_000);
+    assertThat(logged)
+        .containsExactly("lost a:1: does not answer", "a:1 -> b:1 epoch 1: does not answer 2100");
+  }
+
+  @Test
+  void aSwitchoverIsLoggedOnceTheOldMasterIsReachableAgain() {
+    rule.changed(replaced(false), 1_000);
+    rule.resumed(B, 20);
+    rule.changed(replaced(true), 1_100);
+    assertThat(logged).containsExactly("a:1 -> b:1 epoch 1:  20");
+  }
+
+  @Test
+  void aSwitchWithoutAnyReasonIsLoggedOnceAfterASecond() {
+    rule.changed(replaced(false), 1_000);
+    rule.resumed(B, 20);
+    rule.reportDue(2_000);
+    rule.reportDue(3_000);
+    assertThat(logged).containsExactly("a:1 -> b:1 epoch 1:  20");
+  }
+
+  @Test
+  void aMasterThatAnswersCallsIsNotLoggedAsBlockingWrites() {
+    trouble = "does not answer";
+    sinceAnswer = 10;
+    rule.changed(of(0, A, false), 1_000);
+    rule.reportDue(1_500);
+    rule.reportDue(1_750);
+    rule.changed(of(0, A, true), 2_000);
+    rule.reportDue(3_000);
+    assertThat(logged).containsExactly("serves a:1", "back a:1 -1");
+  }
+
+  @Test
+  void aMasterThatThenStopsAnsweringCallsIsLoggedAsLost() {
+    trouble = "does not answer";
+    sinceAnswer = 10;
+    rule.changed(of(0, A, false), 1_000);
+    rule.reportDue(1_500);
+    sinceAnswer = 3_010;
+    rule.reportDue(4_500);
+    assertThat(logged).containsExactly("serves a:1", "lost a:1: does not answer");
+  }
+
+  @Test
+  void aReplyThatWasInFlightDoesNotHideACrash() {
+    trouble = "does not answer";
+    sinceAnswer = 490;
+    rule.changed(of(0, A, false), 1_000);
+    rule.reportDue(1_500);
+    assertThat(logged).containsExactly("lost a:1: does not answer");
+  }
+
+  @Test
+  void answeredCallsDoNotHideAnotherReason() {
+    trouble = "cannot save its data and rejects writes";
+    sinceAnswer = 10;
+    rule.changed(of(0, A, false), 1_000);
+    rule.reportDue(1_500);
+    assertThat(logged).containsExactly("lost a:1: " + trouble);
   }
 
   @Test
@@ -146,7 +242,8 @@ class MasterLogRuleTest {
   /** The monitors compare a master with its replicas before clients may use it. */
   @Test
   void aMasterThatIsUnavailableAtStartupIsLoggedAsLostOnlyAfterThreeSeconds() {
-    MasterLogRule early = new MasterLogRule(master -> "is compared", new Recorder());
+    MasterLogRule early =
+        new MasterLogRule(master -> "is compared", () -> sinceAnswer, new Recorder());
     early.begin();
     early.changed(of(0, A, false), 0);
     early.reportDue(2_900);
@@ -158,7 +255,8 @@ class MasterLogRuleTest {
     assertThat(logged).containsExactly("found a:1", "lost a:1: is compared");
 
     logged.clear();
-    MasterLogRule dead = new MasterLogRule(master -> "does not answer", new Recorder());
+    MasterLogRule dead =
+        new MasterLogRule(master -> "does not answer", () -> sinceAnswer, new Recorder());
     dead.changed(of(0, A, false), 0);
     dead.begin();
     dead.reportDue(3_000);
@@ -167,7 +265,7 @@ class MasterLogRuleTest {
 
   @Test
   void logsTheFirstMasterOfAClientThatStartedWithoutOne() {
-    MasterLogRule late = new MasterLogRule(master -> "", new Recorder());
+    MasterLogRule late = new MasterLogRule(master -> "", () -> sinceAnswer, new Recorder());
     late.begin();
     late.changed(TopologySnapshot.UNKNOWN, 10);
     late.reportDue(60_000);

@@ -37,6 +37,34 @@ class StaticRuleTest {
   }
 
   @Test
+  void aRestartedAndDemotedMasterLeadsToTheNodeFromWhichItReplicates() {
+    NodeWord promoted = master("h2", "h1");
+    Known restarted = StaticRule.believe(Map.of(A, master("h9", ""), B, promoted), OLD);
+    assertThat(StaticRule.believe(Map.of(A, replicaOf("b", "h9", "down"), B, promoted), restarted))
+        .as("before it has synchronized")
+        .isEqualTo(new Known(B, "h2"));
+    assertThat(StaticRule.believe(Map.of(A, replicaOf("ip", "h2", "up"), B, promoted), restarted))
+        .as("under another address")
+        .isEqualTo(new Known(B, "h2"));
+  }
+
+  @Test
+  void aDemotedMasterLeadsToNoNodeButItsOwnMaster() {
+    Known restarted = new Known(A, "h9");
+    NodeWord waiting = replicaOf("b", "h9", "down");
+    assertThat(StaticRule.believe(Map.of(A, waiting, C, master("h2", "h1")), restarted))
+        .isEqualTo(restarted);
+    assertThat(StaticRule.believe(Map.of(A, waiting, B, replica("h1", 5, false)), restarted))
+        .isEqualTo(restarted);
+  }
+
+  private static NodeWord replicaOf(String host, String history, String link) {
+    return NodeWord.parse(
+        "role:slave\r\nmaster_host:%s\r\nmaster_port:1\r\nmaster_link_status:%s\r\nmaster_replid:%s\r\n"
+            .formatted(host, link, history));
+  }
+
+  @Test
   void twoHeirsAreNone() {
     assertThat(StaticRule.believe(Map.of(B, master("h2", "h1"), C, master("h3", "h1")), OLD))
         .isEqualTo(OLD);

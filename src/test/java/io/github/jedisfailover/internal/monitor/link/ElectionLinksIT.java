@@ -88,7 +88,8 @@ class ElectionLinksIT {
       links.carryOut(new ElectionAction.Dial(dial, dial.target().address()));
       await().until(() -> !inputs.isEmpty());
     }
-    assertThat(inputs).containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true)));
+    assertThat(inputs)
+        .containsExactly(new ElectionInput.Dialed(new CoreInput.Dialed(dial, true, false)));
   }
 
   private LinkAccess access(Runnable provider) {

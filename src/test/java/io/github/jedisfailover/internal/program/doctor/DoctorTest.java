@@ -30,10 +30,10 @@ class DoctorTest {
   }
 
   @Test
-  void onlyTheReplicationUserNeverAffectsTheExitStatus() {
+  void onlyTheLaterNotesNeverAffectTheExitStatus() {
     assertThat(Rule.values())
         .filteredOn(rule -> !rule.affectsExitStatus())
-        .containsExactly(Rule.REPLICATION_USER_SHARED);
+        .containsExactly(Rule.REPLICATION_USER_SHARED, Rule.FINAL_SNAPSHOT);
   }
 
   @ParameterizedTest
@@ -141,6 +141,14 @@ class DoctorTest {
             Rule.OPEN_TO_ALL,
             Rule.PASSWORD_UNSET,
             Rule.REPLICATION_USER_SHARED),
+        spoil(d -> all(d, s -> s.config.put("save", "3600 1")), Rule.FINAL_SNAPSHOT),
+        spoil(d -> d.server(TWO).config.put("shutdown-on-sigterm", "save"), Rule.FINAL_SNAPSHOT),
+        spoil(
+            d -> all(d, s -> s.config.put("save", "3600 1")),
+            d -> all(d, s -> s.config.put("shutdown-on-sigterm", "nosave now"))),
+        spoil(
+            d -> all(d, s -> s.config.put("save", "3600 1")),
+            d -> all(d, s -> s.config.put("appendonly", "no"))),
         spoil(d -> all(d, s -> s.config.put("maxmemory", "0")), Rule.MAXMEMORY_UNSET),
         spoil(
             d -> all(d, s -> s.config.put("repl-disable-tcp-nodelay", "yes")),

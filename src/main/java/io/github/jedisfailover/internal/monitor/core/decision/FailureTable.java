@@ -29,6 +29,9 @@ public record FailureTable(
   /** Dials begin after this time without a sign of life. */
   private static final long DIAL_AFTER_MILLIS = 400;
 
+  /** Without {@code unreachableAfter}, a healthy master is silent for a second between pings. */
+  private static final long STALLED_MILLIS = 1_500;
+
   /** By this time, a master that has only closed a connection has answered a dial. */
   private static final long VANISHED_MILLIS = 600;
 
@@ -42,7 +45,10 @@ public record FailureTable(
     STOPPING,
     /** The process has exited, and every replica confirms it. */
     EXITED,
-    /** The process has exited, but its address is silent or a replica abstains. */
+    /**
+     * The process has exited, but its address is silent, a replica abstains, or a child process
+     * holds its connections.
+     */
     PROBABLY_EXITED,
     /** The master does not serve this monitor, but it feeds a replica or rejects the monitor. */
     ALIVE,
@@ -61,6 +67,8 @@ public record FailureTable(
    * @param closed whether it was seen to close a connection, and there is no new one
    * @param refuses whether two connections were refused after such a close, or since this monitor
    *     was elected
+   * @param refusingMillis how long a reply has been due, if the last two connections or dials were
+   *     refused; otherwise 0
    * @param unansweredMillis how long a valid reply has been due
    * @param lifelessMillis the time since the last reply of any kind, handshake or close
    * @param failedDials the number of failed dials in that time
@@ -71,6 +79,7 @@ public record FailureTable(
       boolean closed,
       boolean refuses,
       IdleConnection idle,
+      long refusingMillis,
       long unansweredMillis,
       long lifelessMillis,
       int failedDials) {}
@@ -93,6 +102,8 @@ public record FailureTable(
     LOST_EARLIER,
     /** The link leads to another process under the master's name. */
     OTHER_PROCESS,
+    /** The monitor has closed the link, and it has not returned. */
+    NOT_RECONNECTED,
     /** The link is down for another reason. */
     DOWN
   }
@@ -118,6 +129,10 @@ public record FailureTable(
           && !Collections.disjoint(links, Set.of(Link.LOST, Link.LOST_EARLIER, Link.OTHER_PROCESS));
     }
 
+    private boolean cannotReachTheMaster() {
+      return haveLostTheMaster() || areUnlinked() && links.contains(Link.NOT_RECONNECTED);
+    }
+
     private boolean areUnanimous() {
       return links.contains(Link.LOST)
           && Set.of(Link.LOST, Link.LOST_EARLIER, Link.DOWN).containsAll(links);
@@ -138,6 +153,9 @@ public record FailureTable(
       return Verdict.EXITED;
     }
     if (lost && elected && (master.refuses() || master.failedDials() >= VANISHED_DIALS)) {
+      return Verdict.PROBABLY_EXITED;
+    }
+    if (hasStoppedListening() && replicas.cannotReachTheMaster()) {
       return Verdict.PROBABLY_EXITED;
     }
     if (isAlive()) {
@@ -168,6 +186,19 @@ public record FailureTable(
   public boolean mayHaveExited() {
     boolean vanished = isClosed() && master.lifelessMillis() >= VANISHED_MILLIS;
     return departures.endedMaster() && !isSilent() && (master.refuses() || vanished);
+  }
+
+  /**
+   * The child of a background save keeps all connections of a crashed server open, and closes only
+   * its listening socket. If a replica has heard from the master meanwhile, a firewall refuses.
+   */
+  public boolean hasStoppedListening() {
+    return elected
+        && departures.endedMaster()
+        && !isSilent()
+        && !master.rejects()
+        && master.refusingMillis() > 0
+        && replicas.heardMillis() > master.refusingMillis();
   }
 
   private boolean isClosed() {
@@ -207,14 +238,15 @@ public record FailureTable(
 
   /** Whether the monitor tries TCP handshakes with the master. */
   public boolean needsDials() {
-    return (watchesKernel() || isClosed())
+    boolean urgent = watchesKernel() || isClosed();
+    return (urgent || elected && departures.endedMaster())
         && !isSilent()
-        && master.lifelessMillis() >= DIAL_AFTER_MILLIS;
+        && master.lifelessMillis() >= (urgent ? DIAL_AFTER_MILLIS : STALLED_MILLIS);
   }
 
   /** Whether the replicas are asked for their links. That does not disturb replication. */
   public boolean needsReplicas() {
-    return mayHaveExited() || isWithinOneLease(Long.MAX_VALUE);
+    return mayHaveExited() || hasStoppedListening() || isWithinOneLease(Long.MAX_VALUE);
   }
 
   /**
@@ -223,7 +255,7 @@ public record FailureTable(
    */
   public boolean needsReconnects() {
     return elected
-        && (isSilent() || isUnreachable())
+        && (isSilent() || isUnreachable() || hasStoppedListening())
         && !isAlive()
         && !replicas.links().contains(Link.PENDING);
   }
@@ -231,7 +263,8 @@ public record FailureTable(
   /** Whether clients get no more leases. They then expire by the time of the verdict. */
   public boolean suspects() {
     return isWithinOneLease(replicas.heardMillis())
-        || mayHaveExited() && replicas.haveLostTheMaster();
+        || mayHaveExited() && replicas.haveLostTheMaster()
+        || hasStoppedListening() && replicas.cannotReachTheMaster();
   }
 
   private boolean isWithinOneLease(long heardMillis) {

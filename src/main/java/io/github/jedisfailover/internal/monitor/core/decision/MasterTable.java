@@ -50,7 +50,10 @@ public record MasterTable(
     LOST_WITH_COPIES,
     /** Row 3: the master is down. */
     DOWN,
-    /** Row 4: the master has exited or is unreachable, and the best candidate is in sync. */
+    /**
+     * Row 4: the master has exited or is unreachable, and the best candidate is in sync. With node
+     * election, a new process that loads its data shows the exit too.
+     */
     EXITED,
     /** Row 5: the restarted master may have been in use for a long time. */
     IN_USE,
@@ -99,6 +102,7 @@ public record MasterTable(
    * @param down whether it is silent, loads for too long, or cannot save
    * @param exited whether {@link FailureTable} has found it exited or unreachable
    * @param restarting whether it may be restarting, and {@code restartGrace} has not ended
+   * @param awaitsLoading whether a new process may load its data although a replica is in sync
    * @param mayReturn {@code false} if its host name has moved to another address
    * @param quorum whether an election can be won, or was won
    * @param downMillis how long it is subjectively down; 0 if it is not
@@ -111,6 +115,7 @@ public record MasterTable(
       boolean down,
       boolean exited,
       boolean restarting,
+      boolean awaitsLoading,
       boolean mayReturn,
       boolean quorum,
       long downMillis,
@@ -125,6 +130,7 @@ public record MasterTable(
           false,
           false,
           false,
+          true,
           false,
           true,
           0,
@@ -154,13 +160,16 @@ public record MasterTable(
     }
     if (master != null && isLostWithCopies(master)) {
       return decision(
-          Row.LOST_WITH_COPIES, promoted.or(this::replacement), wouldResyncFrom(master));
+          Row.LOST_WITH_COPIES, promoted.or(() -> bestGuess(master)), wouldResyncFrom(master));
     }
     if (reachability.down() || reachability.exited()) {
       return unreachable(promoted);
     }
-    if (answering == null || answering.data().loading()) {
+    if (answering == null) {
       return Decision.of(Row.UNDECIDED);
+    }
+    if (answering.data().loading()) {
+      return loading(answering);
     }
     return answering.isMaster() ? restarted(answering) : demoted(answering);
   }
@@ -213,6 +222,38 @@ public record MasterTable(
     return replica || !record.runId().isEmpty() && !isSameProcess(master);
   }
 
+  /**
+   * The node to promote if none is proven to have all acknowledged writes. After a restart of all
+   * nodes, the offsets cannot be compared, and only the master is known to have received each
+   * write.
+   */
+  private Optional<ReplicationStatus> bestGuess(ReplicationStatus master) {
+    boolean available = reachability.answers() && !reachability.down() && master.obeys();
+    boolean ownData = !master.info().linkUp() && !master.info().syncing();
+    if (!settings.promotesUncertain()
+        || !available
+        || !ownData
+        || !candidates(this::hasOutlivedMaster).isEmpty()) {
+      return replacement();
+    }
+    if (master.data().loading()) {
+      return Optional.empty(); // Redis reports its append-only file only after loading it.
+    }
+    boolean complete =
+        master.data().startup().appendOnly()
+            && !master.isBlank()
+            && candidates(m -> m.isAheadOf(master)).isEmpty();
+    return complete ? Optional.of(master) : replacement();
+  }
+
+  /** Such a replica has the writes of the last second, which an append-only file may lack. */
+  private boolean hasOutlivedMaster(ReplicationStatus member) {
+    return member.hasRecordedId()
+        && !member.isStale()
+        && record.member(member.info().runId()).isPresent()
+        && !member.isBlank();
+  }
+
   private List<ReplicationStatus> wouldResyncFrom(ReplicationStatus master) {
     boolean source = !isSameProcess(master) && !master.isDetached();
     return members(m -> source && master.address().equals(m.upstream()));
@@ -230,6 +271,13 @@ public record MasterTable(
       return decision(Row.EXITED, best, List.of());
     }
     return Decision.of(Row.UNDECIDED);
+  }
+
+  private Decision loading(ReplicationStatus master) {
+    boolean restarted = !record.runId().isEmpty() && !isSameProcess(master);
+    return restarted && !reachability.awaitsLoading() && hasReplacementInSync()
+        ? decision(Row.EXITED, replacement(), List.of())
+        : Decision.of(Row.UNDECIDED);
   }
 
   /** The same table with one member as the only candidate. */

@@ -7,14 +7,17 @@ import io.github.jedisfailover.internal.monitor.core.state.FailoverAttempt;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
 import io.github.jedisfailover.internal.monitor.core.state.Handover;
 import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet;
+import io.github.jedisfailover.internal.monitor.core.state.SyncReplicaSet.Sighting;
 import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 
 /**
  * Records which replicas have caught up with their master at least once since they started. Only
  * these replicas prove anything about acknowledged writes, because a restarted replica may have
- * lost writes that it had acknowledged.
+ * lost writes that it had acknowledged. It also records the evidence that a replica has never
+ * synchronized, so that a failover does not wait for that replica.
  */
 @NullMarked
 public final class CaughtUpRule {
@@ -28,6 +31,9 @@ public final class CaughtUpRule {
   public void read(Group g) {
     if (g.settings.copies() > 0 && g.promotionSeen() && countAfterSwitchover(g)) {
       s.persist();
+    }
+    if (g.settings.copies() > 0 && !g.promotionSeen()) {
+      g.replicas.values().forEach(r -> noteSighting(g, r));
     }
     if (g.settings.copies() == 0 || s.tilt || !g.isMasterInUse()) {
       return;
@@ -43,6 +49,55 @@ public final class CaughtUpRule {
       // Only a running master can prove this, and all monitors may restart after it fails.
       s.persist();
     }
+  }
+
+  private static void noteSighting(Group g, WatchedNode r) {
+    if (!r.link.up() || !r.isKnownProcess()) {
+      return;
+    }
+    SyncReplicaSet a = g.attachments();
+    WatchedNode m = g.master();
+    a.firstAttached.replace(r.address(), "", r.runId());
+    Sighting seen = a.sightings.get(r.address());
+    if (seen == null || !seen.matches(r.info())) {
+      seen = new Sighting(r.info(), m.asked());
+      a.sightings.put(r.address(), seen);
+    }
+    seen.attached |= !r.reportsMaster() && m.address().equals(r.reportedMaster());
+    if (g.isMasterInUse() && m.process().answered() > seen.masterAsked) {
+      Data position = m.info().data();
+      if (seen.masterPosition == null || !seen.masterPosition.sameHistory(position)) {
+        seen.masterPosition = position;
+      }
+    }
+  }
+
+  /**
+   * For a replica that still waits for its first synchronization, returns a position of the master
+   * beyond which it has acknowledged nothing. Otherwise the result is empty.
+   *
+   * <p>A replica sends {@code REPLCONF ACK} only over an established master link. In Redis'
+   * replication.c, the loss of that link sets {@code repl_down_since}, and only another link or a
+   * promotion clears it. A promotion also draws a new replication ID. A process that reports no
+   * down time and the same ID as before has therefore had no link in between. The position covers
+   * anything earlier, such as an attachment that this monitor has missed.
+   *
+   * @param info the replica's latest INFO
+   */
+  static Optional<Data> unsynchronizedSince(CoreState s, Group g, WatchedNode r, InfoReport info) {
+    SyncReplicaSet a = g.attachments();
+    Sighting seen = a.sightings.get(r.address());
+    boolean waits =
+        seen != null
+            && seen.matches(info)
+            && info.linkDownSeconds() < 0
+            && !info.data().history().isEmpty()
+            && !info.data().loading()
+            // An earlier process may still run and acknowledge writes, if its host name has moved.
+            && info.runId().equals(a.firstAttached.get(r.address()))
+            // Another voter's REPLICAOF could otherwise arrive after the replica was detached.
+            && (seen.attached || s.elected);
+    return waits ? Optional.ofNullable(seen.masterPosition) : Optional.empty();
   }
 
   /** Whether the replica is not yet known to have caught up. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports what prevents writes from being acknowledged by replicas now, and what would prevent a
@@ -39,13 +40,11 @@ public final class DurabilityReadiness {
       boolean overdue =
           g.term().isObjectivelyDown() && s.now - g.term().oDownSince() >= Times.JUDGEMENT;
       if (waits && missing.size() >= g.provenCopies()) {
-        obstacles.add(
-            "%sacknowledged writes may exist only on %s. To keep these writes, start the missing nodes, or else %s"
-                .formatted(Readiness.CLIENTS_WAIT, missing, Readiness.SETTLE));
+        obstacles.add(Readiness.CLIENTS_WAIT + whyBlocked(s, g, missing));
       } else if (waits && overdue && obstacles.isEmpty()) {
         obstacles.add(
-            "%sno replica is known to have all acknowledged writes. Start the missing nodes, or %s"
-                .formatted(Readiness.CLIENTS_WAIT, Readiness.SETTLE));
+            "%sno replica is known to have all acknowledged writes. %s"
+                .formatted(Readiness.CLIENTS_WAIT, recovery(s, g)));
       }
       return;
     }
@@ -73,6 +72,43 @@ public final class DurabilityReadiness {
     }
   }
 
+  private static String whyBlocked(CoreState s, Group g, Set<NodeAddress> missing) {
+    List<NodeAddress> running = missing.stream().filter(a -> answers(s, g, g.node(a))).toList();
+    String unproven =
+        running.isEmpty()
+            ? ""
+            : "%s %s running, but not known to have caught up. "
+                .formatted(running, running.size() == 1 ? "is" : "are");
+    String remedy =
+        running.size() == missing.size()
+            ? recovery(s, g)
+            : "To keep these writes, start the missing nodes, or else " + Readiness.SETTLE;
+    return "acknowledged writes may exist only on %s. %s%s".formatted(missing, unproven, remedy);
+  }
+
+  /** A node that restarts proves nothing, but the operator can then choose its data. */
+  private static String recovery(CoreState s, Group g) {
+    List<NodeAddress> absent =
+        g.nodes().stream()
+            .filter(n -> n.member() && !answers(s, g, n) && !g.seeds.isFormer(n.address()))
+            .map(WatchedNode::address)
+            .toList();
+    return absent.isEmpty()
+        ? "To resume writes, " + Readiness.SETTLE
+        : "Restore %s, which may have these writes. If clients still wait, %s"
+            .formatted(absent, Readiness.SETTLE);
+  }
+
+  /** A master that has restarted is marked as down although it answers. */
+  private static boolean answers(CoreState s, Group g, @Nullable WatchedNode n) {
+    return n != null
+        && n.link.up()
+        && n.isKnownProcess()
+        && (!n.sDown()
+            || n.link.silence(s.now)
+                < Math.min(Times.INFO_PERIOD_IN_TROUBLE, g.settings.downAfterMillis()));
+  }
+
   private static String remedy(CoreState s, Group g, Set<NodeAddress> missing) {
     String reset = "send SENTINEL RESET " + g.name() + " to each monitor";
     if (g.readers.keySet().containsAll(missing)) {
@@ -80,6 +116,8 @@ public final class DurabilityReadiness {
     } else if (missing.stream().map(g::node).allMatch(n -> n != null && isOnlyListed(g, n))) {
       return "No Redis server has answered there. If it is a replica, make it reachable. If it is a tool, attach it to a replica instead"
           + (s.elected ? "" : ", and " + reset);
+    } else if (missing.stream().map(g::node).allMatch(n -> answers(s, g, n))) {
+      return "Wait until these replicas have caught up, or repair their replication";
     }
     return "Start these replicas or repair their replication, or, if they are permanently gone, "
         + (s.elected ? "remove them from 'nodes' in every application" : reset);
@@ -100,7 +138,24 @@ public final class DurabilityReadiness {
   private static TreeSet<NodeAddress> missingReplicas(CoreState s, Group g) {
     TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
     usableReplicas(g).forEach(r -> missing.remove(r.address()));
+    missing.removeIf(node -> hasNoWritesOfItsOwn(s, g, g.replicas.get(node)));
     return missing;
+  }
+
+  /** Whether the replica has never synchronized, so that a failover can do without its data. */
+  private static boolean hasNoWritesOfItsOwn(CoreState s, Group g, @Nullable WatchedNode r) {
+    if (r == null || !r.usable() || !r.isKnownProcess()) {
+      return false;
+    }
+    // The last INFO of a linked replica may be older than the bound.
+    return CaughtUpRule.unsynchronizedSince(s, g, r, r.info()).stream()
+        .anyMatch(
+            bound ->
+                usableReplicas(g)
+                    .anyMatch(
+                        other ->
+                            other.follows(g.master().address())
+                                || other.info().data().covers(bound)));
   }
 
   private static Stream<WatchedNode> usableReplicas(Group g) {

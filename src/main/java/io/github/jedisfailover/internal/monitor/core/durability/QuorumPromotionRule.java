@@ -137,7 +137,13 @@ public final class QuorumPromotionRule {
     List<WatchedNode> proven = proven(g, caughtUp, replicationId);
     Optional<WatchedNode> best = best(g, proven, replicationId);
     List<WatchedNode> covered = coveredBy(g, best, proven, replicationId);
-    long responding = covered.stream().filter(r -> attached.contains(r.address())).count();
+    String masterId = replicationId;
+    long highest = best.map(r -> position(g, r, masterId)).orElse(ReplIdHistory.UNKNOWN);
+    long responding =
+        g.replicas.values().stream()
+            .filter(r -> attached.contains(r.address()))
+            .filter(r -> covered.contains(r) || acknowledgedAtMost(g, r, masterId, highest))
+            .count();
     int needed = attached.size() - g.provenCopies() + 1;
     if (proven.isEmpty()
         || responding < needed
@@ -146,6 +152,18 @@ public final class QuorumPromotionRule {
       return Optional.empty();
     }
     return othersAnswer(g) ? best : Optional.empty();
+  }
+
+  /**
+   * Whether the replica was detached before its first synchronization, and can have acknowledged no
+   * write beyond this offset. It counts as having responded, but is never promoted.
+   */
+  private boolean acknowledgedAtMost(
+      Group g, WatchedNode replica, String replicationId, long offset) {
+    return isDetachedProcess(g, replica)
+        && CaughtUpRule.unsynchronizedSince(s, g, replica, detachedInfo(g, replica))
+            .filter(bound -> bound.history().equals(replicationId) && bound.offset() <= offset)
+            .isPresent();
   }
 
   /** Returns the detached replicas that still have each write that they have acknowledged. */

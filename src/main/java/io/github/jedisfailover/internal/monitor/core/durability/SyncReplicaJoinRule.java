@@ -123,6 +123,9 @@ public final class SyncReplicaJoinRule {
     g.attachments().leaving.remove(known);
     g.attachments().removed.remove(known);
     if (g.attachments().nodes.add(known)) {
+      WatchedNode n = g.node(known);
+      boolean identified = n != null && n.link.up() && n.isKnownProcess();
+      g.attachments().firstAttached.put(known, identified ? n.runId() : "");
       s.persist();
     }
     return true;

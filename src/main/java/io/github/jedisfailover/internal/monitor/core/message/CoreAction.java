@@ -192,6 +192,9 @@ public sealed interface CoreAction {
   /** {@code CLIENT KILL TYPE master}, after which the replica reconnects to its master. */
   record DropMasterLink(Target.Redis target) implements ToLink {}
 
+  /** Replaces a leader's connection, because another process listens at its address now. */
+  record Reconnect(Target.Redis target) implements ToLink {}
+
   /**
    * Stores on the nodes whether the master may be replaced soon. Clients get no lease while it may.
    * {@link CoreInput.LeasesExpired} follows.

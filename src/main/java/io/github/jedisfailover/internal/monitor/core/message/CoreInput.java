@@ -118,7 +118,7 @@ public sealed interface CoreInput {
   record IdleChanged(Target.Redis target, IdleConnection state) implements FromLink {}
 
   /** The result of a {@link CoreAction.Dial}. */
-  record Dialed(CoreAction.Dial dial, boolean connected) implements FromLink {
+  record Dialed(CoreAction.Dial dial, boolean connected, boolean refused) implements FromLink {
     @Override
     public Target target() {
       return dial.target();

@@ -34,6 +34,8 @@ public final class FailureRule {
       // All clients reconnect to a new master at once, so it gets a second downAfter.
       unanswered = Math.min(unanswered, s.now - g.term().switchedAt - g.settings.downAfterMillis());
     }
+    boolean refusing =
+        host.refusesSince(s.now) != Times.NEVER || host.dialsRefusedSince() != Times.NEVER;
     FailureTable.Master master =
         new FailureTable.Master(
             m.hasFreshInfo() && m.process().isStopping(),
@@ -41,6 +43,7 @@ public final class FailureRule {
             host.closedAt() != Times.NEVER,
             host.refusesSince(s.now) != Times.NEVER,
             host.idle(),
+            refusing ? m.link.silence(s.now) : 0,
             unanswered,
             s.now - host.aliveAt(),
             host.failedDials());
@@ -55,11 +58,16 @@ public final class FailureRule {
    */
   public void trackRestart(Group g) {
     WatchedNode m = g.master();
-    if (m.hasFreshInfo() && !m.loads() && !g.hasUnacceptedMaster()) {
+    if (m.hasFreshInfo() && !m.loads() && !g.hasUnacceptedMaster() && !hasExited(g)) {
       g.term().endRestart();
     } else if (s.departures.endedMaster() && m.link.host.wasClosed() && !g.term().isSilent()) {
       g.term().expectRestart(s.now);
     }
+  }
+
+  /** The connection to a process that has exited can stay open, so its last INFO looks fresh. */
+  private static boolean hasExited(Group g) {
+    return g.term().goneBy() == Verdict.PROBABLY_EXITED;
   }
 
   /** Called after each input that concerns the group. */
@@ -80,7 +88,8 @@ public final class FailureRule {
     }
     boolean heard = s.elected && !m.link.answers() && g.suspicion.heardAt() != Times.NEVER;
     if (open && (heard || table.needsReplicas())) {
-      table = table.with(replicas.ask(g, table.mayHaveExited() ? exitedSince(g) : Times.NEVER));
+      boolean exit = table.mayHaveExited() || table.hasStoppedListening();
+      table = table.with(replicas.ask(g, exit ? exitedSince(g) : Times.NEVER));
     } else {
       g.suspicion.witnesses.clear();
     }
@@ -108,7 +117,8 @@ public final class FailureRule {
   private long exitedSince(Group g) {
     HostSigns host = g.master().link.host;
     long refused = host.refusesSince(s.now);
-    return refused == Times.NEVER ? host.closedAt() : refused;
+    long closed = refused == Times.NEVER ? host.closedAt() : refused;
+    return closed == Times.NEVER ? host.dialsRefusedSince() : closed;
   }
 
   /** Unless its exit is certain, the master may still serve clients that hold a lease. */

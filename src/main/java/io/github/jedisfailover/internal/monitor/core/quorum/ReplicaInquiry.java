@@ -27,6 +27,9 @@ final class ReplicaInquiry {
   /** Replicas report the downtime of their link in whole seconds. */
   private static final long ROUNDING_MILLIS = 1_000;
 
+  private static final Set<Link> UNLINKED =
+      Set.of(Link.LOST, Link.LOST_EARLIER, Link.NOT_RECONNECTED, Link.DOWN);
+
   private final CoreState s;
 
   ReplicaInquiry(CoreState state) {
@@ -89,8 +92,8 @@ final class ReplicaInquiry {
     InfoReport info = r.info();
     // A monitor that was elected after the exit does not know its time, and may find the replicas
     // detached.
-    Link down =
-        g.master().link.host.isInherited() && w.closedAt == Times.NEVER ? Link.LOST : Link.DOWN;
+    Link unprompted = g.master().link.host.isInherited() ? Link.LOST : Link.DOWN;
+    Link down = w.closedAt == Times.NEVER ? unprompted : Link.NOT_RECONNECTED;
     if (!replicatesFromMaster(g, r)) {
       return down;
     } else if (info.syncing()) {
@@ -98,7 +101,7 @@ final class ReplicaInquiry {
     } else if (isLinkedToAnotherProcess(g, r)) {
       return Link.OTHER_PROCESS;
     } else if (w.closedAt >= r.link.connectedAt()) {
-      return hasReconnectResult(r, w) && !info.linkUp() ? Link.DOWN : Link.PENDING;
+      return hasReconnectResult(r, w) && !info.linkUp() ? down : Link.PENDING;
     } else if (info.linkUp()) {
       return r.infoAt() - w.quietSince >= g.settings.leaseMillis() / 2 ? Link.QUIET : Link.PENDING;
     }
@@ -115,7 +118,7 @@ final class ReplicaInquiry {
   }
 
   private void askIfDue(Group g, WatchedNode r, Witness w, long exitedSince) {
-    boolean confirms = w.link == Link.LOST || w.link == Link.LOST_EARLIER || w.link == Link.DOWN;
+    boolean confirms = UNLINKED.contains(w.link);
     long period =
         s.elected ? Math.max(Times.TICK, g.settings.leaseMillis() / 8) : Times.INFO_PERIOD_AWAITED;
     if (!confirms && s.now - exitedSince < NOTICE_MILLIS) {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.quorum;
 
 import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
 import io.github.jedisfailover.internal.monitor.core.state.Group;
@@ -25,11 +26,15 @@ public final class SuspicionRule {
   /** Whether the master may be marked as objectively down. */
   static boolean permitsFailover(Group g) {
     WatchedNode m = g.master();
+    // A new process at the address does not prove that the previous one has exited.
+    boolean exitUnseen =
+        g.term().decision().row() == MasterTable.Row.EXITED && !g.term().expectsRestart();
     boolean takesNoWrites =
         g.term().isGone()
             || m.hasFreshInfo()
                 && (g.hasUnacceptedMaster() || !m.reportsMaster())
-                && !g.mayHaveTwoMasters();
+                && !g.mayHaveTwoMasters()
+                && !exitUnseen;
     boolean confirmed = !g.term().isSilent() || g.suspicion.verdict == FailureTable.Verdict.HUNG;
     return takesNoWrites || g.promotionSeen() || g.suspicion.leasesExpired && confirmed;
   }

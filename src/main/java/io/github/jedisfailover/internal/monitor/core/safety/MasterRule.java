@@ -232,6 +232,7 @@ public final class MasterRule {
         term.isDown() || g.hasForeignMaster(),
         term.isGone(),
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
+        !s.elected || !s.departures.endedMaster() || g.settings.awaitsLoading(),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
@@ -274,6 +275,12 @@ public final class MasterRule {
 
   /** Accepts the process that runs at the master's address. */
   public void accept(Group g) {
+    if (g.failingOver()
+        && g.hasUnacceptedMaster()
+        && g.term().decision().row() == MasterTable.Row.LOST_WITH_COPIES) {
+      note(
+          g, "It remains the master with its append-only file, because 'whenUncertain' is promote");
+    }
     g.record(g.record().accept(g.master().address(), g.master().runId()));
     g.record(withMaster(g, g.record()));
     s.persist();

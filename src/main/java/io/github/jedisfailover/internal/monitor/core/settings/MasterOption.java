@@ -35,6 +35,10 @@ public enum MasterOption {
 
   /** How long a promotion waits for a master whose process has exited. */
   RESTART_GRACE("restart-grace", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+
+  /** If 1, the operator has chosen {@link #REBOOT_DOWN_AFTER}, even if it equals the default. */
+  REBOOT_PERIOD_CHOSEN("reboot-period-chosen", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
+
   /**
    * How long the master's kernel may be silent with node election; 0 if only {@code downAfter}
    * applies.

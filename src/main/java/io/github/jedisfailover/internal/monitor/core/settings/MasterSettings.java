@@ -98,6 +98,11 @@ public record MasterSettings(
     return number(MasterOption.RESTART_GRACE);
   }
 
+  /** Whether the operator prefers to wait for a restarted master that loads its data. */
+  public boolean awaitsLoading() {
+    return restartGraceMillis() > 0 || number(MasterOption.REBOOT_PERIOD_CHOSEN) != 0;
+  }
+
   /** For the master and its replicas. */
   public Login login() {
     return new Login(text(MasterOption.AUTH_USER), text(MasterOption.AUTH_PASS));

@@ -3,11 +3,14 @@ package io.github.jedisfailover.internal.monitor.core.state;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** Records what TCP shows of a node's host: closed and refused connections, and signs of life. */
 @NullMarked
 public final class HostSigns {
-  private IdleConnection idle = IdleConnection.UNKNOWN;
+  /** {@code null} until the idle connection is first reported. */
+  private @Nullable IdleConnection idle;
+
   private boolean inherited;
   private boolean rejects;
   private long closedAt = Times.NEVER;
@@ -17,6 +20,8 @@ public final class HostSigns {
   private long aliveAt;
   private long dialedAt = Times.NEVER;
   private int failedDials;
+  private int refusedDials;
+  private long dialsRefusedSince = Times.NEVER;
 
   HostSigns(long now) {
     aliveAt = now;
@@ -58,6 +63,7 @@ public final class HostSigns {
   public void alive(long now) {
     aliveAt = now;
     failedDials = 0;
+    refusedDials = 0;
   }
 
   public long aliveAt() {
@@ -76,7 +82,19 @@ public final class HostSigns {
       alive(now);
     } else if (result.dial().startedAt() > aliveAt) {
       failedDials++;
+      refusedDials = result.refused() ? refusedDials + 1 : 0;
+      dialsRefusedSince = refusedDials == 2 ? now : dialsRefusedSince;
     }
+  }
+
+  /** Whether the last dial was refused, and there has been no sign of life since. */
+  public boolean refusesDials() {
+    return refusedDials > 0;
+  }
+
+  /** When the second dial in a row was refused; {@link Times#NEVER} unless the last two were. */
+  public long dialsRefusedSince() {
+    return refusedDials >= 2 ? dialsRefusedSince : Times.NEVER;
   }
 
   /** Whether the last attempt to connect was refused. */
@@ -88,8 +106,9 @@ public final class HostSigns {
     return failedDials;
   }
 
+  /** A monitor that was elected after the loss of the host has no connection that could expire. */
   public IdleConnection idle() {
-    return idle;
+    return idle != null ? idle : inherited ? IdleConnection.EXPIRED : IdleConnection.UNKNOWN;
   }
 
   public void idle(IdleConnection state) {

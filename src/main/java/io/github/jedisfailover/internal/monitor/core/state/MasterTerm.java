@@ -152,7 +152,7 @@ public final class MasterTerm {
   }
 
   /** Whether the accepted process has closed its connection or has exited. */
-  boolean expectsRestart() {
+  public boolean expectsRestart() {
     return restartSince != NEVER;
   }
 

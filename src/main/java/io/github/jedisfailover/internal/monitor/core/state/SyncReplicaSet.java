@@ -33,6 +33,15 @@ public final class SyncReplicaSet {
    */
   public final Set<String> caughtUp = new HashSet<>();
 
+  /**
+   * The run ID of each replica when this monitor first allowed it to replicate; empty until the
+   * replica has answered. It is not stored, so a monitor that starts later has no entry.
+   */
+  public final Map<NodeAddress, String> firstAttached = new TreeMap<>();
+
+  /** What this monitor has seen of the current process of each replica. It is not stored. */
+  public final Map<NodeAddress, Sighting> sightings = new TreeMap<>();
+
   /** The replication ID of the master; empty until the master has reported it. */
   public String replicationId = "";
 
@@ -84,8 +93,38 @@ public final class SyncReplicaSet {
     next.positionAtRemoval = positionAtRemoval;
     next.removed.addAll(removed);
     next.nodes.addAll(nodes);
+    next.firstAttached.putAll(firstAttached);
+    next.sightings.putAll(sightings);
     next.fewestCopies = fewestCopies;
     return next;
+  }
+
+  /** A replica's process with one replication ID, from the first INFO that has shown both. */
+  public static final class Sighting {
+    private final String runId;
+    private final String replicationId;
+
+    /** The number of the last INFO request to the master before the sighting. */
+    public final long masterAsked;
+
+    /**
+     * The master's position in a later reply; {@code null} until then. No write beyond it was
+     * acknowledged at this address before the sighting.
+     */
+    public InfoReport.@Nullable Data masterPosition;
+
+    /** Whether the process has reported the master as its upstream. */
+    public boolean attached;
+
+    public Sighting(InfoReport info, long masterAsked) {
+      this.runId = info.runId();
+      this.replicationId = info.data().history();
+      this.masterAsked = masterAsked;
+    }
+
+    public boolean matches(InfoReport info) {
+      return runId.equals(info.runId()) && replicationId.equals(info.data().history());
+    }
   }
 
   /** A request to the monitors to let a replica replicate from the master. */

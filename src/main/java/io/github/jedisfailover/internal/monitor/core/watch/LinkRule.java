@@ -65,6 +65,10 @@ public final class LinkRule {
         link.host.closed(s.now);
       }
     } else if (input instanceof CoreInput.Dialed in) {
+      if (in.connected() && link.host.refusesDials() && link.up() && !link.answers()) {
+        // The replicas may copy the new process long before the silent connection times out.
+        s.act(new CoreAction.Reconnect(in.dial().target()));
+      }
       link.host.dialed(in, s.now);
     } else if (input instanceof CoreInput.PingSent) {
       link.pingSent(s.now);

@@ -11,12 +11,18 @@ import org.jspecify.annotations.NullMarked;
 public final class ElectionChannels {
   public static final String HEARTBEAT = "__jedis_failover__:leader";
 
-  /** The ACL permissions of a monitor, for Redis 7.0 and later. */
-  public static final String ACL_RULES =
-      "&__jedis_failover__:* &__sentinel__:hello +multi +exec +discard +ping +info +slaveof"
+  /** The channels of a monitor. Redis rejects these rules for a user that has all channels. */
+  public static final String ACL_CHANNELS = "&__jedis_failover__:* &__sentinel__:hello";
+
+  /** The commands of a monitor. */
+  public static final String ACL_COMMANDS =
+      "+multi +exec +discard +ping +info +slaveof"
           + " +subscribe +psubscribe +publish +pubsub|numsub +config|get +config|set +config|rewrite"
           + " +client|id +client|list +client|setname +client|kill +client|pause +client|unpause"
           + " +script|kill";
+
+  /** The ACL permissions of a monitor, for Redis 7.0 and later. */
+  public static final String ACL_RULES = ACL_CHANNELS + " " + ACL_COMMANDS;
 
   public static final int MAX_COPIES = 10;
 

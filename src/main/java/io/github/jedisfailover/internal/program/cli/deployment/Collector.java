@@ -128,6 +128,11 @@ public final class Collector implements AutoCloseable {
     return located.whyRejected(node);
   }
 
+  /** What the record proved about the nodes in the last look. */
+  public NodeOrigins origins() {
+    return located.origins();
+  }
+
   /** Whether a leader rejects the node only as long as it is not among that leader's nodes. */
   boolean isStranger(NodeAddress node) {
     return located.isStranger(node);

@@ -41,7 +41,8 @@ final class NodeQuestions {
           "repl-timeout",
           "replica-read-only",
           "requirepass",
-          "save");
+          "save",
+          "shutdown-on-sigterm");
 
   private final Connection connection;
   private final MonotonicClock clock;

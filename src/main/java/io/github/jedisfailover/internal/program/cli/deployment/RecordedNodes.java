@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -20,6 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -40,9 +44,11 @@ final class RecordedNodes {
   private final Map<NodeAddress, String> rejections = new HashMap<>();
   private final Map<NodeAddress, NodeFacts> displaced = new TreeMap<>();
   private final NodeMap map;
+  private final NodeOrigins origins;
 
   private RecordedNodes() {
     map = new NodeMap(new Lookup(new CoreInput.Seeds("", List.of(), Map.of()), Map.of()));
+    origins = NodeOrigins.UNKNOWN;
   }
 
   /**
@@ -76,6 +82,59 @@ final class RecordedNodes {
     aliases.putAll(shown);
     addOwnAddresses(lookup.seeds().seeds());
     aliases.keySet().removeIf(address -> shown.containsValue(address) || address.equals(chosen));
+    origins = findOrigins(record);
+  }
+
+  private NodeOrigins findOrigins(ElectionRecord record) {
+    // A saved record can predate the reply to CONFIG REWRITE, so a restored label counts too.
+    boolean labelsAreSaved =
+        record.labels().stream().anyMatch(LabelledNode::saved)
+            || reports.values().stream()
+                .anyMatch(
+                    node ->
+                        holds(node, record)
+                            && !node.isValid()
+                            && !node.register().label().isEmpty());
+    return new NodeOrigins(
+        Optional.ofNullable(reports.get(current(record.master())))
+            .filter(node -> isLastMaster(node, record))
+            .map(NodeReport::address),
+        addressesOf(node -> record.addressOf(node.runId()).isPresent()),
+        addressesOf(node -> labelsAreSaved && !belongs(node, record)));
+  }
+
+  private Set<NodeAddress> addressesOf(Predicate<NodeReport> condition) {
+    return reports.values().stream()
+        .filter(condition)
+        .map(NodeReport::address)
+        .collect(Collectors.toSet());
+  }
+
+  /** An address proves nothing, because any server may have received it. */
+  private boolean isLastMaster(NodeReport node, ElectionRecord record) {
+    NodeAddress master = record.master();
+    return node.runId().equals(record.masterRunId())
+        || record
+            .labelled(map.label(node.runId()))
+            .filter(
+                entry ->
+                    entry.names().isEmpty()
+                        ? entry.address().equals(master)
+                        : entry.names().stream().map(bound::get).anyMatch(master::equals))
+            .isPresent();
+  }
+
+  private static boolean belongs(NodeReport node, ElectionRecord record) {
+    String replicationId = record.group().nodes().record().replicationId();
+    InfoReport.Data data = node.info().data();
+    return holds(node, record)
+        || record.addressOf(node.runId()).isPresent()
+        || !replicationId.isEmpty()
+            && (replicationId.equals(data.history()) || replicationId.equals(data.former()));
+  }
+
+  NodeOrigins origins() {
+    return origins;
   }
 
   /** After a move, a record keeps the former address while writes may depend on it. */

@@ -42,7 +42,7 @@ final class DivergedDatasets {
     return datasets.subList(kept.size(), datasets.size());
   }
 
-  private static boolean hasAllOf(NodeFacts one, NodeFacts other) {
+  static boolean hasAllOf(NodeFacts one, NodeFacts other) {
     NodeInfo a = one.info();
     NodeInfo b = other.info();
     if (b.linkUp() && b.masterAddress().equals(Optional.of(one.address()))) {

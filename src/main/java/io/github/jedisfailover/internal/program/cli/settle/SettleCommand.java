@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.program.cli.deployment.ConnectionOptions
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
 import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
+import io.github.jedisfailover.internal.program.cli.deployment.NodeOrigins;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
@@ -103,7 +104,7 @@ public final class SettleCommand implements Callable<Integer> {
               ? elected(named, facts, collector)
               : monitored(facts, collector);
       if (next == null) {
-        show(target, facts);
+        show(target, facts, collector.origins());
         return Exit.FINE;
       }
       next = facts.identify(next);
@@ -142,8 +143,8 @@ public final class SettleCommand implements Callable<Integer> {
     return target;
   }
 
-  private void show(DeploymentAccess target, Facts facts) {
-    SettleText text = new SettleText(facts, clock.wallNow());
+  private void show(DeploymentAccess target, Facts facts, NodeOrigins origins) {
+    SettleText text = new SettleText(facts, origins, clock.wallNow());
     List<String> risks = SettleChecks.risks(facts);
     if (json) {
       Map<String, Object> all = new LinkedHashMap<>();
@@ -152,6 +153,8 @@ public final class SettleCommand implements Callable<Integer> {
       all.put("status", Exit.FINE);
       all.put("nodes", text.json());
       all.put("risks", risks);
+      origins.lastMaster().ifPresent(master -> all.put("lastMaster", master.toString()));
+      all.put("suggested", text.suggested().stream().map(NodeAddress::toString).toList());
       cli.terminal().out().println(Json.text(all));
     } else {
       text.lines(target, risks, cli.terminal()).forEach(cli.terminal().out()::println);

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.program.cli.console.Table;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import io.github.jedisfailover.internal.program.cli.console.Wrapped;
 import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
+import io.github.jedisfailover.internal.program.cli.deployment.NodeOrigins;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -12,9 +13,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -28,11 +31,79 @@ final class SettleText {
   private static final DateTimeFormatter EARLIER = DateTimeFormatter.ofPattern("MM-dd HH:mm");
 
   private final Facts facts;
+  private final NodeOrigins origins;
   private final Instant now;
 
-  SettleText(Facts facts, Instant now) {
+  /** The nodes that are not foreign, and are not suspected of it. */
+  private final Facts own;
+
+  SettleText(Facts facts, NodeOrigins origins, Instant now) {
     this.facts = facts;
+    this.origins = origins;
     this.now = now;
+    List<NodeFacts> identified =
+        SettleChecks.withoutForeign(facts).nodes().stream()
+            .filter(node -> !origins.unidentified().contains(node.address()))
+            .toList();
+    own = new Facts(facts.group(), identified, facts.monitors());
+  }
+
+  /** The nodes that the operator should choose from. The last master comes first. */
+  List<NodeAddress> suggested() {
+    Optional<NodeFacts> last = lastMaster();
+    if (last.filter(this::isBestChoice).isPresent()) {
+      return List.of(last.get().address());
+    }
+    List<NodeFacts> datasets = DivergedDatasets.different(own);
+    return (datasets.isEmpty() ? own.answering() : datasets) // All may be empty.
+        .stream()
+            .map(NodeFacts::address)
+            .sorted(Comparator.comparing(node -> !origins.lastMaster().equals(Optional.of(node))))
+            .toList();
+  }
+
+  private Optional<NodeFacts> lastMaster() {
+    return own.answering().stream()
+        .filter(node -> origins.lastMaster().equals(Optional.of(node.address())))
+        .findFirst();
+  }
+
+  /**
+   * Offsets cannot be compared after a restart from append-only files, but the master's file has
+   * received each write first. A node that has kept running may have writes that this file has
+   * lost, and another master may have accepted later ones.
+   */
+  private boolean isBestChoice(NodeFacts last) {
+    boolean hasFile = last.info().number("aof_enabled").orElse(0) == 1;
+    boolean hasData = last.info().keys().orElse(0) > 0;
+    return DivergedDatasets.losers(last, own).stream()
+        .allMatch(
+            other ->
+                hasFile
+                    && hasData
+                    && !other.master()
+                    && !origins.survivors().contains(other.address())
+                    && !DivergedDatasets.hasAllOf(other, last));
+  }
+
+  private Optional<String> describeLastMaster() {
+    Optional<NodeFacts> last = lastMaster();
+    if (last.isEmpty()) {
+      return facts
+          .named()
+          .filter(address -> facts.master().isEmpty() || origins.unidentified().contains(address))
+          .map(
+              address ->
+                  "The last master was at "
+                      + address
+                      + ". No reachable server is known to be that node.");
+    }
+    boolean decisive =
+        isBestChoice(last.get()) && !DivergedDatasets.losers(last.get(), own).isEmpty();
+    return Optional.of(
+        last.get().address()
+            + " is the last recorded master."
+            + (decisive ? " Choose it, unless its files were damaged or replaced." : ""));
   }
 
   List<String> lines(DeploymentAccess target, List<String> risks, Terminal terminal) {
@@ -46,7 +117,11 @@ final class SettleText {
         .filter(r -> facts.isForeign(r.node()) && facts.identify(r.node()).equals(r.node()))
         .map(r -> r.node() + " is foreign, because " + r.whyForeign() + ".")
         .forEach(line -> lines.add(Wrapped.text(line, "", "")));
-    Facts own = SettleChecks.withoutForeign(facts);
+    SettleChecks.withoutForeign(facts).answering().stream()
+        .map(NodeFacts::address)
+        .filter(origins.unidentified()::contains)
+        .map(node -> node + " is not suggested, because it has no election state of this group.")
+        .forEach(line -> lines.add(Wrapped.text(line, "", "")));
     List<NodeFacts> datasets = DivergedDatasets.different(own);
     if (datasets.size() == 1) {
       lines.add(
@@ -58,15 +133,16 @@ final class SettleText {
       String names = datasets.stream().map(n -> "" + n.address()).collect(Collectors.joining(", "));
       lines.add(Wrapped.text("These nodes may each have data that others lack: " + names, "", ""));
     }
+    describeLastMaster().ifPresent(line -> lines.add(Wrapped.text(line, "", "")));
     risks.forEach(r -> lines.add(terminal.bad(Wrapped.text(r, "! ", "  "))));
     lines.add("");
+    if (suggested().isEmpty()) {
+      lines.add("Nothing was changed. No reachable node is known to belong to this group.");
+      return lines;
+    }
     lines.add("Nothing was changed. To make a node the master, run the command below.");
     lines.add("It first saves data that exists only on other nodes to the current directory.");
-    List<NodeFacts> candidates =
-        datasets.isEmpty() ? own.answering() : datasets; // All may be empty.
-    for (NodeFacts candidate : candidates) {
-      lines.add("  " + command(target, candidate.address()));
-    }
+    suggested().forEach(node -> lines.add("  " + command(target, node)));
     return lines;
   }
 

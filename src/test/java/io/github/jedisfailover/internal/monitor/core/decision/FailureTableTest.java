@@ -36,6 +36,14 @@ class FailureTableTest {
           closed            | CLOSED  | 1500   | 2     | OTHER_PROCESS | PROBABLY_EXITED | WAIT
           closed            | CLOSED  | 1500   | 1     | LOST          | WAIT            | WAIT
           closed            | OPEN    | 1500   | 2     | LOST          | WAIT            | WAIT
+          deaf              | OPEN    | 2000   | 2     | QUIET         | WAIT            | WAIT
+          deaf              | OPEN    | 2000   | 2     | CUT           | PROBABLY_EXITED | WAIT
+          deaf              | OPEN    | 2000   | 2     | CUT PENDING   | WAIT            | WAIT
+          deaf              | OPEN    | 2000   | 2     | LOST_EARLIER  | PROBABLY_EXITED | WAIT
+          deaf              | OPEN    | 2000   | 2     | DOWN          | WAIT            | WAIT
+          deaf heard        | OPEN    | 2000   | 2     | CUT           | WAIT            | WAIT
+          deaf refuses      | CLOSED  | 2000   | 2     | LOST CUT      | PROBABLY_EXITED | WAIT
+          none              | OPEN    | 9000   | 30    | CUT           | WAIT            | WAIT
           heard             | EXPIRED | 3000   | 8     | DOWN          | ALIVE           | WAIT
           heard             | OPEN    | 30001  | 0     | DOWN          | ALIVE           | HUNG
           rejects           | OPEN    | 30001  | 0     | DOWN          | ALIVE           | HUNG
@@ -64,12 +72,15 @@ class FailureTableTest {
             signs.contains("closed"),
             signs.contains("refuses"),
             idle,
+            signs.contains("deaf") ? millis : 0,
             millis,
             millis,
             dials);
     FailureTable.Replicas replicas =
         new FailureTable.Replicas(
-            Stream.of(links.split(" ")).map(FailureTable.Link::valueOf).collect(Collectors.toSet()),
+            Stream.of(links.replace("CUT", "NOT_RECONNECTED").split(" "))
+                .map(FailureTable.Link::valueOf)
+                .collect(Collectors.toSet()),
             signs.contains("heard") ? 0 : Long.MAX_VALUE,
             signs.contains("caughtUp"));
 
@@ -88,7 +99,7 @@ class FailureTableTest {
 
   private static FailureTable.Verdict atShutdown(MasterSettings settings, Departures departures) {
     FailureTable.Master master =
-        new FailureTable.Master(true, false, false, false, IdleConnection.OPEN, 0, 0, 0);
+        new FailureTable.Master(true, false, false, false, IdleConnection.OPEN, 0, 0, 0, 0);
     return new FailureTable(
             settings, departures, false, master, new FailureTable.Replicas(Set.of(), 0, true))
         .verdict();

@@ -49,6 +49,7 @@ class MasterTableTest {
   private boolean down;
   private boolean exited;
   private boolean restarting;
+  private boolean awaitsLoading = true;
   private boolean quorum;
   private long goneMillis;
   private long changedMillis;
@@ -61,6 +62,7 @@ class MasterTableTest {
             down,
             exited,
             restarting,
+            awaitsLoading,
             true,
             quorum,
             0,
@@ -190,6 +192,48 @@ class MasterTableTest {
     assertThat(decide().detach()).containsExactly(REPLICA_1, REPLICA_2);
   }
 
+  private void restartAllWithWhenUncertainPromote() {
+    copies = true;
+    settings = settings.with(MasterOption.PROMOTE_UNCERTAIN, 1);
+    master = aofMaster(MASTER);
+    members(aofMaster(REPLICA_1).replicaOf(OUTSIDER).restarted().withoutPosition());
+  }
+
+  @Test
+  void row2aGuessesTheLastMastersAppendOnlyFileAfterARestartOfAllNodes() {
+    restartAllWithWhenUncertainPromote();
+    assertPromotes(Row.LOST_WITH_COPIES, MASTER);
+    members(replica(REPLICA_1).replicaOf(OUTSIDER).restarted().loaded(7));
+    assertPromotes(Row.LOST_WITH_COPIES, MASTER);
+  }
+
+  @Test
+  void row2aGuessesAReplicaThatHasKeptRunningUnlessItIsStale() {
+    restartAllWithWhenUncertainPromote();
+    members(replica(REPLICA_1));
+    assertPromotes(Row.LOST_WITH_COPIES, REPLICA_1, REPLICA_1);
+    markStale(REPLICA_1);
+    assertPromotes(Row.LOST_WITH_COPIES, MASTER, REPLICA_1);
+  }
+
+  @Test
+  void row2aGuessesAReplicaIfTheMasterHasNoAppendOnlyFileWithData() {
+    restartAllWithWhenUncertainPromote();
+    master = emptyMaster(MASTER).aof(0);
+    assertPromotes(Row.LOST_WITH_COPIES, REPLICA_1);
+    master = snapshotMaster(MASTER, 5);
+    assertPromotes(Row.LOST_WITH_COPIES, REPLICA_1);
+  }
+
+  @Test
+  void row2aGuessesNoRestartedReplicaUntilTheMasterHasLoadedOrIsDown() {
+    restartAllWithWhenUncertainPromote();
+    master = emptyMaster(MASTER).loading();
+    assertOnly(Row.LOST_WITH_COPIES);
+    down = true;
+    assertPromotes(Row.LOST_WITH_COPIES, REPLICA_1);
+  }
+
   @Test
   void row2aFailsAMasterThatIsAReplica() {
     copies = true;
@@ -214,6 +258,16 @@ class MasterTableTest {
     master = emptyMaster(MASTER);
     members(replica(REPLICA_1).emptied());
     assertOnly(Row.RESTARTED);
+  }
+
+  @Test
+  void row4AppliesWhileANewProcessLoadsIfAReplicaIsInSync() {
+    master = emptyMaster(MASTER).loading();
+    assertOnly(Row.UNDECIDED);
+    awaitsLoading = false;
+    assertPromotes(Row.EXITED, REPLICA_1);
+    members(replica(REPLICA_1).linkDown(60));
+    assertOnly(Row.UNDECIDED);
   }
 
   @Test

@@ -100,7 +100,11 @@ final class SimWorld extends SimNet {
    * @param count how many replicas confirm a write
    */
   static SimWorld counting(long seed, int count, Story story) {
-    return new SimWorld(seed, false, true, Departures.ALL, story, count, USUAL, false);
+    return counting(seed, count, story, USUAL);
+  }
+
+  static SimWorld counting(long seed, int count, Story story, Settings settings) {
+    return new SimWorld(seed, false, true, Departures.ALL, story, count, settings, false);
   }
 
   private SimWorld(

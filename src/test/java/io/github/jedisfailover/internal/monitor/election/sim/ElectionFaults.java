@@ -113,6 +113,10 @@ final class ElectionFaults {
     SimNode node = clock.oneIn(2) ? world.master() : clock.anyOf(world.installed());
     List<SimClient> leaders = world.leaders();
     SimClient client = clock.anyOf(leaders.isEmpty() || clock.oneIn(4) ? world.clients : leaders);
+    if (clock.oneIn(8)) {
+      new OrdinaryCrashes(world, this).injectOne();
+      return;
+    }
     if (world.unreachableAfter > 0 && clock.oneIn(3)) {
       injectAtHost(node);
       return;

@@ -36,6 +36,7 @@ final class ElectionRun {
         new ElectionWorld(
             clock, watchesKernel ? setup.withDownAfter(2 * UNREACHABLE_AFTER) : setup, story);
     world.unreachableAfter = watchesKernel ? UNREACHABLE_AFTER : 0;
+    world.promotesUncertain = seed % 5 == 1 && OrdinaryCrashes.survivesRestartOfAll(setup);
     faults = new ElectionFaults(world);
   }
 
@@ -51,12 +52,20 @@ final class ElectionRun {
     for (int i = clock.anyOf(List.of(1, 2, 2, 3)); i > 0; i--) {
       faults.startClient();
     }
+    if (world.promotesUncertain) {
+      new OrdinaryCrashes(world, faults).restartAll();
+      return;
+    }
     if (recreatesAll) {
       recreateAll();
     } else if (!clock.oneIn(5)) {
       new Ending(world, faults.crashed).awaitHealth();
       if (clock.oneIn(100)) {
         loseMemberForLong();
+      } else if (world.setup.copies() > 0 && clock.oneIn(16)) {
+        new Rejoining(world, faults).play();
+      } else if (clock.oneIn(10)) {
+        new ForgottenSentinel(world).returnWithFormerMaster(faults);
       }
     }
     faults.begin();

@@ -33,6 +33,9 @@ final class ElectionWorld {
   /** Whether the replicas log in as a user that other servers do not know. */
   boolean hasReplicationUser;
 
+  /** Whether a Sentinel subscribes to the hello channel of the nodes. */
+  boolean hasSentinel;
+
   /** The routes of the clients that start from now on. */
   Tunnels tunnels = Tunnels.NONE;
 
@@ -44,6 +47,9 @@ final class ElectionWorld {
 
   /** The setting of the clients that start from now on; 0 if it is off. */
   int unreachableAfter;
+
+  /** Whether the clients that start from now on have {@code whenUncertain: promote}. */
+  boolean promotesUncertain;
 
   /** The shortest time between two commands of a pipeline. */
   long leastGap;

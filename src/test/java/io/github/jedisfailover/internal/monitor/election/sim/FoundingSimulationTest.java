@@ -139,6 +139,21 @@ class FoundingSimulationTest {
   }
 
   @Test
+  void aMasterThatTheFounderHasNotConfirmedIsNotReportedAsRestarted() {
+    Scene.play(
+        3,
+        s -> {
+          SimClient founder = s.startClient();
+          s.await("the first commit", () -> s.world.records.committed != null);
+          s.stop(founder);
+          SimClient second = s.startClient();
+          s.await("the second client has a topology", () -> second.master != null);
+          assertThat(second.trouble)
+              .isEqualTo("has not been confirmed as the master by a leader yet");
+        });
+  }
+
+  @Test
   void aReplicaThatNeverConnectsDelaysTheFirstElectionOnlyBriefly() {
     Scene.play(
         3,

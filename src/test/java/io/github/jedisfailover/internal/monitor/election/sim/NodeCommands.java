@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -111,10 +112,10 @@ final class NodeCommands {
     return 0;
   }
 
-  private static List<Object> countSubscribers(SimNode node, List<String> channels) {
+  private List<Object> countSubscribers(SimNode node, List<String> channels) {
     List<Object> reply = new ArrayList<>();
     for (String channel : channels) {
-      long count = 0;
+      long count = channel.equals(HelloCodec.CHANNEL) && world.hasSentinel ? 1 : 0;
       for (SimConnection connection : node.connections) {
         count += connection.channels.contains(channel) ? 1 : 0;
       }
@@ -160,7 +161,9 @@ final class NodeCommands {
     }
     for (int i = 0; i < info.replicas().size(); i++) {
       NodeAddress replica = info.replicas().get(i);
-      field.accept("slave" + i, "ip=" + replica.host() + ",port=" + replica.port());
+      String state = world.node(replica).replication.up ? "online" : "wait_bgsave";
+      field.accept(
+          "slave" + i, "ip=" + replica.host() + ",port=" + replica.port() + ",state=" + state);
     }
     field.accept("master_replid", data.history());
     field.accept("master_replid2", data.former());

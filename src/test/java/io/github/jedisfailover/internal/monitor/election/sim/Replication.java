@@ -33,6 +33,9 @@ final class Replication {
   private long connectAt;
   private long syncedAt;
 
+  /** Until this time, the child of a crashed master keeps the link open. */
+  private long orphanedUntil;
+
   Replication(ElectionWorld world, SimNode node) {
     this.world = world;
     this.node = node;
@@ -53,6 +56,7 @@ final class Replication {
     up = false;
     source = null;
     downSince = NEVER;
+    orphanedUntil = 0;
     connectAt = clock.now;
   }
 
@@ -91,7 +95,14 @@ final class Replication {
     }
   }
 
+  void orphan(SimNode crashing, long millis) {
+    if (up && isConnectedTo(crashing)) {
+      orphanedUntil = clock.now + millis;
+    }
+  }
+
   private void reconnect() {
+    orphanedUntil = 0;
     downSince = up ? clock.now : downSince;
     up = false;
     source = null;
@@ -102,6 +113,7 @@ final class Replication {
   private void noticeClosedLink() {
     if (source != null
         && node.isRunning()
+        && clock.now >= orphanedUntil
         && sourceGeneration != source.replication.generation
         && source.reachesAt(node) <= clock.now) {
       reconnect();
@@ -126,7 +138,7 @@ final class Replication {
   }
 
   void advance() {
-    if (master == null || !node.isRunning()) {
+    if (master == null || !node.isRunning() || clock.now < orphanedUntil) {
       return;
     }
     noticeClosedLink();

@@ -47,6 +47,7 @@ final class SimClient extends Host {
   SimNode master;
 
   long readableReplicas;
+  String trouble = "";
   MasterProcess process = MasterProcess.HELD;
   long leaseUntil = Long.MIN_VALUE;
 
@@ -91,6 +92,7 @@ final class SimClient extends Host {
             world
                 .setup
                 .settings(copies, world.downAfter)
+                .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
                 .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             Departures.ALL,
             clock.random.split()::nextLong);
@@ -216,10 +218,11 @@ final class SimClient extends Host {
   }
 
   private void dial(CoreAction.Dial dial, NodeAddress route) {
-    boolean connected = new SimConnection(world, this, route, sign -> {}).isAccepted();
+    SimConnection probe = new SimConnection(world, this, route, sign -> {});
+    CoreInput.Dialed result = new CoreInput.Dialed(dial, probe.isAccepted(), probe.isRefused());
     after(
-        connected ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
-        () -> feed(new ElectionInput.Dialed(new CoreInput.Dialed(dial, connected))));
+        result.connected() || result.refused() ? 1 + world.delay() : CoreAction.Dial.TIMEOUT_MILLIS,
+        () -> feed(new ElectionInput.Dialed(result)));
   }
 
   private void noteTerm(List<String> command) {
@@ -250,6 +253,7 @@ final class SimClient extends Host {
               .map(view -> tunnels.reach(world, view.address()))
               .orElse(null);
       process = topology.process();
+      trouble = topology.trouble();
       readableReplicas =
           topology.snapshot().replicas().stream().filter(NodeView::fitForReads).count();
       world.count(

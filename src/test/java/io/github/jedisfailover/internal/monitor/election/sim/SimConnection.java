@@ -38,6 +38,7 @@ final class SimConnection {
   private boolean established;
   private boolean openAtClient = true;
   private boolean openAtNode;
+  private boolean orphaned;
 
   SimConnection(ElectionWorld world, SimClient client, NodeAddress address, Consumer<Sign> onLoss) {
     this.world = world;
@@ -115,17 +116,29 @@ final class SimConnection {
         && !(node.fillsQueue && node.stoppedUntil > now);
   }
 
+  /** Whether the node's kernel would refuse a handshake now. */
+  boolean isRefused() {
+    return node != null && !node.alive && client.talksWith(node, world.clock.now);
+  }
+
+  /** The server has exited, and its child holds the socket for this long without reading it. */
+  void orphan(long millis) {
+    orphaned = true;
+    node.connections.remove(this);
+    world.clock.after(millis, () -> closeAtNode(true));
+  }
+
   /** Sends one command, which runs unless the node has closed the connection by then. */
   void request(long delay, LongSupplier blockedUntil, Runnable command) {
     requests.send(
         delay,
         blockedUntil,
         () -> {
-          if (openAtNode) {
+          if (!openAtNode) {
+            reply(() -> lose(Sign.CLOSED));
+          } else if (!orphaned) {
             usedAt = world.clock.now;
             command.run();
-          } else {
-            reply(() -> lose(Sign.CLOSED));
           }
         });
   }

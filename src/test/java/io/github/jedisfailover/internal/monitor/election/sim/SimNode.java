@@ -94,6 +94,13 @@ final class SimNode extends Host {
     replication.dropReplicas();
   }
 
+  /** Lets a child process keep the open connections for this long. The crash must follow. */
+  void leaveSocketsToChild(long millis) {
+    world.log("a child of %s holds its sockets for %d ms", this, millis);
+    List.copyOf(connections).forEach(connection -> connection.orphan(millis));
+    world.nodes.forEach(other -> other.replication.orphan(this, millis));
+  }
+
   /** Exchanges everything that follows a pod to its next address. */
   void swapWith(SimNode other) {
     SimNode spare = new SimNode(world, address, data, null);
