@@ -235,6 +235,7 @@ public final class ClientRuntime implements AutoCloseable {
     if (!addressOf(before).equals(addressOf(after))) {
       observation.calls().masterChanges(routes.master());
     }
+    context.writes().follow(after, clock.nanos());
     routes.apply(after);
     if (cache != null) {
       cache.follow(routes.master() == null ? null : routes.master().pool());

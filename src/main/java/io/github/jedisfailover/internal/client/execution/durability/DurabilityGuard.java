@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.execution.durability;
 
 import io.github.jedisfailover.config.Durability;
+import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
@@ -9,11 +10,14 @@ import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.WritePromise;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -46,24 +50,36 @@ public final class DurabilityGuard {
   private static final String SINGLE_SERVER =
       "durability 'fenced' and 'replicated' require at least three nodes, but 'nodes' has only one address. List the nodes of a group, or use durability 'async'";
 
+  private static final String SYNCHRONIZING = "the new master's replicas are still synchronizing";
+
   private final TopologySource source;
   private final MasterLease lease;
   private final Supplier<Durability> configured;
   private final WaitCommand waitCommand;
+  private final AtomicReference<LateReplicas> late;
 
   /**
    * @param configured supplies the current durability setting
    */
   public DurabilityGuard(TopologySource source, Supplier<Durability> configured) {
-    this(source, configured, new WaitCommand());
+    this(source, configured, new WaitCommand(), new AtomicReference<>(LateReplicas.NONE));
   }
 
   private DurabilityGuard(
-      TopologySource source, Supplier<Durability> configured, WaitCommand waitCommand) {
+      TopologySource source,
+      Supplier<Durability> configured,
+      WaitCommand waitCommand,
+      AtomicReference<LateReplicas> late) {
     this.source = source;
     this.lease = source.lease();
     this.configured = configured;
     this.waitCommand = waitCommand;
+    this.late = late;
+  }
+
+  /** Must be called with each new topology, before calls are routed by it. */
+  public void follow(TopologySnapshot snapshot, long nanos) {
+    late.updateAndGet(before -> before.after(snapshot, nanos));
   }
 
   /**
@@ -81,7 +97,7 @@ public final class DurabilityGuard {
 
   /** Returns the guard for a view with its own durability. */
   public DurabilityGuard keeping(Durability own) {
-    return new DurabilityGuard(source, () -> own, waitCommand);
+    return new DurabilityGuard(source, () -> own, waitCommand, late);
   }
 
   /** Returns whether writes must be fenced or replicated. */
@@ -113,7 +129,7 @@ public final class DurabilityGuard {
    *
    * @throws IllegalStateException if the source has no leases, so that a write can never be fenced
    */
-  @Nullable String obstacle(CallScope context, Durability durability) {
+  @Nullable String obstacle(CallScope context, Durability durability, Deadline deadline) {
     if (source instanceof SingleServerSource) {
       return SINGLE_SERVER;
     }
@@ -127,8 +143,24 @@ public final class DurabilityGuard {
           ? NO_COPIES
           : "the write might not survive a failover because " + now.obstacle();
     }
+    if (now != null && awaitsReplicas(context, now.copies(), deadline)) {
+      return SYNCHRONIZING;
+    }
     boolean leased = left > 0 || left == NO_LEASE;
     return leased || now != null && mayDoWithoutLease(context) ? null : LEASE_EXPIRED;
+  }
+
+  /** A call that runs out of time is sent nevertheless, and keeps its {@code copyTimeout}. */
+  private boolean awaitsReplicas(CallScope context, int copies, Deadline deadline) {
+    FailoverConfig config = context.config();
+    return Objects.requireNonNull(late.get())
+            .areAwaited(
+                context.topology().current(),
+                copies,
+                context.clock().nanos(),
+                config.callTimeout().toNanos())
+        && !context.failsFast()
+        && deadline.leftNanos() > 2 * config.copyTimeout().toNanos();
   }
 
   /** Whether this {@link #obstacle} remains until the configuration is changed. */
@@ -172,7 +204,8 @@ public final class DurabilityGuard {
    */
   @Nullable String lastingObstacle(
       CallScope context, Durability durability, Deadline deadline, String callName) {
-    return awaitNone(context, () -> obstacle(context, durability), deadline::leftNanos, callName);
+    return awaitNone(
+        context, () -> obstacle(context, durability, deadline), deadline::leftNanos, callName);
   }
 
   private static @Nullable String awaitNone(

@@ -61,7 +61,7 @@ public final class DurableWrite implements WriteCheck {
 
   /** Returns why the write must not be sent now, or null if it may. */
   public @Nullable String obstacle() {
-    return guard.obstacle(context, durability);
+    return guard.obstacle(context, durability, deadline);
   }
 
   /**

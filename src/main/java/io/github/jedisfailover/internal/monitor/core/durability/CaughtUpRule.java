@@ -87,9 +87,11 @@ public final class CaughtUpRule {
   static Optional<Data> unsynchronizedSince(CoreState s, Group g, WatchedNode r, InfoReport info) {
     SyncReplicaSet a = g.attachments();
     Sighting seen = a.sightings.get(r.address());
+    if (seen == null) {
+      return Optional.empty();
+    }
     boolean waits =
-        seen != null
-            && seen.matches(info)
+        seen.matches(info)
             && info.linkDownSeconds() < 0
             && !info.data().history().isEmpty()
             && !info.data().loading()

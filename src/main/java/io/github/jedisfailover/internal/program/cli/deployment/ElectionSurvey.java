@@ -91,7 +91,6 @@ final class ElectionSurvey {
 
   /** Registers remain after a migration to Sentinels or voters, and then mean nothing. */
   boolean isInUse() {
-
     return participants().orElse(0) > 0
         || target.monitors().isEmpty() && !isManaged() && (hasState() || target.declaresElection());
   }
@@ -167,7 +166,7 @@ final class ElectionSurvey {
             remarks.orElse(Readiness.FULL).limits(),
             active ? settings : Map.of()),
         participants(),
-        isManaged(),
+        isManaged() && !active, // A leader remains only beside outdated monitors.
         rejected.stream().distinct().toList());
   }
 

@@ -64,8 +64,9 @@ public final class LeaderSettings {
       } else if (election.stored().isEmpty() && register.state() == ElectionFacts.State.UNKNOWN) {
         throw new ExitException(
             Exit.REFUSED,
-            "The election state of %s cannot be read. Grant these permissions to the user: %s"
-                .formatted(register.node(), ElectionChannels.ACL_RULES));
+            "The election state of %s cannot be read. Grant these permissions to the user: %s. Unless it has all channels (&*), append %s"
+                .formatted(
+                    register.node(), ElectionChannels.ACL_COMMANDS, ElectionChannels.ACL_CHANNELS));
       }
     }
     return election;
