@@ -138,11 +138,18 @@ final class Follower {
 
   /** A hello message counts if a member delivers it and it concerns this group. */
   void heard(NodeAddress from, Hello hello) {
-    NodeAddress master = context.asConfigured(hello.master());
+    NodeAddress master = asRecorded(hello.master());
     boolean ours = hello.masterName().equals(context.settings.name()) || nodes().contains(master);
     if (ours && members().contains(from) && managers.heard(hello, master, context.now)) {
       surveyNow();
     }
+  }
+
+  /** A record can know a node by a forwarded port, while servers and Sentinels use its address. */
+  private NodeAddress asRecorded(NodeAddress told) {
+    NodeAddress node = context.asConfigured(told);
+    NodeAddress alias = context.addressOf(context.route(node));
+    return !nodes().contains(node) && nodes().contains(alias) ? alias : node;
   }
 
   /** Must follow each change of the record, of the time, or of what is known of other monitors. */
@@ -175,7 +182,7 @@ final class Follower {
                     check.read(
                         node,
                         info,
-                        upstream == null ? null : context.asConfigured(upstream),
+                        upstream == null ? null : asRecorded(upstream),
                         record);
                   }
                 });

@@ -51,8 +51,14 @@ public final class OtherManagers {
     }
   }
 
+  private record Choice(NodeAddress master, long epoch) {}
+
   private final Set<NodeAddress> senders = new TreeSet<>();
-  private final Map<NodeAddress, Long> named = new TreeMap<>();
+  
+  /** The current choice of each monitor, by its run ID. */
+  private final Map<String, Choice> choices = new TreeMap<>();
+
+
   private long seenAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
   private @Nullable Hello latest;
   private @Nullable ManagerCheck check;
@@ -79,12 +85,19 @@ public final class OtherManagers {
     } else {
       if (check == null || !check.isAbout(known)) {
         reconfiguresUntil = stance == Stance.IGNORE ? now + RECONFIGURE_MILLIS : Long.MIN_VALUE;
-        check = new ManagerCheck(known, named, now);
+        check = new ManagerCheck(known, named(), now);
       }
       Stance judged = check.stance(now);
       stance = now < reconfiguresUntil && !judged.allowsLeader() ? Stance.AWAIT : judged;
     }
     return stance != before;
+  }
+
+  /** The nodes that they name as the master, each with its highest epoch. */
+  private Map<NodeAddress, Long> named() {
+    Map<NodeAddress, Long> named = new TreeMap<>();
+    choices.values().forEach(choice -> named.merge(choice.master(), choice.epoch(), Math::max));
+    return named;
   }
 
   /** The result of the last {@link #update}. */
@@ -109,7 +122,7 @@ public final class OtherManagers {
   public String remark() {
     return stance == Stance.IGNORE
         ? "Outdated Sentinels or voting monitors at %s name %s as the master, and prevent failovers while they run. Stop them and delete their state"
-            .formatted(senders, named.keySet())
+            .formatted(senders, named().keySet())
         : "";
   }
 
@@ -122,7 +135,7 @@ public final class OtherManagers {
   public void seen(long now) {
     if (!arePresent(now)) {
       senders.clear();
-      named.clear();
+      choices.clear();
       check = null;
       latest = null;
     }
@@ -136,12 +149,13 @@ public final class OtherManagers {
    */
   public boolean heard(Hello hello, NodeAddress master, long now) {
     seen(now);
-    if (hello.configEpoch() > named.getOrDefault(master, -1L)) {
-      if (named.size() >= MAX_SENDERS) {
-        named.clear(); // Those that still run repeat their choice.
-      }
-      named.put(master, hello.configEpoch());
-      check = check == null ? null : check.with(named, now);
+    Map<NodeAddress, Long> earlier = named();
+    if (choices.size() > MAX_SENDERS) {
+      choices.clear(); // Those that still run repeat their choice.
+    }
+    choices.put(hello.senderId(), new Choice(master, hello.configEpoch()));
+    if (check != null && !named().equals(earlier)) {
+      check = check.with(named(), now);
     }
     if (senders.size() < MAX_SENDERS) {
       senders.add(hello.sender());

@@ -29,6 +29,7 @@ final class ForgottenSentinel {
    * and go. No client may use the former master, and the group is healthy again at the end.
    */
   void returnWithFormerMaster(ElectionFaults faults) {
+    await("a failover is possible", () -> world.clients.stream().allMatch(this::hasNoObstacle));
     SimNode former = world.master();
     if (!faults.crash(former, true)) {
       return;
@@ -58,8 +59,11 @@ final class ForgottenSentinel {
     world.check(world.master() == master, "SENTINEL: %s is no longer the master", master);
     if (clock.oneIn(3)) {
       convertLate(master, former);
+      world.records.sentinelEpoch = world.master() == former ? epoch : 0;
     }
     stop();
+    // Until the clients miss its hello messages, they would yield to it after the next fault.
+    clock.run(2 * HELLO_MILLIS);
     await("the report ends", () -> world.clients.stream().noneMatch(this::isReportedBy));
     new Ending(world, faults.crashed).awaitHealth();
   }
@@ -98,6 +102,10 @@ final class ForgottenSentinel {
     for (long end = clock.now + 20_000; !condition.getAsBoolean(); clock.run(10)) {
       world.check(clock.now < end, "SENTINEL: waited in vain until %s", what);
     }
+  }
+
+  private boolean hasNoObstacle(SimClient client) {
+    return client.status.readiness().obstacles().isEmpty();
   }
 
   boolean isReportedBy(SimClient client) {

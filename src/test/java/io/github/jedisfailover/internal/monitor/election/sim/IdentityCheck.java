@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -68,7 +69,7 @@ final class IdentityCheck {
 
   /** A stranger that a misled client has used is a node of the group from then on. */
   void checkNotForeign(SimNode node, SimClient client, String action) {
-    if (strangers.contains(node) && world.records.committed == null) {
+    if (strangers.contains(node) && findsNoGroup(client)) {
       // Nothing tells a client without a group which of the listed servers are meant.
       throw new LimitReached(Tally.STRANGERS_AT_FOUNDING);
     } else if (strangers.contains(node)) {
@@ -87,6 +88,17 @@ final class IdentityCheck {
       strangers.remove(node);
       world.count(Tally.MISTAKEN_STRANGERS, 1);
     }
+  }
+
+  /** Whether the group has no state yet, or neither this client nor any node has kept it. */
+  private boolean findsNoGroup(SimClient client) {
+    ElectionRecord committed = world.records.committed;
+    return committed == null
+        || client.status.copies() < 0
+            && world.nodes.stream()
+                .filter(node -> node.alive)
+                .map(node -> Register.parse(node.setting).record())
+                .noneMatch(held -> held != null && held.groupId().equals(committed.groupId()));
   }
 
   /** Empty if the record has each node once, at its current address, or if a list is incomplete. */

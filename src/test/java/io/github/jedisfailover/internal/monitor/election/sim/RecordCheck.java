@@ -21,6 +21,9 @@ final class RecordCheck {
   /** The newest record that a majority of its members has stored; {@code null} before the first. */
   ElectionRecord committed;
 
+  /** The epoch that clients adopt from a Sentinel which names the committed master. */
+  long sentinelEpoch;
+
   private final ElectionWorld world;
 
   /** Each record that a leader has written, with the nodes that have stored it. */
@@ -198,7 +201,7 @@ final class RecordCheck {
     check(
         client.master == null
             || client.master.address.equals(masters.get(epoch))
-            || epoch == 0 && masters.containsValue(client.master.address)
+            || (epoch == 0 || epoch == sentinelEpoch) && masters.containsValue(client.master.address)
             || epoch == 0
                 && masterNames.contains(client.master.name)
                 && !client.status.summary().contains("(term "),

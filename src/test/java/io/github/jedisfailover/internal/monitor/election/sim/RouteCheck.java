@@ -37,7 +37,9 @@ final class RouteCheck {
           world.check(
               member.equals(own)
                   || !newest.members().all().contains(own)
-                  || newest.members().all().contains(member),
+                  || newest.members().all().contains(member)
+                  // The address stood for another node, which has left it.
+                  || newest.group().nodes().former().contains(own),
               "ROUTES: %s replaces the member %s with its route %s",
               writer,
               own,

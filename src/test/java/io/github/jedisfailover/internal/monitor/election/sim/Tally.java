@@ -25,7 +25,7 @@ enum Tally {
   MISTAKEN_STRANGERS,
   /** Runs that ended because such a stranger became the master. */
   STRANGERS_AS_MASTER,
-  /** Runs that ended because DNS led to a stranger before the first election. */
+  /** Runs that ended because DNS led a client without any state of the group to a stranger. */
   STRANGERS_AT_FOUNDING,
   /** Full resynchronizations from a stranger. Only a replication user per group prevents them. */
   COPIED_STRANGERS,
