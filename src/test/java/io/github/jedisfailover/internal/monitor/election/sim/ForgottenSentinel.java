@@ -29,6 +29,7 @@ final class ForgottenSentinel {
    * and go. No client may use the former master, and the group is healthy again at the end.
    */
   void returnWithFormerMaster(ElectionFaults faults) {
+    clock.run(HELLO_MILLIS); // A new leader reports its obstacles only after a second.
     await("a failover is possible", () -> world.clients.stream().allMatch(this::hasNoObstacle));
     SimNode former = world.master();
     if (!faults.crash(former, true)) {
