@@ -397,6 +397,19 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Sets whether this client may become the leader of node election; default {@code true}. A client
+   * that may not lead needs no administrative permissions, and relies on another client for
+   * failovers. The setting requires {@link ElectionMode#NODES}. With {@link
+   * #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#mayLead} instead.
+   *
+   * @param mayLead {@code false} for short jobs, laptops and unprivileged users
+   * @return this builder
+   */
+  public final B mayLead(boolean mayLead) {
+    return settings(Map.of("mayLead", mayLead));
+  }
+
+  /**
    * Sets how many replicas must acknowledge a {@link Durability#REPLICATED} write; default 0. With
    * {@link #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#copies} instead.
    *

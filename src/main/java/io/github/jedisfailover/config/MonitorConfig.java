@@ -42,6 +42,7 @@ public final class MonitorConfig {
   private final int quorum;
   private final Duration downAfter;
   private final Duration unreachableAfter;
+  private final boolean mayLead;
   private final Duration masterRebootDownAfterPeriod;
   private final boolean hasMasterRebootDownAfterPeriod;
   private final Duration failoverTimeout;
@@ -64,6 +65,7 @@ public final class MonitorConfig {
     this.quorum = b.quorum == 0 ? b.voters.size() / 2 + 1 : b.quorum;
     this.downAfter = b.downAfter;
     this.unreachableAfter = b.unreachableAfter;
+    this.mayLead = b.mayLead;
     this.masterRebootDownAfterPeriod =
         Objects.requireNonNullElse(b.masterRebootDownAfterPeriod, b.downAfter);
     this.hasMasterRebootDownAfterPeriod = b.masterRebootDownAfterPeriod != null;
@@ -166,6 +168,15 @@ public final class MonitorConfig {
    */
   public Optional<Duration> unreachableAfter() {
     return Optional.ofNullable(unreachableAfter);
+  }
+
+  /**
+   * Whether this client may become the leader of node election.
+   *
+   * @return {@code false} if it only follows the leader
+   */
+  public boolean mayLead() {
+    return mayLead;
   }
 
   /**
@@ -282,6 +293,7 @@ public final class MonitorConfig {
     private int quorum;
     private Duration downAfter = Duration.ofSeconds(30);
     private Duration unreachableAfter;
+    private boolean mayLead = true;
     private Duration masterRebootDownAfterPeriod;
     private Duration failoverTimeout = Duration.ofSeconds(180);
     private int parallelSyncs = 1;
@@ -473,6 +485,20 @@ public final class MonitorConfig {
     }
 
     /**
+     * Sets whether this client may become the leader of node election; default {@code true}. A
+     * client that may not lead changes nothing on the nodes and needs no administrative
+     * permissions, but no failover happens unless another client leads. The setting requires {@link
+     * ElectionMode#NODES}.
+     *
+     * @param mayLead {@code false} for short jobs, laptops and unprivileged users
+     * @return this builder
+     */
+    public Builder mayLead(boolean mayLead) {
+      this.mayLead = mayLead;
+      return this;
+    }
+
+    /**
      * How long a master that was started anew may load its data before this monitor calls it
      * subjectively down, up to 24 h; default as {@code downAfter}, since writes wait for it as they
      * do for a silent one. Zero: as long as it needs, the default of Sentinel's {@code
@@ -645,6 +671,10 @@ public final class MonitorConfig {
       if (unreachableAfter != null) {
         throw new IllegalArgumentException(
             "unreachableAfter must not be set unless election is nodes, because voters and Sentinels treat an unreachable master like a busy one. Remove the setting, or use node election");
+      }
+      if (!mayLead) {
+        throw new IllegalArgumentException(
+            "mayLead must not be false unless election is nodes. With voters, a client without 'listen' runs no monitor");
       }
       if (voters.isEmpty()) {
         throw new IllegalArgumentException("voters must be set to the addresses of all monitors");

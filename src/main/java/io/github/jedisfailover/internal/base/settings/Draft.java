@@ -77,6 +77,11 @@ final class Draft {
     needsNodeElection = true;
   }
 
+  void mayLead(boolean mayLead) {
+    monitor("mayLead").mayLead(mayLead);
+    needsNodeElection |= !mayLead;
+  }
+
   void voters(NodeAddress... voters) {
     monitor("monitors").voters(voters);
     votersSet = true;

@@ -65,6 +65,7 @@ final class Dump {
     List<String> lines = new ArrayList<>();
     lines.add("election " + monitor.election());
     lines.add("monitorPassword " + given(monitor.credentials().isPresent()));
+    lines.add("mayLead " + monitor.mayLead());
     lines.add("downAfter " + monitor.downAfter());
     lines.add(
         "unreachableAfter " + monitor.unreachableAfter().map(Object::toString).orElse("not set"));
