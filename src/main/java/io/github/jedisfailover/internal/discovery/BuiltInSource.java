@@ -35,6 +35,11 @@ public interface BuiltInSource extends TopologySource {
     return Set.of();
   }
 
+  /** The missing permission that prevents a lease; empty if none is known. It does no I/O. */
+  default String leaseDenial() {
+    return "";
+  }
+
   /** Whether the source may report a master's failure only together with its successor. */
   default boolean defersMasterLoss() {
     return false;

@@ -44,6 +44,7 @@ public final class ElectionSource implements SwitchoverSource {
   private volatile ElectionAction.Status status = ElectionAction.Status.STARTING;
   private volatile MasterProcess process = MasterProcess.ANY;
   private volatile String trouble = "";
+ private volatile String leaseDenial = "";
 
   /**
    * @param sentinelLogin for the Sentinels or voters that manage the group during a migration
@@ -86,6 +87,9 @@ public final class ElectionSource implements SwitchoverSource {
       lease.offer(topology.snapshot(), sink);
     } else if (action instanceof ElectionAction.Lease until) {
       lease.extend(until.untilMillis());
+ leaseDenial = "";
+ } else if (action instanceof ElectionAction.LeaseDenied denied) {
+ leaseDenial = denied.reason();
     } else if (action instanceof ElectionAction.Status next) {
       lease.follow(next.managers());
       status = next;
@@ -124,6 +128,11 @@ public final class ElectionSource implements SwitchoverSource {
   @Override
   public MasterLease lease() {
     return lease;
+  }
+
+  @Override
+  public String leaseDenial() {
+    return leaseDenial;
   }
 
   @Override

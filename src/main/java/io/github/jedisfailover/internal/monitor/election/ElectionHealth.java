@@ -71,7 +71,7 @@ final class ElectionHealth {
             leads,
             "node election: " + role + term,
             readiness,
-            known == null ? -1 : appliedCopies(known),
+            known == null || !follower.mayRelyOnRecord() ? -1 : appliedCopies(known),
             managed,
             context.managers.senders(),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "");

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class Follower {
   /** Two heartbeats may be missed. */
-  private static final long PATIENCE_MILLIS = 5 * Heartbeat.PERIOD_MILLIS / 2;
+  static final long PATIENCE_MILLIS = 5 * Heartbeat.PERIOD_MILLIS / 2;
 
   /**
    * The expected time between the reactions of two participants. If it is much shorter than an
@@ -76,6 +76,9 @@ final class Follower {
 
   /** Whether a survey has shown that the participant can use the nodes. */
   private boolean admitted;
+
+  /** The master name in the heartbeats of this client's nodes, if it is not the configured one. */
+  String otherName = "";
 
   Follower(Context context) {
     this.context = context;
@@ -199,8 +202,13 @@ final class Follower {
         last != null
             && last.record().term() == record.term()
             && last.number() >= heartbeat.number();
-    if (!admitted
-        || before == null
+    if (admitted && !context.settings.mayLead() && introducesGroup(record)) {
+      otherName = record.group().name().equals(context.settings.name()) ? "" : record.group().name();
+      if (otherName.isEmpty()) {
+        accept(heartbeat);
+      }
+      return otherName.isEmpty();
+    } else if (!admitted || before == null
         || !before.groupId().equals(record.groupId())
         || repeated
         || ElectionRecord.AGE.compare(record, before) < 0) {
@@ -208,6 +216,21 @@ final class Follower {
     }
     accept(heartbeat);
     return true;
+  }
+
+  /** A client that reads no registers recognizes its group by the processes in the record. */
+  private boolean introducesGroup(ElectionRecord record) {
+    ElectionRecord before = known;
+    boolean holds =
+        before != null
+            && (heartbeat().isPresent()
+                || before.groupId().equals(record.groupId()) && context.routes.areMostlyIn(before));
+    return !holds && context.routes.areMostlyIn(record);
+  }
+
+  /** Without a leader, a client that never leads cannot tell whether other monitors are at work. */
+  boolean mayRelyOnRecord() {
+    return context.settings.mayLead() || heartbeat().isPresent();
   }
 
   /** Takes a heartbeat that is known to be this group's. */
@@ -220,8 +243,7 @@ final class Follower {
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now);
-    settingsWarning
-        .check(heartbeat.settings(), context.now)
+    settingsWarning.check(heartbeat.settings(), context.now).filter(any -> context.settings.mayLead())
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     heardAt = context.now;
     judgeManagers();
@@ -280,8 +302,7 @@ final class Follower {
     ElectionRecord record = known;
     if (record != null) {
       managers.check().filter(c -> context.isDue(c.pollAt())).ifPresent(c -> poll(c, record));
-      if (!isManaged()) {
-        lease.advance(record);
+      if (!isManaged() && mayRelyOnRecord()) { lease.advance(record);
       }
     }
   }

@@ -62,6 +62,9 @@ final class Leader implements LeaderLinks.Listener {
   /** How long no client must have asked for the record's {@code copies} before they are lowered. */
   private static final long LOWER_COPIES_MILLIS = 60_000;
 
+  /** How long the answer to a pause waits for slow nodes to save it. */
+  private static final long SAVE_MILLIS = 2_000;
+
   private static final long OWN_TICKET = -1;
 
   private final Context context;
@@ -102,6 +105,8 @@ final class Leader implements LeaderLinks.Listener {
   private long leasesEndAt = Context.NEVER;
   private boolean coreAwaitsLeases;
   private boolean coreAwaitsOperator;
+ private boolean coreIsPaused;
+ private long pauseOrderedAt;
   private String resignation = "";
   private boolean yields;
 
@@ -235,7 +240,8 @@ final class Leader implements LeaderLinks.Listener {
 
   void order(ElectionInput.Operator order) {
     tickets.add(order.ticket());
-    orders.add(order);
+ orders.add(order);
+ pauseOrderedAt = context.now;
   }
 
   void cancel(long ticket) {
@@ -320,6 +326,9 @@ final class Leader implements LeaderLinks.Listener {
     } else if (coreAwaitsOperator != context.now < context.settlesUntil) {
       coreAwaitsOperator = !coreAwaitsOperator; // The core could overwrite the chosen node first.
       step(new CoreInput.AwaitOperator(coreAwaitsOperator));
+    } else if (coreIsPaused != (record.paused() || orders.stream().anyMatch(Leader::isPause))) {
+      coreIsPaused = !coreIsPaused; // The command line must not exit in the middle of a failover.
+      step(new CoreInput.Pause(coreIsPaused));
     } else if (links.beginJoins()) {
       record = record.next();
     } else if (context.now >= nextTickAt()) {
@@ -524,11 +533,31 @@ final class Leader implements LeaderLinks.Listener {
     Members members = record.members();
     if (members.isChanging()) {
       record = record.with(Members.of(members.next())).next();
+    } else if (!orders.isEmpty() && orders.getFirst().order() instanceof Order.Pause pause) {
+      storePause(pause.paused());
     } else if (announcer.isReadyForOrders() && !orders.isEmpty()) {
       ElectionInput.Operator order = orders.remove();
       step(new CoreInput.Operator(order.ticket(), withRecordedAddress(order.order())));
     } else if (announcer.isSettled() && !record.suspect() && tickets.isEmpty()) {
       maintainGroup();
+    }
+  }
+
+  private static boolean isPause(ElectionInput.Operator order) {
+    return order.order() instanceof Order.Pause;
+  }
+
+  /** Commits and saves the change, and then leaves the group to a leader that keeps running. */
+  private void storePause(boolean paused) {
+    if (record.paused() != paused) {
+      record = labels.fit(record.withPaused(paused).next());
+      return;
+    }
+    labels.save(record);
+    if (links.areIdle() || context.now - pauseOrderedAt >= SAVE_MILLIS) {
+      carryOut(new CoreAction.AnswerOperator(orders.remove().ticket(), new OrderResult.Done()));
+      yields = true;
+      resign("it has " + (paused ? "paused" : "resumed") + " failovers");
     }
   }
 

@@ -246,6 +246,11 @@ final class LeaderLinks implements Seizure.Owner {
         .forEach(link -> link.seizure().channel.send(command, replies -> {}));
   }
 
+  /** Whether the nodes that have joined have answered all requests. */
+  boolean areIdle() {
+    return carriers(links.keySet()).allMatch(link -> link.seizure().channel.outstanding() == 0);
+  }
+
   /** Whether a node that the leader holds rejects the register. */
   boolean hasRejection() {
     return links.values().stream().anyMatch(link -> link.isJoined() && !link.problem.isEmpty());

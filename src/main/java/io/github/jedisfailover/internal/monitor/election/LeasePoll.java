@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election;
 
+import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -98,24 +99,33 @@ final class LeasePoll {
   }
 
   /** A connection leads to one process, so {@code INFO} is needed only once. */
-  private static void read(Readers.Reader reader, Consumer<NodeReport> callback) {
+  private void read(Readers.Reader reader, Consumer<NodeReport> callback) {
     NodeReport last = reader.report;
     if (reader.isBusy()) {
       return;
     } else if (last != null) {
       reader.channel.send(
           List.of(NodeReport.READ),
-          replies -> NodeReport.setting(replies.get(0)).map(last::with).ifPresent(callback));
+          replies -> NodeReport.setting(checked(replies.get(0))).map(last::with).ifPresent(callback));
       return;
     }
     reader.channel.send(
         List.of(NodeReport.INFO, NodeReport.READ),
         replies ->
-            NodeReport.of(reader.channel.node(), replies.get(0), replies.get(1))
+            NodeReport.of(reader.channel.node(), replies.get(0), checked(replies.get(1)))
                 .ifPresent(
                     report -> {
                       reader.report = report;
                       callback.accept(report);
                     }));
+  }
+
+
+  private Object checked(Object reply) {
+    if (!context.settings.mayLead()
+        && ServerError.of(NodeChannel.error(List.of(reply))) == ServerError.NOPERM) {
+      context.actions.add(new ElectionAction.LeaseDenied(NeverLeadingRule.NO_LEASE));
+    }
+    return reply;
   }
 }

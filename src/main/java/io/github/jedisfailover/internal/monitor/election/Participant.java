@@ -61,7 +61,8 @@ public final class Participant {
 
   private long standAt = Context.NEVER;
   private long orderAt = Context.NEVER;
-  private long shortSince;
+  private long firstSurveyAt = Long.MAX_VALUE;
+ private long shortSince;
   private int attempts;
   private int orderAttempts;
 
@@ -107,7 +108,7 @@ public final class Participant {
     stand();
     lead();
     if (leader == null && candidate == null) {
-      follower.survey().ifPresent(this::decide);
+      follower.survey().ifPresent(context.settings.mayLead() ? this::decide : this::follow);
       context.routes.identifySubscribed();
     }
     follower.advance();
@@ -159,6 +160,9 @@ public final class Participant {
           l -> l.feed(new CoreInput.Hint(context.settings.name(), context.addressOf(in.node()))));
     } else if (input instanceof ElectionInput.Operator in) {
       orders.add(in);
+      if (!context.settings.mayLead()) {
+        refuseOrders(NeverLeadingRule.NO_ORDERS);
+      }
     } else if (input instanceof ElectionInput.Cancel in) {
       orders.removeIf(order -> order.ticket() == in.ticket());
       own.ifPresent(l -> l.cancel(in.ticket()));
@@ -294,6 +298,20 @@ public final class Participant {
     if (verdict.kind() != Kind.REFUSED && (candidate == null || attempts > 0)) {
       follower.show(survey);
     }
+  }
+
+  /** A client that never leads awaits a heartbeat once, before it looks at the nodes' roles. */
+  private void follow(Survey survey) {
+    firstSurveyAt = Math.min(firstSurveyAt, context.now);
+    boolean waited = context.now - firstSurveyAt >= Follower.PATIENCE_MILLIS;
+    verdict = NeverLeadingRule.verdict(survey, context.seeds(), follower.otherName, waited && follower.heartbeat().isEmpty());
+    if (verdict.kind() != Kind.REFUSED) {
+      follower.admit();
+    }
+    if (verdict.kind() != Kind.REFUSED && waited) {
+      follower.show(survey);
+    }
+    follower.surveyIn(Follower.PATIENCE_MILLIS);
   }
 
   /** Even outdated monitors take precedence as soon as the master changes its role. */

@@ -12,7 +12,9 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -143,18 +145,39 @@ final class Routes {
     NodeChannel channel = context.connect(route, route, loss -> probes.remove(route));
     probes.put(route, channel);
     probedAt.put(route, context.now);
+    if (!context.settings.mayLead()) {
+      channel.send(
+          List.of(NodeReport.INFO),
+          replies -> endProbe(channel, NodeReport.ofInfo(route, replies.get(0))));
+      return;
+    }
     channel.send(
         List.of(NodeReport.INFO, NodeReport.READ, NodeReport.CLIENT_ID),
         replies ->
             channel.send(
                 List.of(List.of("CLIENT", "LIST", "ID", replies.get(2).toString())),
-                clients -> {
-                  probes.remove(route);
-                  channel.close();
-                  forget(route);
-                  NodeReport.of(route, replies.get(0), replies.get(1))
-                      .ifPresent(node -> saw(node.withLocal(clients.get(0), replies.get(2))));
-                }));
+                clients -> endProbe(channel, NodeReport.of(route, replies.get(0), replies.get(1))
+                      .map(node -> node.withLocal(clients.get(0), replies.get(2))))));
+  }
+
+  private void endProbe(NodeChannel channel, Optional<NodeReport> report) {
+    probes.remove(channel.route);
+    channel.close();
+    forget(channel.route);
+    report.ifPresent(this::saw);
+  }
+
+  /** Whether the record names the processes at most of the configured routes. */
+  boolean areMostlyIn(ElectionRecord other) {
+    List<NodeAddress> seeds = lookup.seeds().seeds();
+    long named =
+        seeds.stream()
+            .flatMap(route -> Stream.ofNullable(seen.get(route)))
+            .map(NodeReport::runId)
+            .distinct()
+            .filter(runId -> other.addressOf(runId).isPresent())
+            .count();
+    return 2 * named > seeds.size();
   }
 
   /** Whether the last probe has ended. */

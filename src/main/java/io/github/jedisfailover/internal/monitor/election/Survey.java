@@ -101,7 +101,11 @@ final class Survey {
     asked.put(node, reader);
     if (!reader.isBusy()) {
       pending.put(node, reader);
-      send(reader, QUESTIONS, replies -> read(reader, replies));
+      if (context.settings.mayLead()) {
+        send(reader, QUESTIONS, replies -> read(reader, replies));
+      } else {
+        reader.channel.send(List.of(NodeReport.INFO), replies -> readInfo(node, replies));
+      }
     }
   }
 
@@ -156,6 +160,22 @@ final class Survey {
         });
   }
 
+  private void readInfo(NodeAddress node, List<Object> replies) {
+    if (ended) {
+      return;
+    }
+    pending.remove(node);
+    noteProblem(node, NeverLeadingRule.problem("INFO", NodeChannel.error(replies)));
+    NodeReport.ofInfo(node, replies.get(0))
+        .ifPresentOrElse(
+            report -> {
+              related(report).forEach(this::include);
+              answers.put(node, report);
+              registers = null;
+            },
+            () -> failures.put(node, NodeChannel.error(replies)));
+  }
+
   /** The configured nodes are only where the search begins. */
   private Stream<NodeAddress> related(NodeReport node) {
     ElectionRecord record = node.register().record();
@@ -196,11 +216,17 @@ final class Survey {
               }
             });
     boolean awaits = answers.keySet().stream().anyMatch(isAwaited);
-    if (!awaits && registers().proven().isPresent()) {
+    if (!awaits && hasMajority()) {
       deadline = Math.min(deadline, context.now + GRACE_MILLIS);
     }
     ended = pending.isEmpty() && !awaits || context.isDue(deadline);
     return ended;
+  }
+
+  private boolean hasMajority() {
+    return context.settings.mayLead()
+        ? registers().proven().isPresent()
+        : 2 * seeds.stream().filter(answers::containsKey).count() > seeds.size();
   }
 
   /** The record that identifies the nodes. Copied election state does not count. */

@@ -55,7 +55,12 @@ final class SurveyTopology {
       OtherManagers managers,
       boolean led) {
     Optional<NodeAddress> used = current.snapshot().master().map(NodeView::address);
-    if (managers.chooseMaster()) {
+    if (!context.settings.mayLead() && !led) {
+      int nodes = Math.max(context.seeds().size(), known == null ? 0 : known.members().size());
+      return NeverLeadingRule.masterWithMajority(registers.own(), context.seeds(), nodes)
+          .map(this::of)
+          .or(() -> used.map(same -> of(same, current.process(), 0)));
+    } else if (managers.chooseMaster()) {
       return Optional.ofNullable(managers.latest())
           .flatMap(this::of)
           .or(() -> used.map(same -> of(same, MasterProcess.ANY, 0)))

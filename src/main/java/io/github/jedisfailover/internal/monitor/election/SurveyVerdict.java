@@ -114,7 +114,7 @@ record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
     return problems;
   }
 
-  private static String describe(Map<NodeAddress, String> problems) {
+  static String describe(Map<NodeAddress, String> problems) {
     Map.Entry<NodeAddress, String> first = problems.entrySet().iterator().next();
     return "Node " + first.getKey() + " " + first.getValue();
   }

@@ -94,7 +94,7 @@ public final class ElectionRuntime implements AutoCloseable {
         new ElectionLinks(
             threads,
             access,
-            ElectionChannels.of(config.copies()),
+            config.mayLead() ? ElectionChannels.of(config.copies()) : List.of(),
             settings.unreachableAfterMillis() > 0,
             this::feed);
   }
@@ -121,7 +121,7 @@ public final class ElectionRuntime implements AutoCloseable {
     metrics.start(threads);
     threads.startLasting("election", () -> loop.run(threads, new Steps()));
     threads.startLasting("names", watch);
-    if (!REHEARSED.getAndSet(true)) {
+    if (config.mayLead() && !REHEARSED.getAndSet(true)) {
       OpenMonitor.rehearse(threads, clock, () -> ElectionWarmUp.play(config.copies()));
     }
   }

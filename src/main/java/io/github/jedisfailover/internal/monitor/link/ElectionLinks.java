@@ -47,7 +47,7 @@ public final class ElectionLinks implements AutoCloseable {
   private volatile boolean closed;
 
   /**
-   * @param channels to subscribe to on each node
+   * @param channels to subscribe to on each node; empty for a client that never leads
    * @param keepAlive whether a subscription expires if the node's kernel stops answering
    */
   public ElectionLinks(

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.SubscriptionLoop;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -51,6 +52,11 @@ final class ElectionSubscription extends SubscriptionLoop {
   protected void subscribe(Connection connection) {
     subscribed = false;
     heardAt = clock.millis() - RECENT_MILLIS;
+    if (channels.isEmpty()) {
+      // A leader counts the plain subscribers as its possible successors.
+      connection.sendCommand(access.command(Command.PSUBSCRIBE, ""), ElectionChannels.HEARTBEAT);
+      return;
+    }
     connection.sendCommand(access.command(Command.SUBSCRIBE, ""), channels.toArray(String[]::new));
     // A plain subscriber of this channel would count as a Sentinel.
     connection.sendCommand(access.command(Command.PSUBSCRIBE, ""), HelloCodec.CHANNEL);

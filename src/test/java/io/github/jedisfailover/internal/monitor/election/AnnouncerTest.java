@@ -32,7 +32,7 @@ class AnnouncerTest implements LeaderLinks.Listener {
     Members members = Members.of(Set.of(MASTER.address(), REPLICA.address()));
     ElectionRecord record =
         new ElectionRecord(
-            "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of());
+            "id", 1, 0, members, 0, 1_000, false, true, 0, group, List.of(), List.of(), false);
     Announcer announcer = new Announcer(context, record, heartbeat -> {});
     LeaderLinks links = new LeaderLinks(context, "0", record, List.of(), this);
     announcer.change(

@@ -103,6 +103,7 @@ public record MasterTable(
    * @param exited whether {@link FailureTable} has found it exited or unreachable
    * @param restarting whether it may be restarting, and {@code restartGrace} has not ended
    * @param awaitsLoading whether a new process may load its data although a replica is in sync
+   * @param held whether a leader has detached replicas from it and has kept the clients away since
    * @param mayReturn {@code false} if its host name has moved to another address
    * @param quorum whether an election can be won, or was won
    * @param downMillis how long it is subjectively down; 0 if it is not
@@ -115,8 +116,7 @@ public record MasterTable(
       boolean down,
       boolean exited,
       boolean restarting,
-      boolean awaitsLoading,
-      boolean mayReturn,
+      boolean awaitsLoading, boolean held, boolean mayReturn,
       boolean quorum,
       long downMillis,
       long goneMillis,
@@ -129,12 +129,7 @@ public record MasterTable(
           successorAnswers,
           false,
           false,
-          false,
-          true,
-          false,
-          true,
-          0,
-          previousGoneMillis,
+          false, true, held, false, true, 0, previousGoneMillis,
           changedMillis,
           offset);
     }
@@ -325,7 +320,7 @@ public record MasterTable(
     long uptime = master.data().startup().uptimeSeconds() * 1_000;
     // Clients use a new address only after an election.
     if (master.data().some()
-        && uptime > timeout
+        && uptime > timeout && !reachability.held()
         && (reachability.mayReturn() || record.runId().isEmpty())) {
       return Decision.of(Row.IN_USE);
     }

@@ -54,7 +54,7 @@ public final class PrioritySwitchoverRule {
             .candidate(g, Optional.empty())
             .filter(WatchedNode::takesWritesAsMaster)
             .filter(r -> isPreferred(r, priority) && r.follows(g.master().address()));
-    if (stable && caughtUp && next.isPresent()) {
+    if (stable && !s.paused && caughtUp && next.isPresent()) {
       g.term().endPreference();
       flow.force(g, FailoverAttempt.Trigger.SWITCHOVER, next.map(WatchedNode::address));
     }

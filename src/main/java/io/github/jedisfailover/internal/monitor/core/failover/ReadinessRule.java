@@ -133,13 +133,16 @@ public final class ReadinessRule {
   }
 
   public Readiness of(Group g) {
-    if (isHealthy(g)) {
+    if (isHealthy(g) && !s.paused) {
       return Readiness.FULL;
     }
     List<String> obstacles = new ArrayList<>();
     List<String> limits = new ArrayList<>();
     List<String> besides = new ArrayList<>();
     awaitedOperator(g).ifPresent(obstacles::add);
+ if (s.paused) {
+ obstacles.add(Readiness.PAUSED);
+ }
     g.replicas.values().forEach(r -> leftOut(g, r).ifPresent(limits::add));
     if (s.discovers && !s.departures.triesOrders()) {
       return new Readiness(obstacles, limits, besides); // It adds nothing to Sentinel's replies.
@@ -156,7 +159,8 @@ public final class ReadinessRule {
       String problem = "master " + shown(g.master()) + " is down and cannot be replaced";
       boolean canSettle =
           g.nodes().stream().anyMatch(n -> n.usable() || n.link.up() && n.hasFreshInfo());
-      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it" + (canSettle ? ", or " + SETTLE : ""));
+      String remedy = s.paused ? ", or resume failovers" : canSettle ? ", or " + SETTLE : "";
+      obstacles.add(0, CLIENTS_WAIT + problem + ". Start it" + remedy);
     }
     return new Readiness(obstacles, limits, besides);
   }

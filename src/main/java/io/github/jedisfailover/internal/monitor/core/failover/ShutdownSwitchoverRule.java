@@ -54,7 +54,7 @@ public final class ShutdownSwitchoverRule {
     return s.remembers
         && !s.tilt
         && !s.diskFails
-        && !s.awaitsOperator
+        && !s.awaitsOperator && !s.paused
         && s.now >= g.election.standAt()
         && s.now - g.election.votedAt() > Times.LONGEST_PAUSE;
   }

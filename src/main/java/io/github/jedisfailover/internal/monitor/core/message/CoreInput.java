@@ -267,6 +267,9 @@ public sealed interface CoreInput {
    */
   record AwaitOperator(boolean waits) implements CoreInput {}
 
+  /** While failovers are paused, the core starts no replacement of the master by itself. */
+  record Pause(boolean paused) implements CoreInput {}
+
   /** No client has a lease any more, after a {@link CoreAction.Suspect} that still applies. */
   record LeasesExpired(String masterName) implements CoreInput {}
 

@@ -24,6 +24,13 @@ public sealed interface Order {
   record Settle(String master, NodeAddress node) implements Order {}
 
   /**
+   * Pauses or resumes automatic failovers. Only a leader of node election executes it.
+   *
+   * @param paused {@code false} to resume them
+   */
+  record Pause(boolean paused) implements Order {}
+
+  /**
    * Another voter asks whether a replica may copy the master, and so confirm writes. Answered when
    * that is stored.
    *

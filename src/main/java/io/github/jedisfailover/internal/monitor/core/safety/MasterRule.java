@@ -94,7 +94,7 @@ public final class MasterRule {
       s.takeTurn(g, s.now);
     }
     if (!MasterDownReason.ofRestart(g).isEmpty()) {
-      note(g, "A replica will be promoted");
+      note(g, "A replica will be promoted" + (s.paused ? " when failovers are resumed" : ""));
     }
   }
 
@@ -233,12 +233,17 @@ public final class MasterRule {
         term.isGone(),
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !s.elected || !s.departures.endedMaster() || g.settings.awaitsLoading(),
-        !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
+        s.elected && g.replicas.values().stream().anyMatch(r -> isSetAside(g, r)),
+ !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
         term.goneSince() == NEVER ? 0 : s.now - term.goneSince(),
         s.now - term.changedAt(),
         term.settledOffset());
+  }
+
+  private static boolean isSetAside(Group g, WatchedNode r) {
+    return r.isDetached() && g.record().has(r.runId(), Role.REPLICA);
   }
 
   private boolean allSeedsAnswer(Group g) {

@@ -69,6 +69,9 @@ public final class CoreState {
   /** See {@code CoreInput.AwaitOperator}. */
   public boolean awaitsOperator;
 
+  /** See {@code CoreInput.Pause}. */
+  public boolean paused;
+
   public Periods periods = Periods.DEFAULT;
   public GlobalSettings global;
   public int simulated;

@@ -75,7 +75,7 @@ public final class AddressRepair {
         r.labels().stream()
             .map(
                 node -> new LabelledNode(node.id(), of(node.address()), node.saved(), node.names()))
-            .toList());
+            .toList(), record.paused());
   }
 
   private PersistentState.Nodes nodes(PersistentState.Nodes before) {

@@ -40,6 +40,9 @@ public sealed interface ElectionAction {
   /** Sets the end of the lease for the master of the last topology. */
   record Lease(long untilMillis) implements ElectionAction {}
 
+  /** A node has denied the read from which a lease follows. The next lease ends that. */
+  record LeaseDenied(String reason) implements ElectionAction {}
+
   /**
    * The state for health reports and metrics.
    *

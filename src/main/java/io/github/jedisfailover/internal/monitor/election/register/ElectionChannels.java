@@ -24,6 +24,9 @@ public final class ElectionChannels {
   /** The ACL permissions of a monitor, for Redis 7.0 and later. */
   public static final String ACL_RULES = ACL_CHANNELS + " " + ACL_COMMANDS;
 
+  /** A selector that lets a user receive heartbeats, but not publish any. It needs Redis 7.0. */
+  public static final String ACL_SELECTOR = "(resetchannels &" + HEARTBEAT + " +psubscribe)";
+
   public static final int MAX_COPIES = 10;
 
   /**

@@ -27,6 +27,7 @@ import org.jspecify.annotations.NullMarked;
  * @param group the core's state, without settings and peers
  * @param promotions those that were not committed since the master's replication ID was recorded
  * @param labels the nodes that carry a label, ordered by their IDs
+ * @param paused whether an operator has paused failovers
  */
 @NullMarked
 public record ElectionRecord(
@@ -41,7 +42,8 @@ public record ElectionRecord(
     long currentEpoch,
     PersistentState.Group group,
     List<Promotion> promotions,
-    List<LabelledNode> labels) {
+    List<LabelledNode> labels,
+ boolean paused) {
 
   /** More would not fit into the register of Redis 6.2. */
   private static final int MAX_PROMOTIONS = 3;
@@ -92,7 +94,7 @@ public record ElectionRecord(
             currentEpoch,
             group,
             promotions,
-            changed);
+            changed, paused);
   }
 
   /** All nodes that the record names. */
@@ -138,7 +140,7 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels);
+        labels, paused);
   }
 
   public ElectionRecord with(Members changed) {
@@ -154,7 +156,7 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels);
+        labels, paused);
   }
 
   /** Clients use a lower value at once, so the same commit lowers what a failover relies on. */
@@ -171,7 +173,7 @@ public record ElectionRecord(
         currentEpoch,
         group.with(group.nodes().withAtMostCopies(changed)),
         promotions,
-        labels);
+        labels, paused);
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
@@ -187,7 +189,11 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels);
+        labels, paused);
+  }
+
+  public ElectionRecord withPaused(boolean isPaused) {
+    return new ElectionRecord(groupId, term, sequence, members, copies, downAfterMillis, suspect, confirmed, currentEpoch, group, promotions, labels, isPaused);
   }
 
   /** Adds the promotion if it is new and descends from the master's replication ID. */
@@ -213,7 +219,7 @@ public record ElectionRecord(
         currentEpoch,
         group,
         Stream.concat(promotions.stream(), Stream.of(seen)).toList(),
-        labels);
+        labels, paused);
   }
 
   public ElectionRecord with(PersistentState state) {
@@ -241,6 +247,6 @@ public record ElectionRecord(
         state.currentEpoch(),
         stored,
         g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of(),
-        labels);
+        labels, paused);
   }
 }

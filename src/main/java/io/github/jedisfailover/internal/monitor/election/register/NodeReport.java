@@ -35,6 +35,11 @@ public record NodeReport(
         .map(value -> new NodeReport(address, info, Register.parse(value), null));
   }
 
+  /** The report of a client that may not read the register, which then counts as blank. */
+  public static Optional<NodeReport> ofInfo(NodeAddress address, Object infoReply) {
+    return of(address, infoReply, List.of(Register.SETTING, ""));
+  }
+
   public NodeReport with(String setting) {
     return new NodeReport(address, info, Register.parse(setting), local);
   }

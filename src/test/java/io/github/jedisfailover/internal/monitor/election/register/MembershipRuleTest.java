@@ -37,7 +37,7 @@ class MembershipRuleTest {
         0,
         group,
         List.of(),
-        List.of());
+        List.of(), false);
   }
 
   private static List<NodeReport> answering(NodeAddress... nodes) {

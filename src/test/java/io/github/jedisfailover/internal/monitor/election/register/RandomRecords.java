@@ -125,7 +125,7 @@ final class RandomRecords {
                         node,
                         random.nextBoolean(),
                         some(List.copyOf(names.keySet()), random)))
-            .toList());
+            .toList(), random.nextBoolean());
   }
 
   /** The record of a healthy group with {@code copies}, whose first node is the master. */
@@ -156,7 +156,7 @@ final class RandomRecords {
         17,
         group(nodes, 17, 17, known, replicas),
         List.of(),
-        List.of());
+        List.of(), random.nextBoolean());
   }
 
   private static PersistentState.Group group(
