@@ -476,7 +476,9 @@ public final class MonitorConfig {
      * How long a master that was started anew may load its data before this monitor calls it
      * subjectively down, up to 24 h; default as {@code downAfter}, since writes wait for it as they
      * do for a silent one. Zero: as long as it needs, the default of Sentinel's {@code
-     * master-reboot-down-after-period}. Replicas serve reads meanwhile.
+     * master-reboot-down-after-period}. Replicas serve reads meanwhile. With node election, a
+     * replica that is in sync replaces the loading master at once unless this period or {@link
+     * #restartGrace} is set.
      *
      * @param period the duration, in whole milliseconds
      * @return this builder

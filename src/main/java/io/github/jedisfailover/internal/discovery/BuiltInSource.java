@@ -35,6 +35,11 @@ public interface BuiltInSource extends TopologySource {
     return Set.of();
   }
 
+  /** Why no lease is granted until an operator acts; otherwise empty. It does no I/O. */
+  default String leaseDenial() {
+    return "";
+  }
+
   /** Whether the source may report a master's failure only together with its successor. */
   default boolean defersMasterLoss() {
     return false;

@@ -2,21 +2,26 @@ package io.github.jedisfailover.acceptance.election;
 
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.RealSentinel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,11 +35,13 @@ class ForgottenSentinelIT {
     stage.close();
   }
 
-  private RealSentinel startSentinel(RedisNode master) throws IOException {
+  private RealSentinel startSentinel(RedisNode master, int epoch) throws IOException {
     int port = stage.servers().ports().any(RedisServers.LOOPBACK);
     Path file = stage.servers().scratch("sentinel-" + port).resolve("sentinel.conf");
     List<String> lines = new ArrayList<>(List.of("port " + port, "bind 127.0.0.1"));
     lines.add(line("monitor", master) + " 2");
+    lines.add("sentinel config-epoch " + LocalMonitors.NAME + " " + epoch);
+    lines.add("sentinel current-epoch " + epoch);
     group.nodes().stream()
         .filter(node -> node != master)
         .forEach(node -> lines.add(line("known-replica", node)));
@@ -79,7 +86,7 @@ class ForgottenSentinelIT {
 
     RedisFailoverClient first;
     RedisFailoverClient second;
-    try (RealSentinel sentinel = startSentinel(former)) {
+    try (RealSentinel sentinel = startSentinel(former, 0)) {
       eventually().until(() -> master.calls("publish") > 0);
       former.start(); // No client runs, so the Sentinel sees it as a master.
       eventually().until(() -> !sentinel.master(LocalMonitors.NAME, "runid").isEmpty());
@@ -98,5 +105,36 @@ class ForgottenSentinelIT {
     stage.awaitHealthy(first, second);
     assertThat(second.mget("written", "written later"))
         .containsExactly("after the failover", "after the conversion");
+  }
+
+  @Test
+  @NeedsRedis7("a master's replication ID from its snapshot")
+  void aFormerMasterThatStartsFromAReplicasSnapshotIsNotTakenForASuccessor() throws IOException {
+    assumeTrue(RealSentinel.find().isPresent(), "needs redis-sentinel");
+    RedisNode former = group.master();
+    RedisFailoverClient client = stage.client(Map.of("copies", "1"));
+    stage.awaitHealthy(client);
+    client.switchover();
+    stage.awaitHealthy(client);
+    RedisNode master = group.master();
+    client.set("replicated", "before the snapshot");
+    group.awaitReplicated();
+    former.command("SAVE");
+    former.kill();
+    client.durable().set("written", "after the snapshot");
+
+    try (RealSentinel sentinel = startSentinel(former, 1)) {
+      eventually().until(() -> client.dump().contains("node election: suspended"));
+      former.start("--replicaof", "no", "one");
+      awaitReport(client, sentinel);
+      eventually().until(() -> former.isReplicaOf(master.address()));
+
+      assertThatThrownBy(() -> client.durable().within(Duration.ofSeconds(1)).set("k", "v"))
+          .as("Sentinels that reach their quorum would promote a node without regard to leases")
+          .isInstanceOf(MasterUnavailableException.class)
+          .hasMessageContaining("Outdated Sentinels");
+    }
+    stage.awaitHealthy(client);
+    assertThat(client.durable().getDel("written")).isEqualTo("after the snapshot");
   }
 }

@@ -127,6 +127,11 @@ public final class ElectionSource implements SwitchoverSource {
   }
 
   @Override
+  public String leaseDenial() {
+    return status.leaseDenial();
+  }
+
+  @Override
   public String trouble(NodeAddress master) {
     return trouble;
   }

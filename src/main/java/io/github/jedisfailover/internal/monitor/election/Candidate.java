@@ -308,7 +308,10 @@ final class Candidate implements Seizure.Owner {
       Optional<ElectionRecord> previous, Registers registers) {
     BootRule.Decision decision = Survey.masterByRoles(registers.own());
     Optional<NodeAddress> master =
-        Optional.ofNullable(decision.master()).map(context::asConfigured).or(this::forcedMaster);
+        Optional.ofNullable(decision.master())
+            .map(context::asConfigured)
+            .filter(node -> !isForcedProcess(node, registers))
+            .or(this::forcedMaster);
     Hello hello = mandate.lastHello();
     boolean agreed =
         hello != null && master.equals(Optional.of(context.asConfigured(hello.master())));
@@ -323,6 +326,16 @@ final class Candidate implements Seizure.Owner {
     }
     failure = master.isEmpty() ? decision.reason() : "";
     return master.map(node -> newGroup(node, 0));
+  }
+
+  /** The chosen node becomes a member by the operator's address, and must not get a second one. */
+  private boolean isForcedProcess(NodeAddress node, Registers registers) {
+    return registers.where(n -> forcedMaster().equals(Optional.of(n.address()))).stream()
+        .anyMatch(
+            forced ->
+                !registers
+                    .where(n -> n.address().equals(node) && n.runId().equals(forced.runId()))
+                    .isEmpty());
   }
 
   private static boolean isUnchanged(

@@ -74,7 +74,8 @@ final class ElectionHealth {
             known == null ? -1 : appliedCopies(known),
             managed,
             context.managers.senders(),
-            verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "");
+            verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "",
+            context.managers.remark());
     if (!next.equals(status)) {
       status = next;
       context.actions.add(next);

@@ -179,11 +179,7 @@ final class Follower {
                   if (replies.get(0) instanceof String text) {
                     InfoReport info = InfoParser.parse(text);
                     NodeAddress upstream = info.masterAddress();
-                    check.read(
-                        node,
-                        info,
-                        upstream == null ? null : asRecorded(upstream),
-                        record);
+                    check.read(node, info, upstream == null ? null : asRecorded(upstream), record);
                   }
                 });
       }
@@ -280,8 +276,8 @@ final class Follower {
     ElectionRecord record = known;
     if (record != null) {
       managers.check().filter(c -> context.isDue(c.pollAt())).ifPresent(c -> poll(c, record));
-      if (!isManaged()) {
-        lease.advance(record);
+      if (!managers.arePresent(context.now)) {
+        lease.advance(record); // Even outdated monitors may promote a node, and await no lease.
       }
     }
   }

@@ -147,7 +147,12 @@ public final class DurabilityGuard {
       return SYNCHRONIZING;
     }
     boolean leased = left > 0 || left == NO_LEASE;
-    return leased || now != null && mayDoWithoutLease(context) ? null : LEASE_EXPIRED;
+    return leased || now != null && mayDoWithoutLease(context) ? null : whyNoLease();
+  }
+
+  private String whyNoLease() {
+    String denial = source instanceof BuiltInSource builtIn ? builtIn.leaseDenial() : "";
+    return denial.isEmpty() ? LEASE_EXPIRED : "the master is not protected. " + denial;
   }
 
   /** A call that runs out of time is sent nevertheless, and keeps its {@code copyTimeout}. */
@@ -263,9 +268,9 @@ public final class DurabilityGuard {
       boolean known = awaitNone(context, obstacle, limit, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
-          : new UnconfirmedWrite("the master replied, but " + LEASE_EXPIRED, null);
+          : new UnconfirmedWrite("the master replied, but " + whyNoLease(), null);
     } catch (JedisException interrupted) {
-      return new UnconfirmedWrite("the master replied, but " + LEASE_EXPIRED, interrupted);
+      return new UnconfirmedWrite("the master replied, but " + whyNoLease(), interrupted);
     }
   }
 }

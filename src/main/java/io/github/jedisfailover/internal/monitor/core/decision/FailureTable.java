@@ -67,8 +67,8 @@ public record FailureTable(
    * @param closed whether it was seen to close a connection, and there is no new one
    * @param refuses whether two connections were refused after such a close, or since this monitor
    *     was elected
-   * @param refusingMillis how long a reply has been due, if the last two connections or dials were
-   *     refused; otherwise 0
+   * @param refusingMillis how long a reply has been due, if all dials in that time and the last two
+   *     attempts to connect were refused; otherwise 0
    * @param unansweredMillis how long a valid reply has been due
    * @param lifelessMillis the time since the last reply of any kind, handshake or close
    * @param failedDials the number of failed dials in that time

@@ -34,8 +34,12 @@ public final class FailureRule {
       // All clients reconnect to a new master at once, so it gets a second downAfter.
       unanswered = Math.min(unanswered, s.now - g.term().switchedAt - g.settings.downAfterMillis());
     }
+    // A crash closes the listening socket at once. A load balancer drops a busy server later.
+    boolean listenedWhileSilent =
+        host.unrefusedDialAt() > s.now - m.link.silence(s.now) + Times.TICK;
     boolean refusing =
-        host.refusesSince(s.now) != Times.NEVER || host.dialsRefusedSince() != Times.NEVER;
+        !listenedWhileSilent
+            && (host.refusesSince(s.now) != Times.NEVER || host.dialsRefusedSince() != Times.NEVER);
     FailureTable.Master master =
         new FailureTable.Master(
             m.hasFreshInfo() && m.process().isStopping(),

@@ -21,6 +21,7 @@ public final class HostSigns {
   private long dialedAt = Times.NEVER;
   private int failedDials;
   private int refusedDials;
+  private long unrefusedDialAt = Times.NEVER;
   private long dialsRefusedSince = Times.NEVER;
 
   HostSigns(long now) {
@@ -78,6 +79,8 @@ public final class HostSigns {
   }
 
   public void dialed(CoreInput.Dialed result, long now) {
+    unrefusedDialAt =
+        result.refused() ? unrefusedDialAt : Math.max(unrefusedDialAt, result.dial().startedAt());
     if (result.connected()) {
       alive(now);
     } else if (result.dial().startedAt() > aliveAt) {
@@ -85,6 +88,11 @@ public final class HostSigns {
       refusedDials = result.refused() ? refusedDials + 1 : 0;
       dialsRefusedSince = refusedDials == 2 ? now : dialsRefusedSince;
     }
+  }
+
+  /** When the last dial began that was completed or timed out; {@link Times#NEVER} if none did. */
+  public long unrefusedDialAt() {
+    return unrefusedDialAt;
   }
 
   /** Whether the last dial was refused, and there has been no sign of life since. */

@@ -50,6 +50,7 @@ public sealed interface ElectionAction {
    * @param managed whether Sentinels or voters manage the group
    * @param managers those that have sent a hello message
    * @param refusal why node election cannot work with these settings; empty if it may
+   * @param leaseDenial why no lease is granted until an operator acts; otherwise empty
    */
   record Status(
       boolean leads,
@@ -58,9 +59,10 @@ public sealed interface ElectionAction {
       int copies,
       boolean managed,
       List<NodeAddress> managers,
-      String refusal)
+      String refusal,
+      String leaseDenial)
       implements ElectionAction {
     public static final Status STARTING =
-        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "");
+        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "", "");
   }
 }

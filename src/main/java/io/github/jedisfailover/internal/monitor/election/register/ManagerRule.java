@@ -14,6 +14,8 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 public final class ManagerRule {
+  private static final String NEVER_REPLICATED = "total_net_repl_input_bytes:0\r";
+
   private ManagerRule() {}
 
   /** Whether this is the recorded process, and still a master with a linked replica. */
@@ -38,18 +40,21 @@ public final class ManagerRule {
 
   /**
    * Whether the node that the monitors name is the recorded master, or may have been promoted from
-   * it. {@code INFO} shows only the last promotion, so a master with replicas counts too.
+   * it. {@code INFO} shows only the last promotion, so a promoted master with replicas counts too.
    *
    * @param record was committed before the node replied
-   * @param configEpoch of the monitors. At 0 they have promoted no node, and an inherited
-   *     replication ID only shows that the node has restarted from a snapshot
+   * @param configEpoch of the monitors. At 0 they have promoted no node
    */
   static boolean maySucceed(GroupRecord record, InfoReport named, long configEpoch) {
     String former = named.data().former();
-    boolean inherits = !former.isEmpty() && former.equals(record.replicationId());
+    // Since Redis 7.0, a master that starts from a snapshot has a former replication ID too.
+    boolean promoted =
+        configEpoch > 0 && !former.isEmpty() && !named.raw().contains(NEVER_REPLICATED);
+    boolean inUse =
+        !named.replicas().isEmpty() && !record.has(named.runId(), GroupRecord.Role.FORMER);
     return record.accepts(named.runId())
         || named.master()
             && (record.has(named.runId(), GroupRecord.Role.REPLICA)
-                || configEpoch > 0 && (inherits || !named.replicas().isEmpty()));
+                || promoted && (former.equals(record.replicationId()) || inUse));
   }
 }

@@ -54,10 +54,9 @@ public final class OtherManagers {
   private record Choice(NodeAddress master, long epoch) {}
 
   private final Set<NodeAddress> senders = new TreeSet<>();
-  
+
   /** The current choice of each monitor, by its run ID. */
   private final Map<String, Choice> choices = new TreeMap<>();
-
 
   private long seenAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
   private @Nullable Hello latest;
@@ -121,7 +120,7 @@ public final class OtherManagers {
   /** A remark for the health report; empty unless they are ignored. */
   public String remark() {
     return stance == Stance.IGNORE
-        ? "Outdated Sentinels or voting monitors at %s name %s as the master, and prevent failovers while they run. Stop them and delete their state"
+        ? "Outdated Sentinels or voting monitors at %s name %s as the master, and prevent safe failovers and durable writes while they run. Stop them and delete their state"
             .formatted(senders, named().keySet())
         : "";
   }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -61,6 +62,8 @@ class ManagerRuleTest {
     "the former master after a restart, d, master, f, , 3, false",
     "the former master with a replica of its own, d, master, f, online, 0, false",
     "a replica that restarted from its snapshot as a master, d, master, e, , 0, false",
+    "the former master with a replica that was not reconfigured, d, master, 0, online, 3, false",
+    "the former master with such a replica after a partition, c, master, f, online, 3, false",
     "the former master after its demotion, b, slave, e, , 3, false"
   })
   void theNamedNodeMaySucceedTheMaster(
@@ -74,5 +77,13 @@ class ManagerRuleTest {
     assertThat(ManagerRule.maySucceed(RECORD, info(process, role, former, replica), epoch))
         .as(name)
         .isEqualTo(succeeds);
+  }
+
+  @Test
+  void aMasterThatHasOnlyLoadedAReplicasSnapshotWasNotPromoted() {
+    String restarted =
+        info("d", "master", "e", "online").raw() + "\r\ntotal_net_repl_input_bytes:0\r\n";
+
+    assertThat(ManagerRule.maySucceed(RECORD, InfoParser.parse(restarted), 1)).isFalse();
   }
 }

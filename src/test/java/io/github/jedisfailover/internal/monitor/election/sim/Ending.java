@@ -174,8 +174,8 @@ final class Ending {
     for (SimClient client : world.clients) {
       if (client.master != world.master() || !client.hasWritableMaster()) {
         return client + " cannot write to the master";
-      } else if (client.usesLease && client.leaseUntil <= world.clock.now) {
-        return client + " has no lease";
+      } else if (client.usesLease && world.hasSentinel == client.leaseUntil > world.clock.now) {
+        return client + (world.hasSentinel ? " has a lease beside a Sentinel" : " has no lease");
       } else if (client.status.copies() != world.copies) {
         return client + " rejects replicated writes";
       }

@@ -24,7 +24,7 @@ final class NodeCommands {
     return switch (words.get(0)) {
       case "PING" -> "PONG";
       case "ACL" -> List.of("user default on nopass ~* &* +@all");
-      case "INFO" -> text(node.info());
+      case "INFO" -> text(node.info(), node.runId.equals(node.replication.linkedRunId));
       case "CONFIG" -> config(connection, words);
       case "CLIENT" -> client(connection, words);
       case "PUBSUB" -> countSubscribers(node, words.subList(2, words.size()));
@@ -136,7 +136,7 @@ final class NodeCommands {
     return receivers;
   }
 
-  private String text(InfoReport info) {
+  private String text(InfoReport info, boolean hasReplicated) {
     InfoReport.Data data = info.data();
     StringBuilder text = new StringBuilder(512);
     BiConsumer<String, Object> field =
@@ -150,6 +150,9 @@ final class NodeCommands {
     field.accept(
         data.startup().appendOnly() ? "aof_current_size" : "rdb_last_load_keys_loaded",
         data.startup().loaded());
+    if (world.setup.sinceSeven()) {
+      field.accept("total_net_repl_input_bytes", hasReplicated ? 1 : 0);
+    }
     field.accept("role", info.master() ? "master" : "slave");
     if (!info.master()) {
       field.accept("master_host", info.masterAddress().host());

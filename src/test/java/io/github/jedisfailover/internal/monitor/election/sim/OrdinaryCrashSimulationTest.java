@@ -49,6 +49,19 @@ class OrdinaryCrashSimulationTest {
   }
 
   @Test
+  void aBusyMasterIsKeptAfterItsReadinessProbeHasFailed() {
+    play(
+        0,
+        0,
+        s -> {
+          s.node(0).stoppedUntil = s.clock.now + 20_000;
+          s.clock.run(4_000);
+          s.node(0).refusesUntil = s.clock.now + 18_000;
+          assertKept(s, 20_000);
+        });
+  }
+
+  @Test
   void aMasterThatRestartsUnseenIsReplacedWhileItLoads() {
     play(
         0,

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.identity.AddressRepair;
 import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
@@ -209,5 +211,23 @@ class PrivateRouteSimulationTest {
     PersistentState.Group group =
         routed.group().with(new PersistentState.Nodes(both, Set.of(), "", 1, Map.of(), Set.of()));
     return routed.with(new PersistentState(routed.groupId(), 0, List.of(group)));
+  }
+
+  /** The replicas name the master's own address, and the operator names its port. */
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3, 10})
+  void aFirstMasterIsSettledThroughItsForwardedPort(int latency) {
+    Scene.play(
+        new Setup(5, 2, 1_000, latency, 1, true, true, ""),
+        s -> {
+          s.crash(s.node(0));
+          s.node(0).start(0);
+          s.world.tunnels = new Tunnels(7_000, true, false);
+          SimClient operator = s.startClient();
+          s.clock.run(3_000);
+          NodeAddress port = operator.tunnels.routes(s.world, s.world.addresses()).get(0);
+          operator.feed(new ElectionInput.Operator(1, new Order.Settle(Setup.GROUP, port)));
+          s.await("it is settled", () -> !operator.answers.isEmpty());
+        });
   }
 }

@@ -17,6 +17,9 @@ final class Replication {
   boolean up;
   boolean knowsOffset;
 
+  /** The run ID of the last process that has had a link. */
+  String linkedRunId = "";
+
   /** Whether the node's data came from a server outside the group. */
   boolean hasCopiedStranger;
 
@@ -181,6 +184,7 @@ final class Replication {
     hasCopiedStranger = source.foreign || source.replication.hasCopiedStranger;
     world.count(Tally.COPIED_STRANGERS, source.foreign ? 1 : 0);
     up = true;
+    linkedRunId = node.runId;
     knowsOffset = true;
     dropReplicas();
   }

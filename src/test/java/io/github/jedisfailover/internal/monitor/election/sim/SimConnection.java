@@ -73,7 +73,7 @@ final class SimConnection {
   }
 
   private void accept(Runnable then) {
-    if (!node.alive) {
+    if (!node.alive || node.refusesUntil > world.clock.now) {
       reply(() -> lose(Sign.REFUSED));
       return;
     }
@@ -112,13 +112,15 @@ final class SimConnection {
     long now = world.clock.now;
     return node != null
         && node.alive
+        && node.refusesUntil <= now
         && client.talksWith(node, now)
         && !(node.fillsQueue && node.stoppedUntil > now);
   }
 
   /** Whether the node's kernel would refuse a handshake now. */
   boolean isRefused() {
-    return node != null && !node.alive && client.talksWith(node, world.clock.now);
+    long now = world.clock.now;
+    return node != null && (!node.alive || node.refusesUntil > now) && client.talksWith(node, now);
   }
 
   /** The server has exited, and its child holds the socket for this long without reading it. */

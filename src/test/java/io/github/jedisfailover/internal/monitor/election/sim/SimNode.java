@@ -32,6 +32,9 @@ final class SimNode extends Host {
   /** Until this time, the node pauses writes and reports that it is shutting down. */
   long shutdownAt;
 
+  /** Until this time, a load balancer refuses new connections to the running server. */
+  long refusesUntil;
+
   private final ElectionWorld world;
   private final SimClock clock;
   private String savedSetting;
