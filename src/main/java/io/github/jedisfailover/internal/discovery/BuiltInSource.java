@@ -35,7 +35,7 @@ public interface BuiltInSource extends TopologySource {
     return Set.of();
   }
 
-  /** The missing permission that prevents a lease; empty if none is known. It does no I/O. */
+  /** Why no lease is granted until an operator acts; otherwise empty. It does no I/O. */
   default String leaseDenial() {
     return "";
   }

@@ -29,7 +29,8 @@ final class LeasePoll {
   private final Readers readers;
   private @Nullable NodeAddress master;
   private MasterProcess process = MasterProcess.HELD;
-  private long usedAt = Context.NEVER;
+  private String denial = "";
+ private long usedAt = Context.NEVER;
   private long until = Context.NEVER;
   private long polledAt = Context.NEVER;
   private long retryMillis = FIRST_RETRY_MILLIS;
@@ -122,10 +123,14 @@ final class LeasePoll {
 
 
   private Object checked(Object reply) {
-    if (!context.settings.mayLead()
-        && ServerError.of(NodeChannel.error(List.of(reply))) == ServerError.NOPERM) {
-      context.actions.add(new ElectionAction.LeaseDenied(NeverLeadingRule.NO_LEASE));
-    }
+    String error = NodeChannel.error(List.of(reply));
+    boolean denied = !context.settings.mayLead() && ServerError.of(error) == ServerError.NOPERM;
+    denial = denied && until < context.now ? NeverLeadingRule.NO_LEASE : "";
     return reply;
+  }
+
+  /** The missing permission of a client that never leads; otherwise empty. */
+  String denial() {
+    return denial;
   }
 }

@@ -22,7 +22,7 @@ final class NeverLeadingRule {
       "ERR this client cannot change the group, because 'mayLead' is false. Use jedis-failover switchover";
 
   static final String NO_LEASE =
-      "this client cannot rule out another master, because the nodes deny CONFIG GET to its user. Grant +config|get, or use durability 'async'";
+      "The nodes deny CONFIG GET to this client's user (NOPERM), so it cannot rule out another master. Grant +config|get, or use durability 'async'";
 
   private static final String NO_LEADER =
       "No failover is possible, because no client leads node election and 'mayLead' is false. Start an application that may lead, or jedis-failover monitor";

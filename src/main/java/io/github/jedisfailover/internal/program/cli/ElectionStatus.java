@@ -96,7 +96,8 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     all.put("settings", election.leader().settings());
     all.put("participants", participants());
     all.put("suspended", election.suspended());
-    all.put("obstacles", election.leader().obstacles());
+    all.put("paused", stored.map(Stored::paused).orElse(false));
+ all.put("obstacles", election.obstacles());
     all.put("limits", election.leader().limits());
     all.put("unseen", election.rejected());
     return all;

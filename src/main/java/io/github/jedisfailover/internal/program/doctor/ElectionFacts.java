@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -39,6 +41,7 @@ public record ElectionFacts(
    * @param nodes the members, the master and all replicas
    * @param names the address of each node that the clients know by a host name
    * @param caughtUp the run IDs of the processes that count for {@code copies}
+   * @param paused whether an operator has paused failovers
    */
   public record Stored(
       NodeAddress master,
@@ -49,8 +52,7 @@ public record ElectionFacts(
       List<NodeAddress> nodes,
       Map<NodeAddress, NodeAddress> names,
       Set<String> caughtUp,
-      int copies,
-      long downAfterMillis) {}
+      int copies, long downAfterMillis, boolean paused) {}
 
   /**
    * One node's register.
@@ -101,6 +103,12 @@ public record ElectionFacts(
 
   public List<NodeAddress> members() {
     return stored.map(Stored::members).orElse(List.of());
+  }
+
+  /** The leader's obstacles. The record shows a pause even if no client leads. */
+  public List<String> obstacles() {
+    boolean unreported = stored.filter(Stored::paused).isPresent() && !leader.obstacles().contains(Readiness.PAUSED);
+    return unreported ? Stream.concat(Stream.of(Readiness.PAUSED), leader.obstacles().stream()).toList() : leader.obstacles();
   }
 
   public State state(NodeAddress node) {

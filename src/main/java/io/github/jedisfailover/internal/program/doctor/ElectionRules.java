@@ -47,7 +47,7 @@ final class ElectionRules {
             shortage(),
             members(),
             registers(),
-            remarks(ReadinessFields.OBSTACLES, election.leader().obstacles()),
+            remarks(ReadinessFields.OBSTACLES, election.obstacles()),
             remarks(ReadinessFields.LIMITS, election.leader().limits()),
             unseen())
         .flatMap(s -> s);

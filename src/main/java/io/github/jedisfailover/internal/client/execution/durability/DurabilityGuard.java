@@ -152,7 +152,7 @@ public final class DurabilityGuard {
 
   private String whyNoLease() {
     String denial = source instanceof BuiltInSource builtIn ? builtIn.leaseDenial() : "";
-    return denial.isEmpty() ? LEASE_EXPIRED : denial;
+    return denial.isEmpty() ? LEASE_EXPIRED : "the master is not protected. " + denial;
   }
 
   /** A call that runs out of time is sent nevertheless, and keeps its {@code copyTimeout}. */
@@ -170,7 +170,7 @@ public final class DurabilityGuard {
 
   /** Whether this {@link #obstacle} remains until the configuration is changed. */
   public static boolean isPermanent(String obstacle) {
-    return NO_COPIES.equals(obstacle) || SINGLE_SERVER.equals(obstacle);
+    return NO_COPIES.equals(obstacle) || SINGLE_SERVER.equals(obstacle) || obstacle.contains("NOPERM");
   }
 
   private boolean mayDoWithoutLease(CallScope context) {

@@ -40,8 +40,7 @@ public sealed interface ElectionAction {
   /** Sets the end of the lease for the master of the last topology. */
   record Lease(long untilMillis) implements ElectionAction {}
 
-  /** A node has denied the read from which a lease follows. The next lease ends that. */
-  record LeaseDenied(String reason) implements ElectionAction {}
+  
 
   /**
    * The state for health reports and metrics.
@@ -53,6 +52,7 @@ public sealed interface ElectionAction {
    * @param managed whether Sentinels or voters manage the group
    * @param managers those that have sent a hello message
    * @param refusal why node election cannot work with these settings; empty if it may
+   * @param leaseDenial why no lease is granted until an operator acts; otherwise empty
    */
   record Status(
       boolean leads,
@@ -61,9 +61,10 @@ public sealed interface ElectionAction {
       int copies,
       boolean managed,
       List<NodeAddress> managers,
-      String refusal)
+      String refusal,
+      String leaseDenial)
       implements ElectionAction {
     public static final Status STARTING =
-        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "");
+        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "", "");
   }
 }

@@ -60,6 +60,21 @@ final class ElectionFaults {
     }
   }
 
+  void startJob() {
+    world.count(Tally.JOBS, 1);
+    world.mayLead = false;
+    startClient();
+    world.mayLead = true;
+  }
+
+  /** Pauses or resumes failovers. {@link Ending} resumes them after the faults. */
+  void orderPause(boolean paused) {
+    SimClient client = clock.anyOf(world.clients);
+    world.log("%s is asked to %s failovers", client, paused ? "pause" : "resume");
+    world.count(Tally.PAUSES, paused ? 1 : 0);
+    client.feed(new ElectionInput.Operator(++tickets, new Order.Pause(paused)));
+  }
+
   private List<NodeAddress> seeds() {
     List<NodeAddress> seeds = new ArrayList<>(world.names());
     while (listsDiffer && !ended && seeds.size() > 3 && !clock.oneIn(4)) {
@@ -164,7 +179,7 @@ final class ElectionFaults {
       default -> {
         SimClient beside = clock.oneIn(2) ? clock.anyOf(world.clients) : null;
         world.log("%s is cut off until %d, except from %s", node, until, beside);
-        Stream.<Host>concat(world.nodes.stream(), world.clients.stream())
+        Stream.<Host>concat(world.nodes.stream(), world.clientsAndJobs().stream())
             .filter(host -> host != node && host != beside)
             .forEach(
                 host -> {
@@ -204,7 +219,7 @@ final class ElectionFaults {
   private void split(SimClient client, SimNode node) {
     List<Host> side = new ArrayList<>(List.of(client, node));
     List<Host> rest = new ArrayList<>();
-    Stream.<Host>concat(world.nodes.stream(), world.clients.stream())
+    Stream.<Host>concat(world.nodes.stream(), world.clientsAndJobs().stream())
         .filter(host -> host != client && host != node)
         .forEach(host -> (clock.oneIn(5) ? side : rest).add(host));
     long until = until(side + " are separated from " + rest);
@@ -342,7 +357,7 @@ final class ElectionFaults {
   }
 
   private void rollOutSeeds() {
-    world.clients.forEach(c -> c.after(clock.between(0, 500), () -> c.configure(seeds())));
+    world.clientsAndJobs().forEach(c -> c.after(clock.between(0, 500), () -> c.configure(seeds())));
   }
 
   /** Ends all faults. Delayed commands still arrive, and half-open connections remain. */
@@ -353,11 +368,11 @@ final class ElectionFaults {
     ambushes = 0;
     world.rough = false;
     world.nodes.forEach(Host::mend);
-    world.clients.forEach(Host::mend);
+    world.clientsAndJobs().forEach(Host::mend);
     for (NodeAddress name : world.names()) {
       SimNode node = world.node(name);
       start(world.setup.hasNames() && clock.oneIn(2) ? move(node) : node);
     }
-    world.clients.forEach(client -> client.configure(world.names()));
+    world.clientsAndJobs().forEach(client -> client.configure(world.names()));
   }
 }

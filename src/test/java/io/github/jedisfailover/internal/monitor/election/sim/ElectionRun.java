@@ -16,6 +16,8 @@ final class ElectionRun {
 
   private final SimClock clock;
   private final boolean recreatesAll;
+ private final boolean hasJobs;
+ private final boolean hasPauses;
   private final ElectionFaults faults;
 
   /**
@@ -24,7 +26,9 @@ final class ElectionRun {
   ElectionRun(long seed, boolean names, StringBuilder story) {
     clock = new SimClock(seed);
     Setup setup = Setup.random(clock);
-    recreatesAll = names && seed % 10 == 0;
+    hasJobs = seed % 7 < 2;
+ hasPauses = seed % 11 < 2;
+ recreatesAll = names && seed % 10 == 0;
     while (recreatesAll && setup.diskKind() != NodeData.AOF) {
       setup = Setup.random(clock);
     }
@@ -70,8 +74,15 @@ final class ElectionRun {
     }
     faults.begin();
     for (int i = clock.between(2, 7); i > 0; i--) {
-      faults.rewriteSome();
-      faults.injectOne();
+      if (hasJobs && (world.jobs.isEmpty() || clock.oneIn(4))) {
+        faults.startJob();
+        clock.run(clock.oneIn(2) ? 0 : 500);
+      }
+      if (hasPauses && clock.oneIn(2)) {
+        faults.orderPause(!clock.oneIn(4));
+        clock.run(clock.between(0, 1_500));
+      }
+      faults.rewriteSome(); faults.injectOne();
       clock.run(
           clock.between(
               0,

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The nodes, the clients and the checks of one run. */
 final class ElectionWorld {
@@ -16,6 +17,10 @@ final class ElectionWorld {
   final Setup setup;
   final List<SimNode> nodes = new ArrayList<>();
   final List<SimClient> clients = new ArrayList<>();
+  
+  /** The clients that never lead. They are not among {@link #clients}. */
+  final List<SimClient> jobs = new ArrayList<>();
+
   final NodeCommands commands = new NodeCommands(this);
   final RecordCheck records = new RecordCheck(this);
   final FenceCheck fence = new FenceCheck(this);
@@ -50,6 +55,9 @@ final class ElectionWorld {
 
   /** Whether the clients that start from now on have {@code whenUncertain: promote}. */
   boolean promotesUncertain;
+
+  /** The setting of the clients that start from now on. */
+  boolean mayLead = true;
 
   /** The shortest time between two commands of a pipeline. */
   long leastGap;
@@ -125,8 +133,8 @@ final class ElectionWorld {
   }
 
   SimClient addClient(List<NodeAddress> seeds, boolean usesLease, SimResolver resolver) {
-    SimClient client = new SimClient(this, "client " + ++startedClients, usesLease, resolver);
-    clients.add(client);
+    SimClient client = new SimClient(this, (mayLead ? "client " : "job ") + ++startedClients, usesLease, resolver);
+    (mayLead ? clients : jobs).add(client);
     client.configure(seeds);
     if (setup.hasNames()) {
       client.watchNames();
@@ -172,6 +180,10 @@ final class ElectionWorld {
   /** The master of the newest committed record. */
   SimNode master() {
     return records.committed == null ? nodes.get(0) : node(records.committed.master());
+  }
+
+  List<SimClient> clientsAndJobs() {
+    return jobs.isEmpty() ? clients : Stream.concat(clients.stream(), jobs.stream()).toList();
   }
 
   List<SimClient> leaders() {

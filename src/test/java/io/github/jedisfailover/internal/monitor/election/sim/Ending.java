@@ -26,6 +26,7 @@ final class Ending {
   private static final int PATIENCE_MILLIS = 2 * Setup.FAILOVER_TIMEOUT + 1_000;
 
   private static final int LOOK_MILLIS = 50;
+ private static final int RESUME_MILLIS = 2_000;
   private static final String SETTLE = "jedis-failover settle";
 
   private final ElectionWorld world;
@@ -65,13 +66,22 @@ final class Ending {
     long asked = 0;
     long patience = PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
     for (int waited = 0; waited < LIMIT_MILLIS && asked < patience; waited += LOOK_MILLIS) {
-      world.clock.run(LOOK_MILLIS);
-      if (problem().isEmpty()) {
+      resumeIfPaused(waited);
+ world.clock.run(LOOK_MILLIS); if (problem().isEmpty()) {
         return true;
       }
       asked = asksForOperator.getAsBoolean() ? asked + LOOK_MILLIS : 0;
     }
     return false;
+  }
+
+  private void resumeIfPaused(int waited) {
+    ElectionRecord record = world.records.committed;
+    if (waited % RESUME_MILLIS == 0 && record != null && record.paused()) {
+      SimClient client = world.clock.anyOf(world.clients);
+      world.log("%s is asked to resume failovers", client);
+      client.feed(new ElectionInput.Operator(-world.clock.now - 2, new Order.Pause(false)));
+    }
   }
 
   /** Determines from the injected faults which documented limit the run has exceeded. */
@@ -150,6 +160,7 @@ final class Ending {
       NodeAddress route = client.tunnels.routes(world, List.of(chosen.address)).get(0);
       client.feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, route)));
       for (int i = 0; i < 100 && !isServing(); i++) {
+ resumeIfPaused(LOOK_MILLIS * (i + 1));
         world.clock.run(LOOK_MILLIS);
       }
     }
@@ -171,11 +182,13 @@ final class Ending {
     if (world.leaders().size() != 1 || world.records.committed == null) {
       return "the leaders are " + world.leaders();
     }
-    for (SimClient client : world.clients) {
-      if (client.master != world.master() || !client.hasWritableMaster()) {
+    if (world.records.committed.paused()) {
+ return "failovers are paused";
+ }
+ for (SimClient client : world.clientsAndJobs()) { if (client.master != world.master() || !client.hasWritableMaster()) {
         return client + " cannot write to the master";
-      } else if (client.usesLease && client.leaseUntil <= world.clock.now) {
-        return client + " has no lease";
+      } else if (client.usesLease && world.hasSentinel == client.leaseUntil > world.clock.now) {
+        return client + (world.hasSentinel ? " has a lease beside a Sentinel" : " has no lease");
       } else if (client.status.copies() != world.copies) {
         return client + " rejects replicated writes";
       }

@@ -135,7 +135,7 @@ final class ForgottenSentinel {
     }
     for (SimNode node : world.nodes) {
       for (SimConnection c : node.isRunning() ? node.connections : List.<SimConnection>of()) {
-        if (!c.channels.isEmpty()) {
+        if (!c.channels.isEmpty() && c.client.mayLead) {
           c.reply(
               () -> c.client.feed(new ElectionInput.Message(c.address, HelloCodec.CHANNEL, text)));
         }

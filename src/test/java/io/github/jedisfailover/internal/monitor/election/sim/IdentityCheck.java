@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
-import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,7 +50,7 @@ final class IdentityCheck {
 
     misled.forEach(
         (node, clients) ->
-            world.clients.stream().filter(client -> mistakes(client, node)).forEach(clients::add));
+            world.clientsAndJobs().stream().filter(client -> mistakes(client, node)).forEach(clients::add));
   }
 
   /**

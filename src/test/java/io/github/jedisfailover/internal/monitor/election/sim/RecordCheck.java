@@ -195,15 +195,15 @@ final class RecordCheck {
 
   /**
    * A client that has seen no register does not know the epoch, and reports 0. It knows a named
-   * master only by that name.
+   * master only by that name. A job keeps its last epoch when it follows the nodes' roles.
    */
   void published(SimClient client, long epoch) {
     check(
         client.master == null
             || client.master.address.equals(masters.get(epoch))
-            || (epoch == 0 || epoch == sentinelEpoch) && masters.containsValue(client.master.address)
-            || epoch == 0
-                && masterNames.contains(client.master.name)
+            || (epoch == 0 || epoch == sentinelEpoch || !client.mayLead) && masters.containsValue(client.master.address)
+            || !client.mayLead && masterNames.contains(client.master.name)
+ || epoch == 0 && masterNames.contains(client.master.name)
                 && !client.status.summary().contains("(term "),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,

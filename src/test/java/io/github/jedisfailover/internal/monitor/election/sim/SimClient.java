@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -31,6 +32,7 @@ final class SimClient extends Host {
   final List<SimConnection> connections = new ArrayList<>();
   final Deque<OrderResult> answers = new ArrayDeque<>();
   final boolean usesLease;
+ final boolean mayLead;
   final int copies;
   final int unreachableAfter;
   final SimResolver resolver;
@@ -70,6 +72,8 @@ final class SimClient extends Host {
   private final Map<NodeAddress, SimSubscription> subscriptions = new TreeMap<>();
   private boolean alive = true;
   private boolean stepping;
+ private boolean wasOrdered;
+ private boolean hasSeenPromotion;
   private long timerAt = Long.MAX_VALUE;
   private long steppedAt;
   private int steps;
@@ -84,6 +88,7 @@ final class SimClient extends Host {
     this.usesLease = usesLease;
     clock = world.clock;
     copies = world.copies;
+ mayLead = world.mayLead;
     tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
     clockOffset = clock.between(1, 1_000_000_000);
@@ -93,7 +98,7 @@ final class SimClient extends Host {
                 .setup
                 .settings(copies, world.downAfter)
                 .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
-                .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
+                .with(MasterOption.NEVER_LEADS, mayLead ? 0 : 1).with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             Departures.ALL,
             clock.random.split()::nextLong);
   }
@@ -142,10 +147,11 @@ final class SimClient extends Host {
     world.log("%s crashes", this);
     alive = false;
     List.copyOf(connections).forEach(connection -> connection.closeAtClient(notifies));
-    world.clients.remove(this);
+    (mayLead ? world.clients : world.jobs).remove(this);
   }
 
   void feed(ElectionInput input) {
+ wasOrdered |= input instanceof ElectionInput.Operator;
     inputs.add(input);
     if (!stepping) {
       stepping = true;
@@ -192,10 +198,12 @@ final class SimClient extends Host {
     if (action instanceof ElectionAction.Connect connect) {
       links.put(connect.link(), new SimLink(world, this, connect.node(), connect.link()));
     } else if (action instanceof ElectionAction.Send send) {
-      noteTerm(send.commands().get(0));
+      world.check(mayLead || send.commands().stream().allMatch(this::isPermittedToJob), "JOB: %s sends %s", this, send.commands());
+ noteTerm(send.commands().get(0));
       links.get(send.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Execute execute) {
-      links.get(execute.link()).offer(action, term);
+      checkPause(execute.action());
+ links.get(execute.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Dial dial) {
       dial(dial.dial(), dial.route());
     } else if (action instanceof ElectionAction.Close close) {
@@ -215,6 +223,29 @@ final class SimClient extends Host {
     } else if (action instanceof ElectionAction.Tell tell) {
       tell(tell.action());
     }
+  }
+
+  private boolean isPermittedToJob(List<String> command) {
+    return command.equals(NodeReport.INFO) || usesLease && command.equals(NodeReport.READ);
+  }
+
+  /** A paused leader may only reinstate the master, or complete a promotion that has happened. */
+  private void checkPause(CoreAction.ToLink action) {
+    if (action instanceof CoreAction.MakeMaster && !wasOrdered && world.guaranteed) {
+      world.check(
+          !Register.parse(sentRegister).record().paused()
+              || world.node(action.target().address()).name.equals(masterName())
+              || hasSeenPromotion,
+          "PAUSE: %s promotes %s", this, action.target().address());
+    }
+  }
+
+  private NodeAddress masterName() {
+    return world.records.committed.group().nodes().names().entrySet().stream()
+        .filter(entry -> entry.getValue().equals(world.records.committed.master()))
+        .map(Map.Entry::getKey)
+        .findFirst()
+        .orElse(world.master().name);
   }
 
   private void dial(CoreAction.Dial dial, NodeAddress route) {
@@ -271,6 +302,7 @@ final class SimClient extends Host {
       world.count(Tally.SHUTDOWN_SWITCHOVERS, note.text().contains("is shutting down") ? 1 : 0);
     } else if (action instanceof CoreAction.Report report) {
       world.log("%s: %s %s", this, report.name(), report.payload());
+ hasSeenPromotion |= report.payload().matches("slave .* new reported role is master");
     }
   }
 

@@ -30,7 +30,7 @@ final class WriteCheck {
   void advance() {
     waiting.removeIf(this::hasEnded);
     checkLeases();
-    for (SimClient client : world.clients) {
+    for (SimClient client : world.clientsAndJobs()) {
       if (!client.isPaused() && client.master != null) {
         write(client, client.master);
       }
@@ -46,8 +46,8 @@ final class WriteCheck {
       return;
     }
     world.identities.checkNotForeign(master, client, "writes to");
-    if (master == world.master()) {
-      checkHasAcknowledged(master);
+    // Without a leader, a job uses a restarted master that its replicas have already copied.
+    if (master == world.master() && (client.mayLead || client.status.copies() >= 0)) { checkHasAcknowledged(master);
     }
     NodeData.Write write = master.data.write();
     if (client.copies > 0 && client.status.copies() >= client.copies) {
@@ -121,7 +121,7 @@ final class WriteCheck {
 
   /** A lease is harmless if its server process has exited or is no longer a master. */
   void checkLeases() {
-    for (SimClient client : world.clients) {
+    for (SimClient client : world.clientsAndJobs()) {
       SimNode leased = client.master;
       if (client.leaseUntil > world.clock.now
           && leased != null
