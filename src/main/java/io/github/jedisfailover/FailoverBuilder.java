@@ -410,6 +410,22 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
   }
 
   /**
+   * Opens a read-only port on which any Sentinel client finds the master; by default there is none.
+   * The {@code listener.*} settings apply to it. The setting requires {@link ElectionMode#NODES}.
+   * With {@link #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#sentinelPort} instead.
+   *
+   * @param listen {@code host:port}, or {@code host} for port 26379; the host {@code 0.0.0.0} means
+   *     all interfaces
+   * @param peers the addresses of all such ports, which only Redisson needs
+   * @return this builder
+   * @throws IllegalArgumentException if an address is invalid
+   */
+  public final B sentinelPort(String listen, String... peers) {
+    settings(Map.of("sentinelPort.listen", Objects.requireNonNull(listen, "listen")));
+    return peers.length == 0 ? self() : settings(Map.of("sentinelPort.peers", List.of(peers)));
+  }
+
+  /**
    * Sets how many replicas must acknowledge a {@link Durability#REPLICATED} write; default 0. With
    * {@link #monitor(MonitorConfig)}, call {@link MonitorConfig.Builder#copies} instead.
    *

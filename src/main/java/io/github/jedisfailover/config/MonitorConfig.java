@@ -25,8 +25,9 @@ import redis.clients.jedis.RedisCredentials;
  * {@link Builder#listen listen} to one of them runs that voter; every other JVM is an observer that
  * follows the voters. The list fixes the majority: processes that come and go do not change it.
  *
- * <p>With {@link ElectionMode#NODES} there are no voters. Every JVM runs a monitor without a port
- * or a state directory, and the Redis nodes elect one of them as the leader.
+ * <p>With {@link ElectionMode#NODES} there are no voters. Every JVM runs a monitor without a state
+ * directory, and the Redis nodes elect one of them as the leader. It has no port unless {@link
+ * Builder#sentinelPort} opens one for other clients.
  *
  * <p>Immutable and thread-safe.
  */
@@ -43,6 +44,8 @@ public final class MonitorConfig {
   private final Duration downAfter;
   private final Duration unreachableAfter;
   private final boolean mayLead;
+  private final NodeAddress sentinelPort;
+  private final List<NodeAddress> sentinelPortPeers;
   private final Duration masterRebootDownAfterPeriod;
   private final boolean hasMasterRebootDownAfterPeriod;
   private final Duration failoverTimeout;
@@ -66,6 +69,8 @@ public final class MonitorConfig {
     this.downAfter = b.downAfter;
     this.unreachableAfter = b.unreachableAfter;
     this.mayLead = b.mayLead;
+    this.sentinelPort = b.sentinelPort;
+    this.sentinelPortPeers = b.sentinelPortPeers;
     this.masterRebootDownAfterPeriod =
         Objects.requireNonNullElse(b.masterRebootDownAfterPeriod, b.downAfter);
     this.hasMasterRebootDownAfterPeriod = b.masterRebootDownAfterPeriod != null;
@@ -177,6 +182,24 @@ public final class MonitorConfig {
    */
   public boolean mayLead() {
     return mayLead;
+  }
+
+  /**
+   * Returns the address of the read-only Sentinel port.
+   *
+   * @return empty if this client opens none
+   */
+  public Optional<NodeAddress> sentinelPort() {
+    return Optional.ofNullable(sentinelPort);
+  }
+
+  /**
+   * Returns the addresses that the Sentinel port lists in reply to {@code SENTINEL SENTINELS}.
+   *
+   * @return the addresses in the given order
+   */
+  public List<NodeAddress> sentinelPortPeers() {
+    return sentinelPortPeers;
   }
 
   /**
@@ -294,6 +317,8 @@ public final class MonitorConfig {
     private Duration downAfter = Duration.ofSeconds(30);
     private Duration unreachableAfter;
     private boolean mayLead = true;
+    private NodeAddress sentinelPort;
+    private List<NodeAddress> sentinelPortPeers = List.of();
     private Duration masterRebootDownAfterPeriod;
     private Duration failoverTimeout = Duration.ofSeconds(180);
     private int parallelSyncs = 1;
@@ -499,6 +524,43 @@ public final class MonitorConfig {
     }
 
     /**
+     * Opens a read-only port on which any Sentinel client finds the master; by default there is
+     * none. {@link #listener} sets its password, TLS and limits. The setting requires {@link
+     * ElectionMode#NODES}.
+     *
+     * @param listen {@code host:port}, or {@code host} for port 26379; the host {@code 0.0.0.0}
+     *     means all interfaces
+     * @return this builder
+     * @throws IllegalArgumentException if the address is invalid
+     */
+    public Builder sentinelPort(String listen) {
+      this.sentinelPort = Addresses.monitor(listen);
+      return this;
+    }
+
+    /**
+     * Sets the addresses that the {@link #sentinelPort} lists in reply to {@code SENTINEL
+     * SENTINELS}; default none. Redisson does not start without them. All ports can have the same
+     * list, and they never connect to each other.
+     *
+     * @param addresses up to 15 different addresses, each {@code host:port}, or {@code host} for
+     *     port 26379
+     * @return this builder
+     * @throws IllegalArgumentException if an address is invalid or given twice, or if there are too
+     *     many
+     */
+    public Builder sentinelPortPeers(String... addresses) {
+      Checks.between("sentinelPort.peers", addresses.length, 0, 15);
+      List<NodeAddress> peers = Arrays.stream(addresses).map(Addresses::monitor).toList();
+      if (Set.copyOf(peers).size() != peers.size()) {
+        throw new IllegalArgumentException(
+            "sentinelPort.peers must be different addresses, was " + peers);
+      }
+      this.sentinelPortPeers = peers;
+      return this;
+    }
+
+    /**
      * How long a master that was started anew may load its data before this monitor calls it
      * subjectively down, up to 24 h; default as {@code downAfter}, since writes wait for it as they
      * do for a silent one. Zero: as long as it needs, the default of Sentinel's {@code
@@ -659,12 +721,16 @@ public final class MonitorConfig {
      * @throws IllegalArgumentException naming the setting, the rule and the value
      */
     public MonitorConfig build() {
+      checkSentinelPort();
       if (election == ElectionMode.NODES) {
         checkUnset("monitors (in Java, voters)", !voters.isEmpty());
         checkUnset("listen", listen != null || listenAuto);
         checkUnset("stateDirectory", stateDirectory != null);
         checkUnset("quorum", quorum != 0);
-        checkUnset("listener", listener != ListenerConfig.DEFAULT);
+        if (listener != ListenerConfig.DEFAULT && sentinelPort == null) {
+          throw new IllegalArgumentException(
+              "listener must not be set when election is nodes, unless sentinelPort.listen opens a port. Set sentinelPort.listen, or remove the listener's settings");
+        }
         checkUnset("voterTls", voterTls != null);
         return new MonitorConfig(this);
       }
@@ -698,6 +764,17 @@ public final class MonitorConfig {
         voters.forEach(this::checkTlsPort); // any of them may become ours
       }
       return new MonitorConfig(this);
+    }
+
+    private void checkSentinelPort() {
+      if (sentinelPort == null && !sentinelPortPeers.isEmpty()) {
+        throw new IllegalArgumentException(
+            "sentinelPort.listen must be set when sentinelPort.peers is set");
+      }
+      if (sentinelPort != null && election != ElectionMode.NODES) {
+        throw new IllegalArgumentException(
+            "sentinelPort.listen must not be set unless election is nodes. With voters or Sentinels, other clients connect to their ports");
+      }
     }
 
     private static void checkUnset(String setting, boolean isSet) {

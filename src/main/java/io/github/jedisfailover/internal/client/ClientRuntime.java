@@ -1,5 +1,7 @@
 package io.github.jedisfailover.internal.client;
 
+import io.github.jedisfailover.config.MonitorConfig;
+import io.github.jedisfailover.internal.discovery.port.SentinelPort;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
@@ -70,6 +72,7 @@ public final class ClientRuntime implements AutoCloseable {
   private final View own;
   private JedisClientConfig connections; // under the settings' lock
   private volatile JmxRegistration registration; // null without JMX
+  private volatile SentinelPort sentinelPort; // null unless it is configured
 
   private ClientRuntime(
       FailoverConfig config,
@@ -193,7 +196,7 @@ public final class ClientRuntime implements AutoCloseable {
     try {
       TokenManagerUsers.begin(tokens);
       made = new ClientRuntime(config, choice, listeners, metrics, observer);
-      made.start();
+      made.start(choice);
       started = true;
       return made;
     } finally {
@@ -205,14 +208,20 @@ public final class ClientRuntime implements AutoCloseable {
     }
   }
 
-  private void start() {
+  private void start(SourceChoice choice) {
     long began = clock.millis() - protocol.spentMillis();
     context.writes().refuseIfImpossible();
     warnIfUnshared(config);
     warnIfUncached(config);
     events.start(threads);
     pools.start(threads);
-    source.start(hub::offer);
+    sentinelPort =
+        choice
+            .ownMonitor()
+            .filter(monitor -> monitor.sentinelPort().isPresent())
+            .map(monitor -> SentinelPort.open(settings::config, monitor, (BuiltInSource) source))
+            .orElse(null);
+    source.start(this::offer);
     new Startup(config, protocol.connections(), source, hub, threads, clock)
         .await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
     if (cache != null) {
@@ -225,6 +234,12 @@ public final class ClientRuntime implements AutoCloseable {
         addressOf(hub.current()).map(NodeAddress::toString).orElse("none"),
         config.readFrom());
     observation.begin();
+  }
+
+  private void offer(TopologySnapshot snapshot) {
+    if (hub.offer(snapshot) && sentinelPort != null) {
+      sentinelPort.follow(snapshot);
+    }
   }
 
   /** Under the hub's lock: no I/O, no waiting, no thread started, nothing of the application's. */
@@ -323,6 +338,9 @@ public final class ClientRuntime implements AutoCloseable {
       quietly(registration);
     }
     quietly(hub); // first: whoever waits for a node is refused at once
+    if (sentinelPort != null) {
+      quietly(sentinelPort);
+    }
     if (cache != null) {
       quietly(cache);
     }
@@ -354,5 +372,10 @@ public final class ClientRuntime implements AutoCloseable {
      * @throws JedisException if the source cannot be made
      */
     TopologySource open(FailoverConfig config, EventDispatcher events, FailoverMetrics metrics);
+
+    /** The settings of the monitor that belongs to this client alone, if it has one. */
+    default Optional<MonitorConfig> ownMonitor() {
+      return Optional.empty();
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client;
 
+import java.util.Optional;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -101,7 +102,9 @@ public final class SourceChoices {
   }
 
   private ClientRuntime.SourceChoice own(MonitorConfig monitor) {
-    return (group, events, figures) -> {
+    return new ClientRuntime.SourceChoice() {
+      @Override
+      public TopologySource open(FailoverConfig group, EventDispatcher events, FailoverMetrics figures) {
       if (monitor.election() != ElectionMode.NODES) {
         return monitored(group, monitor, events, figures);
       }
@@ -109,6 +112,12 @@ public final class SourceChoices {
           ? new SingleServerSource(group)
           : new ElectionSource(
               group, monitor, voters(group, sentinelConfig).login(), events, figures);
+      }
+
+      @Override
+      public Optional<MonitorConfig> ownMonitor() {
+        return Optional.of(monitor);
+      }
     };
   }
 

@@ -82,6 +82,11 @@ final class Draft {
     needsNodeElection |= !mayLead;
   }
 
+  MonitorConfig.Builder sentinelPort(String setting) {
+    needsNodeElection = true;
+    return monitor(setting);
+  }
+
   void voters(NodeAddress... voters) {
     monitor("monitors").voters(voters);
     votersSet = true;

@@ -84,6 +84,11 @@ final class MonitorSettings {
             .about(
                 "Whether this client may lead node election. If not, it needs no administrative permissions, and another client must lead.",
                 "true"),
+        Setting.of("sentinelPort.listen", String.class, MonitorSettings::sentinelPort)
+            .about(
+                "Address of a read-only port for Sentinel clients, as host[:port]. The default port is 26379. It requires node election."),
+        Setting.ofList("sentinelPort.peers", String.class, MonitorSettings::sentinelPortPeers)
+            .about("All Sentinel ports as host[:port], which SENTINEL SENTINELS lists for Redisson."),
         Setting.of(
                 "masterRebootDownAfterPeriod",
                 Duration.class,
@@ -201,6 +206,19 @@ final class MonitorSettings {
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(text.name() + ": " + e.getMessage(), e);
     }
+  }
+
+  private static void sentinelPort(Draft draft, Text text) {
+    try {
+      draft.sentinelPort(text.name()).sentinelPort(text.value());
+    } catch (IllegalArgumentException e) {
+      throw text.wrong("one address as host[:port], such as 0.0.0.0:26379");
+    }
+  }
+
+  private static void sentinelPortPeers(Draft draft, Text text) {
+    Stream<String> peers = Stream.of(text.addresses(15, Addresses::monitor)).map(Object::toString);
+    draft.sentinelPort(text.name()).sentinelPortPeers(peers.toArray(String[]::new));
   }
 
   private static void renameCommand(Draft draft, Text text) {

@@ -78,13 +78,18 @@ final class Dump {
     lines.add("without " + monitor.without());
     lines.add("renameCommand " + monitor.renamedCommands().keySet()); // The new names are secrets.
     if (monitor.election() != ElectionMode.NODES) {
-      ListenerConfig listener = monitor.listener();
       lines.add("monitors " + monitor.voters());
       lines.add("listen " + monitor.listen().map(Object::toString).orElse("auto"));
       lines.add("quorum " + monitor.quorum());
       lines.add(
           "stateDirectory " + monitor.stateDirectory().map(Object::toString).orElse("not set"));
       lines.add("voterTls " + given(monitor.voterTls().isPresent()));
+    } else {
+      lines.add("sentinelPort.listen " + monitor.sentinelPort().map(Object::toString).orElse("not set"));
+      lines.add("sentinelPort.peers " + monitor.sentinelPortPeers());
+    }
+    if (monitor.election() != ElectionMode.NODES || monitor.sentinelPort().isPresent()) {
+      ListenerConfig listener = monitor.listener();
       lines.add("listener.bind " + listener.bind());
       lines.add("listener.requirePass " + given(listener.requirePass().isPresent()));
       lines.add("listener.tls " + given(listener.tls().isPresent()));

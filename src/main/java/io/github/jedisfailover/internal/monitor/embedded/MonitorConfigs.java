@@ -12,10 +12,10 @@ import redis.clients.jedis.JedisClientConfig;
 
 /** Derives the core's settings and the connection settings from a {@link MonitorConfig}. */
 @NullMarked
-final class MonitorConfigs {
+public final class MonitorConfigs {
   private MonitorConfigs() {}
 
-  static MasterSettings settings(String masterName, MonitorConfig config) {
+  public static MasterSettings settings(String masterName, MonitorConfig config) {
     return new MasterSettings(
             masterName,
             config.quorum(),
@@ -35,7 +35,7 @@ final class MonitorConfigs {
   }
 
   /** The client's connection settings, with the monitor's credentials if it has its own. */
-  static JedisClientConfig login(FailoverConfig group, MonitorConfig config) {
+  public static JedisClientConfig login(FailoverConfig group, MonitorConfig config) {
     if (config.credentials().isEmpty()) {
       return group.clientConfig();
     }

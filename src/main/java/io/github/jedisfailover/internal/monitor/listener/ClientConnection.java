@@ -41,7 +41,7 @@ final class ClientConnection implements Runnable {
   /** Answers requests. */
   interface RequestHandler {
     /** Turns everything but an answer into one; may wait for the core for a bounded time. */
-    Served.Answer handle(List<String> request, ClientState state);
+    Served.Answer handle(List<String> request, ClientState state, Socket socket);
 
     /** Whether it is a line of HTTP: then the connection ends here. */
     boolean refusesHttp(List<String> request, String client);
@@ -97,6 +97,10 @@ final class ClientConnection implements Runnable {
 
   Subscriptions subscriptions() {
     return state.subscriptions();
+  }
+
+  boolean isRemote() {
+    return ReadOnlySource.Caller.of(state, guest.raw()).remote();
   }
 
   ClientFacts facts() {
@@ -184,7 +188,7 @@ final class ClientConnection implements Runnable {
         if (handler.refusesHttp(request.get(), address())) {
           return false;
         }
-        Served.Answer answer = handler.handle(request.get(), state.beginning());
+        Served.Answer answer = handler.handle(request.get(), state.beginning(), guest.raw());
         lastCommand = handler.nameOf(request.get());
         if (!send(answer) || answer.close()) {
           return false;

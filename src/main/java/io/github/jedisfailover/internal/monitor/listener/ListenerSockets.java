@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener;
 
+import java.util.function.BiFunction;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.ListenerTls.ClientCertificates;
@@ -43,15 +44,25 @@ public final class ListenerSockets implements AutoCloseable {
    * @throws IllegalStateException if one is taken or not of this machine
    */
   public static ListenerSockets bind(List<String> hosts, int port, ListenerConfig config) {
+    return bind(hosts, port, config, ListenerSockets::problem);
+  }
+
+  /**
+   * As {@link #bind(List, int, ListenerConfig)}, for a listener with other settings than a voter's.
+   *
+   * @param problem makes the exception's message from the address and the cause
+   */
+  public static ListenerSockets bind(
+      List<String> hosts, int port, ListenerConfig config, BiFunction<String, IOException, String> problem) {
     ListenerSockets sockets = new ListenerSockets();
     try {
       for (String host : hosts) {
         boolean tlsOnly = config.tls().filter(tls -> tls.port() == port).isPresent();
         if (!tlsOnly) {
-          sockets.add(host, port, Optional.empty());
+          sockets.add(host, port, Optional.empty(), problem);
         }
         if (config.tls().isPresent()) {
-          sockets.add(host, config.tls().get().port(), config.tls().map(ListenerSockets::side));
+          sockets.add(host, config.tls().get().port(), config.tls().map(ListenerSockets::side), problem);
         }
       }
       return sockets;
@@ -78,25 +89,24 @@ public final class ListenerSockets implements AutoCloseable {
     return sockets;
   }
 
-  private void add(String host, int port, Optional<TlsSide> tls) {
+  private void add(String host, int port, Optional<TlsSide> tls, BiFunction<String, IOException, String> problem) {
     try {
       ServerSocket server = new ServerSocket();
       doors.add(new Door(server, tls));
       server.setReuseAddress(true);
       server.bind(new InetSocketAddress(InetAddress.getByName(host), port), BACKLOG);
     } catch (IOException e) {
-      throw new IllegalStateException(
-          "Cannot start the monitor: " + problem(host + ":" + port, e), e);
+      throw new IllegalStateException(problem.apply(host + ":" + port, e), e);
     }
   }
 
   private static String problem(String address, IOException e) {
-    return String.valueOf(e.getMessage()).contains("in use")
+    return "Cannot start the monitor: " + (String.valueOf(e.getMessage()).contains("in use")
         ? address
             + " is already in use. If another client or JVM on this host runs that monitor,"
             + " remove 'listen' and 'stateDirectory' here, or share one EmbeddedMonitor."
         : "it cannot listen on %s (%s). Set 'listen' or 'listener.bind' to an address of this host."
-            .formatted(address, e.getMessage());
+            .formatted(address, e.getMessage()));
   }
 
   public List<Door> doors() {

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener;
 
+import java.util.stream.Stream;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.internal.base.connection.KeepAlive;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -61,20 +62,20 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   private final ListenerConfig config;
   private final ListenerSockets sockets;
   private final ListenerAccess access;
-  private final RunningCore core;
+  private final RunningCore core; // null if the listener is read-only
+  private final ReadOnlySource readOnly; // null if it serves a core
   private final DaemonThreads threads;
   private final MonotonicClock clock;
   private final String runId;
   private final ListenerFacts facts;
   private final int keepAliveSeconds;
   private final long startedMillis;
-  private final CommandTable commands = new CommandTable();
+  private final CommandTable commands;
   private final ListenerClients clients;
   private final HttpGuard http;
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong served = new AtomicLong();
   private final AtomicLong rejected = new AtomicLong();
-  private final ServerContext context = new Context();
   private volatile boolean closed;
 
   /**
@@ -86,6 +87,28 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
       DaemonThreads threads,
       MonotonicClock clock,
       String runId) {
+    this(port, core, null, threads, clock, runId);
+  }
+
+  /**
+   * Creates a listener without a core. It rejects votes and all commands that change something.
+   *
+   * @param port closes with the listener
+   */
+  public static RespListener readOnly(
+      ListenerSetup port, ReadOnlySource source, DaemonThreads threads, MonotonicClock clock, String runId) {
+    return new RespListener(port, null, source, threads, clock, runId);
+  }
+
+  private RespListener(
+      ListenerSetup port,
+      RunningCore core,
+      ReadOnlySource readOnly,
+      DaemonThreads threads,
+      MonotonicClock clock,
+      String runId) {
+    this.readOnly = readOnly;
+    this.commands = readOnly == null ? new CommandTable() : CommandTable.readOnly();
     this.address = port.address();
     this.config = port.config();
     this.sockets = port.sockets();
@@ -103,7 +126,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
 
   public void start() {
     List<String> exposed = PortExposure.unprotected(sockets.doors(), config, access.users());
-    if (!exposed.isEmpty()) {
+    if (readOnly == null && !exposed.isEmpty()) {
       log.warn(
           "[{}] The monitor accepts commands from other hosts without a password on {}."
               + " Anyone who can connect can force a failover or redirect clients. Set the same"
@@ -193,10 +216,10 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   }
 
   @Override
-  public Served.Answer handle(List<String> request, ClientState state) {
+  public Served.Answer handle(List<String> request, ClientState state, Socket socket) {
     served.incrementAndGet();
     try {
-      Served todo = commands.serve(request, state, context);
+      Served todo = commands.serve(request, state, new Context(state, socket));
       if (todo instanceof Served.TakeHello hello) {
         core.feed(new CoreInput.HelloHeard(hello.hello(), true));
         return new Served.Answer(new Reply.Int(1), state, false);
@@ -256,12 +279,25 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
    * @param view of the core, asked for if the event is about a new master
    */
   public void publish(String channel, String payload, Supplier<CoreView> view) {
+    publish(clients.stream(), channel, payload, view);
+  }
+
+  /**
+   * Publishes to the clients of this host, or to those of other hosts. Never blocks.
+   *
+   * @param view as an observer among these clients gets it
+   */
+  public void publish(boolean remote, String channel, String payload, Supplier<CoreView> view) {
+    publish(clients.stream().filter(c -> c.isRemote() == remote), channel, payload, view);
+  }
+
+  private void publish(Stream<ClientConnection> receivers, String channel, String payload, Supplier<CoreView> view) {
     byte[] news =
         SwitchAnnouncement.group(channel, payload)
             .flatMap(group -> view.get().master(group))
             .map(master -> SwitchAnnouncement.of(master, facts.diskTrouble()).encode(false))
             .orElse(null);
-    clients.stream().forEach(c -> c.publish(channel, payload, news));
+    receivers.forEach(c -> c.publish(channel, payload, news));
   }
 
   /** The core's answer; without one the connection ends, as when a Sentinel does. */
@@ -295,8 +331,24 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
 
   /** What the commands read. */
   private final class Context implements ServerContext {
+    private final ClientState client;
+    private final Socket socket;
+
+    Context(ClientState client, Socket socket) {
+      this.client = client;
+      this.socket = socket;
+    }
+
+    @Override
+    public String whyNoGroup() {
+      return readOnly == null ? "" : readOnly.whyNoGroup();
+    }
+
     @Override
     public CoreView view() {
+      if (readOnly != null) {
+        return answered(() -> readOnly.view(ReadOnlySource.Caller.of(client, socket)));
+      }
       return answered(() -> core.view().get(CORE_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
     }
 

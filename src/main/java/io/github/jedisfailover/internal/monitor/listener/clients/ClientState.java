@@ -79,4 +79,9 @@ public record ClientState(
   public ClientState tracking(Tracking mode) {
     return new ClientState(id, name, resp3, subscriptions, user, loggedIn, replies, mode);
   }
+
+  /** Whether this library is the client. It checks the master's run ID itself. */
+  public boolean isObserver() {
+    return name.startsWith("observer");
+  }
 }

@@ -68,6 +68,13 @@ public final class CommandTable {
     put("sentinel", new SentinelCommands().subcommands());
   }
 
+  /** The commands of a port that has no vote and changes nothing. */
+  public static CommandTable readOnly() {
+    CommandTable table = new CommandTable();
+    table.bodies.replaceAll(ReadOnlyCommands::restrict);
+    return table;
+  }
+
   private void put(String container, Map<String, Command> subcommands) {
     subcommands.forEach((name, command) -> bodies.put(container + "|" + name, command));
   }

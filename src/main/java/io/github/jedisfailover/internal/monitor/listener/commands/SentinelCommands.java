@@ -104,7 +104,7 @@ final class SentinelCommands {
 
   /** Observers of ours are told which processes to use, beside what a Sentinel says. */
   private static boolean isObserver(Request request) {
-    return request.client().name().startsWith("observer");
+    return request.client().isObserver();
   }
 
   private static Function<CoreView.Master, Reply> master(Request request) {

@@ -13,6 +13,11 @@ import java.util.Optional;
 public interface ServerContext {
   CoreView view();
 
+  /** Why the view of a read-only port has no group. */
+  default String whyNoGroup() {
+    return "";
+  }
+
   ServerFacts facts();
 
   ClientDirectory clients();

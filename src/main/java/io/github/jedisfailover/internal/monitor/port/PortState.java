@@ -1,0 +1,65 @@
+package io.github.jedisfailover.internal.monitor.port;
+
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * What a Sentinel port knows about its group.
+ *
+ * @param process the processes that the client accepts as the master
+ * @param confirmed whether such a process has just answered as a master at the master's address
+ */
+@NullMarked
+public record PortState(TopologySnapshot snapshot, MasterProcess process, boolean confirmed) {
+  public static final PortState STARTING =
+      new PortState(TopologySnapshot.UNKNOWN, MasterProcess.HELD, false);
+
+  /** The master's address, whether or not it can be used. */
+  public Optional<NodeAddress> master() {
+    return snapshot.master().map(NodeView::address);
+  }
+
+  /** The master to which the client would write, if an accepted process answers there. */
+  public Optional<NodeAddress> candidate() {
+    return snapshot.master().filter(m -> m.reachable() && !process.held()).map(NodeView::address);
+  }
+
+  /** Whether the same confirmation applies to both states. */
+  public boolean hasSameCandidate(PortState other) {
+    return candidate().equals(other.candidate()) && process.equals(other.process);
+  }
+
+  public PortState withConfirmed(boolean answered) {
+    return new PortState(snapshot, process, answered && candidate().isPresent());
+  }
+
+  /**
+   * Replaces each address, and omits the nodes that get none. If two nodes get the same address,
+   * only the master or the first replica keeps it.
+   */
+  public PortState withAddresses(Function<NodeAddress, Optional<NodeAddress>> shown) {
+    List<NodeView> all = new ArrayList<>(snapshot.nodes());
+    all.sort(Comparator.comparing(node -> node.role() != NodeRole.MASTER));
+    Set<NodeAddress> used = new HashSet<>();
+    List<NodeView> nodes = new ArrayList<>();
+    for (NodeView n : all) {
+      shown
+          .apply(n.address())
+          .filter(used::add)
+          .ifPresent(a -> nodes.add(new NodeView(a, n.role(), n.reachable(), n.linkUp(), n.syncing())));
+    }
+    return new PortState(new TopologySnapshot(snapshot.version(), nodes), process, false)
+        .withConfirmed(confirmed);
+  }
+}
