@@ -203,11 +203,16 @@
       <artifactId>opentelemetry-api</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- The command line; its jar carries it. -->
+    <!-- The command line; its jar carries them. -->
     <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>${picocli.version}</version>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>org.yaml</groupId>
+      <artifactId>snakeyaml</artifactId>
       <optional>true</optional>
     </dependency>
     <!-- The test kit for users, as a JUnit extension, on a carried server or on containers. -->

@@ -22,6 +22,13 @@
       </excludes>
     </fileSet>
     <fileSet>
+      <directory>${project.build.outputDirectory}</directory>
+      <outputDirectory>/</outputDirectory>
+      <includes>
+        <include>io/github/jedisfailover/internal/program/sentinel/log/**</include>
+      </includes>
+    </fileSet>
+    <fileSet>
       <directory>.</directory>
       <outputDirectory>/META-INF</outputDirectory>
       <includes>
@@ -46,6 +53,7 @@
         <include>redis.clients.authentication:redis-authx-core</include>
         <include>io.github.resilience4j:*</include>
         <include>info.picocli:picocli</include>
+        <include>org.yaml:snakeyaml</include>
       </includes>
       <unpackOptions>
         <excludes>

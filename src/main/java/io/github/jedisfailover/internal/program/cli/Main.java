@@ -2,7 +2,9 @@ package io.github.jedisfailover.internal.program.cli;
 
 import io.github.jedisfailover.internal.base.runtime.BuildCommit;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
+import io.github.jedisfailover.internal.program.cli.console.ConsoleLog;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.internal.program.cli.monitor.MonitorCommand;
 import io.github.jedisfailover.internal.program.cli.settle.SettleCommand;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -36,8 +38,7 @@ final class Main implements Runnable {
   private Main() {}
 
   public static void main(String[] arguments) {
-    // Nobody configured a log: what matters is printed, and SLF4J need not say that it has none.
-    System.setProperty("slf4j.internal.verbosity", "ERROR");
+    ConsoleLog.install();
     System.exit(run(new CliEnvironment(Terminal.ofThisProcess(), System.getenv()), arguments));
   }
 
@@ -55,6 +56,7 @@ final class Main implements Runnable {
     line.addSubcommand(new PromoteCommand(around));
     line.addSubcommand(new SettleCommand(around));
     line.addSubcommand(new DoctorCommand(around));
+    line.addSubcommand(MonitorCommand.create(around));
     line.setOut(around.terminal().out());
     line.setErr(around.terminal().err());
     line.setColorScheme(CommandLine.Help.defaultColorScheme(around.terminal().ansi()));
@@ -69,7 +71,7 @@ final class Main implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "No command was given. Use status, switchover, promote, settle or doctor.");
+        "No command was given. Use status, switchover, promote, settle, doctor or monitor.");
   }
 
   /** From the jar's manifest. */

@@ -1,7 +1,16 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import java.net.URI;
+import io.github.jedisfailover.internal.base.runtime.SavedText;
+import io.github.jedisfailover.internal.base.settings.SettingMap;
+import java.io.Console;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
 import picocli.CommandLine.Option;
 
 /** Which deployment, and how to get in. The environment has the rest. */
@@ -116,4 +125,62 @@ public final class ConnectionOptions {
       defaultValue = "2s",
       description = "Connect and read timeout (default: ${DEFAULT-VALUE}).")
   public String timeout;
+
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command;
+
+  /**
+   * Returns the client's settings for the options that were given. It reads the password files, and
+   * prompts for {@code --ask-password}.
+   */
+  public Map<String, String> settings() {
+    Map<String, Object> values = new HashMap<>();
+    values.put("uri", uri);
+    values.put("sentinels", sentinels);
+    values.put("nodes", nodes);
+    values.put("masterName", masterName);
+    values.put("user", user);
+    values.put("password", askPassword ? asked() : secret(passwordFile, "--password-file"));
+    values.put("sentinelUser", sentinelUser);
+    values.put("sentinelPassword", secret(sentinelPasswordFile, "--sentinel-password-file"));
+    values.put("tls", tls ? true : null);
+    values.put("sentinelTls", sentinelTls ? true : null);
+    values.put("tlsVerify", tlsVerify);
+    values.put("trustStore", trustStore);
+    values.put("keyStore", keyStore);
+    values.put("keyFile", keyFile);
+    values.put("addressMap", addressMap);
+    if (command != null && command.commandLine().getParseResult().hasMatchedOption("--timeout")) {
+      values.put("connectionTimeout", timeout);
+      values.put("socketTimeout", timeout);
+    }
+    values.values().removeIf(Objects::isNull);
+    return SettingMap.flat(values);
+  }
+
+  static String secret(Path file, String option) {
+    if (file == null) {
+      return null;
+    }
+    try {
+      String line = SavedText.read(file).lines().findFirst().orElse("");
+      if (line.isEmpty()) {
+        throw new IllegalArgumentException(
+            option + " must be a file whose first line is the password, was empty: " + file);
+      }
+      return line;
+    } catch (IOException e) {
+      throw new IllegalArgumentException(option + " must be a readable file, was " + file, e);
+    }
+  }
+
+  static String asked() {
+    Console console = System.console();
+    char[] typed = console == null ? null : console.readPassword("Redis password: ");
+    if (typed == null) {
+      throw new IllegalArgumentException(
+          "--ask-password requires a terminal. Use --password-file instead.");
+    }
+    return new String(typed);
+  }
 }

@@ -1,0 +1,97 @@
+package io.github.jedisfailover.internal.program.cli.monitor;
+
+import io.github.jedisfailover.internal.base.runtime.SavedText;
+import io.github.jedisfailover.internal.base.settings.NamedSettings;
+import io.github.jedisfailover.internal.base.settings.SettingMap;
+import io.github.jedisfailover.internal.base.text.Spelling;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Reads the file of {@code --config}. If it has names below {@code jedis-failover}, only those
+ * count, so that a Spring application's file can be used.
+ */
+@NullMarked
+final class SettingsFile {
+  private static final String SECTION = "jedisfailover";
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
+
+  private SettingsFile() {}
+
+  /**
+   * @param environment supplies the values of {@code ${NAME}} and {@code ${NAME:default}}
+   * @throws IllegalArgumentException naming the file and the cause, and never a password
+   */
+  static Map<String, String> read(Path file, Map<String, String> environment) {
+    try {
+      String text = SavedText.read(file);
+      boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
+      Map<String, String> settings = section(yaml ? YamlText.read(text) : PropertiesText.read(text));
+      if (settings.isEmpty()) {
+        throw new IllegalArgumentException("the file has no settings");
+      }
+      settings.replaceAll((name, value) -> value(name, value, environment));
+      return settings;
+    } catch (IOException e) {
+      throw new IllegalArgumentException("--config must be a readable file, was " + file, e);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static Map<String, String> section(List<Map.Entry<String, Object>> entries) {
+    boolean shared = entries.stream().anyMatch(entry -> isInSection(entry.getKey()));
+    Map<String, Object> named = new LinkedHashMap<>();
+    for (Map.Entry<String, Object> entry : entries) {
+      String key = entry.getKey();
+      if (!shared || isInSection(key)) {
+        String name = shared ? key.substring(key.indexOf('.') + 1) : key;
+        if (named.put(name, entry.getValue()) != null) {
+          throw new IllegalArgumentException(name + " is given twice. Remove one of the values");
+        }
+      }
+    }
+    named.remove("enabled"); // Only Spring Boot has this switch.
+    return SettingMap.flat(named);
+  }
+
+  private static boolean isInSection(String key) {
+    return Spelling.plain(key).startsWith(SECTION + ".");
+  }
+
+  private static String value(String name, String written, Map<String, String> environment) {
+    boolean known = NamedSettings.names().contains(name);
+    if (!known && written.replace("=", "").isBlank()) {
+      throw new IllegalArgumentException(
+          "a line has an unknown name and no value. It is not shown, because it may be a password");
+    }
+    if (written.isEmpty()) {
+      throw new IllegalArgumentException(
+          name + " needs one value. In YAML, quote a value that starts with # or [");
+    }
+    if (written.indexOf('\uFFFD') >= 0) {
+      throw new IllegalArgumentException(name + " is not valid UTF-8. Save the file as UTF-8");
+    }
+    return PLACEHOLDER
+        .matcher(written)
+        .replaceAll(
+            placeholder -> {
+              String value = environment.getOrDefault(placeholder.group(1), placeholder.group(2));
+              if (value == null) {
+                String variable = placeholder.group(1);
+                throw new IllegalArgumentException(
+                    name
+                        + " needs an environment variable that is not set"
+                        + (variable.matches("[A-Z_][A-Z0-9_]*") ? ": " + variable : ""));
+              }
+              return Matcher.quoteReplacement(value);
+            });
+  }
+}
