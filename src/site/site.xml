@@ -33,6 +33,7 @@
       <item name="Calls, retries and pools" href="calls.html"/>
       <item name="Reads and caching" href="reading.html"/>
       <item name="Durable writes" href="durability.html"/>
+      <item name="Other clients" href="other-clients.html"/>
       <item name="Testing" href="testing.html"/>
     </menu>
     <menu name="Operate">

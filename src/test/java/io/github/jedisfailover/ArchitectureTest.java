@@ -120,6 +120,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void theSentinelPortsRepliesArePure() {
+    pure("internal.monitor.port", List.of(HA + ".topology", HA + ".internal.monitor.core.."), List.of());
+  }
+
+  @Test
   void theDoctorsRulesArePure() {
     pure(
         "internal.program.doctor",
@@ -271,6 +276,7 @@ class ArchitectureTest {
             HA + ".internal.discovery.election..",
             HA + ".internal.discovery.lease..",
             HA + ".internal.discovery.observer..",
+            HA + ".internal.discovery.port..",
             HA + ".internal.discovery.staticnodes..")
         .should()
         .dependOnClassesThat()

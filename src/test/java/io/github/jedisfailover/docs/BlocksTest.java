@@ -61,6 +61,10 @@ class BlocksTest {
           "conf",
           "redis" -> { // CommandsTest records which tests run these commands and server settings.
       }
+      case "php", "python", "javascript" ->
+          assertThat(block.page())
+              .as("SentinelPortClientsIT runs the PHP and Python recipes of this page")
+              .hasFileName("other-clients.md");
       case "text", "mermaid" ->
           assertThat(block.text().lines())
               .as("what a reader types stands in a block without a name")

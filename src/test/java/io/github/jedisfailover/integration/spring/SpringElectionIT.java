@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import redis.clients.jedis.Jedis;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,6 +38,30 @@ class SpringElectionIT {
 
                 assertThat(redis.opsForValue().getAndSet("k", "after")).isEqualTo("before");
                 assertThat(master.command("GET", "k")).isEqualTo("after");
+              });
+    }
+  }
+
+  @Test
+  void anApplicationOpensTheSentinelPort() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      int port = servers.ports().any(RedisServers.LOOPBACK);
+      new ApplicationContextRunner()
+          .withUserConfiguration(SpringBootTestIT.Application.class)
+          .withPropertyValues(
+              "jedis-failover.nodes=" + group.nodes().stream().map(RedisNode::toString).collect(joining(",")),
+              "jedis-failover.election=nodes",
+              "jedis-failover.sentinel-port.listen=localhost:" + port,
+              "jedis-failover.sentinel-port.peers[0]=monitor-b",
+              "jedis-failover.listener.require-pass=secret")
+          .run(
+              context -> {
+                Readiness.await(group, context.getBean(RedisFailoverClient.class));
+                try (Jedis sentinel = new Jedis("localhost", port)) {
+                  sentinel.auth("secret");
+                  assertThat(sentinel.sentinelSentinels("mymaster")).map(peer -> peer.get("name")).containsExactly("monitor-b:26379");
+                }
               });
     }
   }
