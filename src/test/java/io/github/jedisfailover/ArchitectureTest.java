@@ -121,7 +121,10 @@ class ArchitectureTest {
 
   @Test
   void theSentinelPortsRepliesArePure() {
-    pure("internal.monitor.port", List.of(HA + ".topology", HA + ".internal.monitor.core.."), List.of());
+    pure(
+        "internal.monitor.port",
+        List.of(HA + ".topology", HA + ".internal.monitor.core.."),
+        List.of());
   }
 
   @Test

@@ -18,17 +18,21 @@ class SentinelPortSettingsTest {
 
   @Test
   void thePortIsOffByDefault() {
-    assertThat(MonitorConfig.builder().election(ElectionMode.NODES).build().sentinelPort()).isEmpty();
+    assertThat(MonitorConfig.builder().election(ElectionMode.NODES).build().sentinelPort())
+        .isEmpty();
   }
 
   @Test
   void aUriSetsThePortAndItsPeers() {
     NamedSettings named = new NamedSettings(FailoverConfig.builder());
-    named.add(SettingUri.parse(URI + "election=nodes&sentinelPort.listen=0.0.0.0&sentinelPort.peers=a,[::1]:7"));
+    named.add(
+        SettingUri.parse(
+            URI + "election=nodes&sentinelPort.listen=0.0.0.0&sentinelPort.peers=a,[::1]:7"));
     MonitorConfig config = named.monitor().orElseThrow();
 
     assertThat(config.sentinelPort()).contains(new NodeAddress("0.0.0.0", 26_379));
-    assertThat(config.sentinelPortPeers()).containsExactly(new NodeAddress("a", 26_379), new NodeAddress("::1", 7));
+    assertThat(config.sentinelPortPeers())
+        .containsExactly(new NodeAddress("a", 26_379), new NodeAddress("::1", 7));
   }
 
   @ParameterizedTest

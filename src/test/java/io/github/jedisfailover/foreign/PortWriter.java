@@ -69,12 +69,14 @@ final class PortWriter implements AutoCloseable {
    *
    * @param secure whether to use passwords and TLS, with {@code ca.crt} in the directory
    */
-  static PortWriter python(List<NodeAddress> ports, boolean secure, Path directory) throws IOException {
+  static PortWriter python(List<NodeAddress> ports, boolean secure, Path directory)
+      throws IOException {
     String source = recipe("python", secure ? 1 : 0, ports) + PYTHON_LOOP;
     return script("redis-py", "/usr/bin/python3", source, directory);
   }
 
-  private static String recipe(String language, int index, List<NodeAddress> ports) throws IOException {
+  private static String recipe(String language, int index, List<NodeAddress> ports)
+      throws IOException {
     String text =
         Pattern.compile("(?s)```" + language + "\n(.*?)```")
             .matcher(Files.readString(PAGE))
@@ -84,15 +86,21 @@ final class PortWriter implements AutoCloseable {
             .group(1);
     for (int i = 0; i < ports.size(); i++) {
       NodeAddress port = ports.get(i);
-      text = text.replaceAll("monitor-" + (char) ('a' + i) + "(\\W+)26379", port.host() + "$1" + port.port());
+      text =
+          text.replaceAll(
+              "monitor-" + (char) ('a' + i) + "(\\W+)26379", port.host() + "$1" + port.port());
     }
     return text;
   }
 
-  private static PortWriter script(String name, String interpreter, String source, Path directory) throws IOException {
+  private static PortWriter script(String name, String interpreter, String source, Path directory)
+      throws IOException {
     Path file = Files.writeString(directory.resolve(name), source.replace("NAME:", name + ":"));
     Process process =
-        new ProcessBuilder(interpreter, file.toString()).directory(directory.toFile()).redirectErrorStream(true).start();
+        new ProcessBuilder(interpreter, file.toString())
+            .directory(directory.toFile())
+            .redirectErrorStream(true)
+            .start();
     PortWriter writer = new PortWriter(name, () -> process.destroyForcibly().onExit().join());
     writer.start(() -> writer.read(process));
     return writer;

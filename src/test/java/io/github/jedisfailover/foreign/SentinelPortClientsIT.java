@@ -2,6 +2,7 @@ package io.github.jedisfailover.foreign;
 
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -22,12 +23,11 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
-import java.util.stream.Collectors;
-import static org.assertj.core.api.Assertions.assertThatCode;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
@@ -58,7 +58,12 @@ class SentinelPortClientsIT {
    * @param options the command line's options for the nodes
    * @param login for the ports
    */
-  private record Site(RedisGroup group, List<NodeAddress> ports, List<String> options, JedisClientConfig login, Path directory) {}
+  private record Site(
+      RedisGroup group,
+      List<NodeAddress> ports,
+      List<String> options,
+      JedisClientConfig login,
+      Path directory) {}
 
   @AfterEach
   void stop() {
@@ -68,7 +73,13 @@ class SentinelPortClientsIT {
   @Test
   void unchangedClientsFollow(@TempDir Path directory) throws Exception {
     assumeInstalled(ScriptClient.PHPREDIS.missing() + ScriptClient.REDIS_PY.missing());
-    Site site = site(Access.OPEN, RedisServers.LOOPBACK, List.of(), DefaultJedisClientConfig.builder().build(), directory);
+    Site site =
+        site(
+            Access.OPEN,
+            RedisServers.LOOPBACK,
+            List.of(),
+            DefaultJedisClientConfig.builder().build(),
+            directory);
     for (NodeAddress port : site.ports()) {
       startMonitor(site, port, List.of("sentinelPort.peers=" + list(site.ports())));
     }
@@ -77,7 +88,9 @@ class SentinelPortClientsIT {
     add(PortWriter.python(site.ports(), false, directory));
     add(PortWriter.of("lettuce", lettuce(site)));
     for (JavaClient client : JavaClient.values()) {
-      add(PortWriter.of(client.name(), client.connect(new Client.Place(site.ports(), NAME, "", directory))));
+      add(
+          PortWriter.of(
+              client.name(), client.connect(new Client.Place(site.ports(), NAME, "", directory))));
     }
 
     followAllFaults(site);
@@ -90,8 +103,15 @@ class SentinelPortClientsIT {
     TlsAccess tls = TlsAccess.create(directory, "dns:localhost");
     Path ca = Files.copy(tls.certificate(), directory.resolve("ca.crt"));
     Path password = Files.writeString(directory.resolve("password"), "app-secret");
-    List<String> options = List.of("--tls", "--trust-store", ca.toString(), "--password-file", password.toString());
-    Site site = site(new SecuredNodes(tls), "localhost", options, tls.client().password("port-secret").build(), directory);
+    List<String> options =
+        List.of("--tls", "--trust-store", ca.toString(), "--password-file", password.toString());
+    Site site =
+        site(
+            new SecuredNodes(tls),
+            "localhost",
+            options,
+            tls.client().password("port-secret").build(),
+            directory);
     for (NodeAddress port : site.ports()) {
       startMonitor(
           site,
@@ -119,7 +139,9 @@ class SentinelPortClientsIT {
 
     @Override
     public DefaultJedisClientConfig.Builder client() {
-      return tls.client().password("app-secret").hostAndPortMapper(at -> new HostAndPort("localhost", at.getPort()));
+      return tls.client()
+          .password("app-secret")
+          .hostAndPortMapper(at -> new HostAndPort("localhost", at.getPort()));
     }
   }
 
@@ -130,7 +152,9 @@ class SentinelPortClientsIT {
 
     Process switchover = commandLine(site, "switchover", "switchover", List.of());
     assertThat(switchover.waitFor(Waits.DEFAULT.toSeconds(), TimeUnit.SECONDS)).isTrue();
-    assertThat(switchover.exitValue()).as(Files.readString(site.directory().resolve("switchover.log"))).isZero();
+    assertThat(switchover.exitValue())
+        .as(Files.readString(site.directory().resolve("switchover.log")))
+        .isZero();
     RedisNode second = group.awaitMasterOtherThan(first);
     awaitProgress(second);
     for (PortWriter writer : writers) {
@@ -164,28 +188,41 @@ class SentinelPortClientsIT {
           .untilAsserted(
               () -> {
                 Set<String> stored = new HashSet<>(writer.acknowledged());
-                assertThat(stored.size()).as("the writes of %s", writer).isGreaterThan(before + PROGRESS);
-                assertThat(keys(master, writer)).as("the keys of %s on %s", writer, master).contains(newest(stored));
+                assertThat(stored.size())
+                    .as("the writes of %s", writer)
+                    .isGreaterThan(before + PROGRESS);
+                assertThat(keys(master, writer))
+                    .as("the keys of %s on %s", writer, master)
+                    .contains(newest(stored));
               });
     }
   }
 
   private static String newest(Set<String> keys) {
-    return keys.stream().max(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder())).orElseThrow();
+    return keys.stream()
+        .max(Comparator.comparing(String::length).thenComparing(Comparator.naturalOrder()))
+        .orElseThrow();
   }
 
   private static Set<String> keys(RedisNode node, PortWriter writer) {
-    return ((List<?>) node.command("KEYS", writer.keys())).stream().map(String::valueOf).collect(Collectors.toSet());
+    return ((List<?>) node.command("KEYS", writer.keys()))
+        .stream().map(String::valueOf).collect(Collectors.toSet());
   }
 
-  private Site site(Access access, String host, List<String> options, JedisClientConfig login, Path directory) {
+  private Site site(
+      Access access, String host, List<String> options, JedisClientConfig login, Path directory) {
     RedisServers servers = RedisServers.open(access);
     cleanup.push(servers::close);
     RedisGroup group = servers.group(2);
     List<NodeAddress> ports =
-        Stream.generate(() -> new NodeAddress(host, servers.ports().any(RedisServers.LOOPBACK))).limit(2).toList();
+        Stream.generate(() -> new NodeAddress(host, servers.ports().any(RedisServers.LOOPBACK)))
+            .limit(2)
+            .toList();
     List<String> all = new ArrayList<>(options);
-    all.addAll(List.of("--nodes", list(group.nodes().stream().map(n -> new NodeAddress(host, n.port())).toList())));
+    all.addAll(
+        List.of(
+            "--nodes",
+            list(group.nodes().stream().map(n -> new NodeAddress(host, n.port())).toList())));
     return new Site(group, ports, all, login, directory);
   }
 
@@ -195,13 +232,17 @@ class SentinelPortClientsIT {
     monitors.add(commandLine(site, "monitor-" + port.port(), "monitor", arguments));
   }
 
-  private Process commandLine(Site site, String log, String command, List<String> arguments) throws IOException {
+  private Process commandLine(Site site, String log, String command, List<String> arguments)
+      throws IOException {
     List<String> line = ChildJvm.command();
     line.addAll(List.of(MAIN, command));
     line.addAll(site.options());
     line.addAll(arguments);
     Process process =
-        new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(site.directory().resolve(log + ".log").toFile()).start();
+        new ProcessBuilder(line)
+            .redirectErrorStream(true)
+            .redirectOutput(site.directory().resolve(log + ".log").toFile())
+            .start();
     cleanup.push(() -> process.destroyForcibly().onExit().join());
     return process;
   }
@@ -213,15 +254,20 @@ class SentinelPortClientsIT {
           .ignoreExceptionsInstanceOf(JedisException.class)
           .untilAsserted(
               () -> {
-                String log = Files.readString(site.directory().resolve("monitor-" + port.port() + ".log"));
-                assertThatCode(() -> assertReady(port, site.login())).as(log).doesNotThrowAnyException();
+                String log =
+                    Files.readString(site.directory().resolve("monitor-" + port.port() + ".log"));
+                assertThatCode(() -> assertReady(port, site.login()))
+                    .as(log)
+                    .doesNotThrowAnyException();
               });
     }
   }
 
   private static void assertReady(NodeAddress port, JedisClientConfig login) {
     try (Jedis sentinel = new Jedis(new HostAndPort(port.host(), port.port()), login)) {
-      assertThat(sentinel.sentinelReplicas(NAME)).map(replica -> replica.get("flags")).containsExactly("slave", "slave");
+      assertThat(sentinel.sentinelReplicas(NAME))
+          .map(replica -> replica.get("flags"))
+          .containsExactly("slave", "slave");
       sentinel.sendCommand(Protocol.Command.SENTINEL, "CKQUORUM", NAME);
     }
   }

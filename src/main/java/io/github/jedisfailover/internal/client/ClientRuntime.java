@@ -1,8 +1,7 @@
 package io.github.jedisfailover.internal.client;
 
-import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.discovery.port.SentinelPort;
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.event.FailoverEvent;
@@ -31,6 +30,7 @@ import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.port.SentinelPort;
 import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.metrics.CallObserver;
 import io.github.jedisfailover.metrics.FailoverMetrics;

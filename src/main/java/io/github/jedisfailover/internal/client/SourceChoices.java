@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client;
 
-import java.util.Optional;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
@@ -22,6 +21,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPortMapper;
@@ -104,14 +104,15 @@ public final class SourceChoices {
   private ClientRuntime.SourceChoice own(MonitorConfig monitor) {
     return new ClientRuntime.SourceChoice() {
       @Override
-      public TopologySource open(FailoverConfig group, EventDispatcher events, FailoverMetrics figures) {
-      if (monitor.election() != ElectionMode.NODES) {
-        return monitored(group, monitor, events, figures);
-      }
-      return group.nodes().size() == 1
-          ? new SingleServerSource(group)
-          : new ElectionSource(
-              group, monitor, voters(group, sentinelConfig).login(), events, figures);
+      public TopologySource open(
+          FailoverConfig group, EventDispatcher events, FailoverMetrics figures) {
+        if (monitor.election() != ElectionMode.NODES) {
+          return monitored(group, monitor, events, figures);
+        }
+        return group.nodes().size() == 1
+            ? new SingleServerSource(group)
+            : new ElectionSource(
+                group, monitor, voters(group, sentinelConfig).login(), events, figures);
       }
 
       @Override

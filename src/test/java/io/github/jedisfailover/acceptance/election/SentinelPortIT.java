@@ -53,7 +53,9 @@ class SentinelPortIT {
 
     try (Jedis sentinel = connect()) {
       assertThat(lookUp()).isEqualTo(master.address());
-      assertThat(sentinel.sentinelMasters()).singleElement().satisfies(
+      assertThat(sentinel.sentinelMasters())
+          .singleElement()
+          .satisfies(
               fields ->
                   assertThat(fields)
                       .containsEntry("name", NAME)
@@ -63,16 +65,24 @@ class SentinelPortIT {
       assertThat(sentinel.sentinelReplicas(NAME))
           .allMatch(fields -> "slave".equals(fields.get("flags")))
           .map(fields -> fields.get("name"))
-          .containsExactlyInAnyOrderElementsOf(group.replicas().stream().map(r -> r.address().toString()).toList());
-      assertThat(sentinel.sentinelSentinels(NAME)).map(fields -> fields.get("name")).containsExactly(peer.toString());
+          .containsExactlyInAnyOrderElementsOf(
+              group.replicas().stream().map(r -> r.address().toString()).toList());
+      assertThat(sentinel.sentinelSentinels(NAME))
+          .map(fields -> fields.get("name"))
+          .containsExactly(peer.toString());
       assertThat(sentinel.sentinelGetMasterAddrByName("other")).isNull();
-      assertThat(sentinel.info()).contains("redis_mode:sentinel", "status=ok,address=" + master.address() + ",slaves=2");
+      assertThat(sentinel.info())
+          .contains("redis_mode:sentinel", "status=ok,address=" + master.address() + ",slaves=2");
     }
     assertThat(ask("ROLE")).isEqualTo(List.of("sentinel", List.of(NAME)));
     assertThat(ask("SENTINEL CKQUORUM " + NAME)).asString().startsWith("OK ");
 
     group.replicas().forEach(RedisNode::kill);
-    eventually().untilAsserted(() -> assertThatThrownBy(() -> ask("SENTINEL CKQUORUM " + NAME)).hasMessageStartingWith("NOFAILOVER "));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThatThrownBy(() -> ask("SENTINEL CKQUORUM " + NAME))
+                    .hasMessageStartingWith("NOFAILOVER "));
   }
 
   @Test
@@ -95,9 +105,11 @@ class SentinelPortIT {
             "ACL SETUSER default off",
             "CLIENT KILL TYPE pubsub",
             "SHUTDOWN")) {
-      assertThatThrownBy(() -> ask(command), command).hasMessageContainingAll("read-only", "jedis-failover switchover");
+      assertThatThrownBy(() -> ask(command), command)
+          .hasMessageContainingAll("read-only", "jedis-failover switchover");
     }
-    assertThatThrownBy(() -> ask("SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 " + master.port() + " 0 *"))
+    assertThatThrownBy(
+            () -> ask("SENTINEL IS-MASTER-DOWN-BY-ADDR 127.0.0.1 " + master.port() + " 0 *"))
         .hasMessageContaining("has no vote");
     assertThat(ask("SENTINEL CONFIG GET announce-port")).isEqualTo(List.of("announce-port", "0"));
     assertThat(lookUp()).isEqualTo(master.address());
@@ -114,7 +126,8 @@ class SentinelPortIT {
     assertThat(lookUp()).isNotEqualTo(old.address());
     RedisNode master = group.awaitMasterOtherThan(old);
 
-    String switched = "+switch-master mymaster 127.0.0.1 %d 127.0.0.1 %d".formatted(old.port(), master.port());
+    String switched =
+        "+switch-master mymaster 127.0.0.1 %d 127.0.0.1 %d".formatted(old.port(), master.port());
     eventually().untilAsserted(() -> assertThat(events).contains(switched));
     assertThat(lookUp()).isEqualTo(master.address());
   }
@@ -138,7 +151,9 @@ class SentinelPortIT {
       assertThat(sentinel.sentinelMaster(NAME)).containsEntry("flags", "s_down,master");
       assertThat(sentinel.info("sentinel")).contains("status=sdown");
     }
-    eventually().untilAsserted(() -> assertThat(events).contains("+sdown master mymaster 127.0.0.1 " + master.port()));
+    eventually()
+        .untilAsserted(
+            () -> assertThat(events).contains("+sdown master mymaster 127.0.0.1 " + master.port()));
   }
 
   @Test
@@ -161,7 +176,8 @@ class SentinelPortIT {
     assertThat(ask("PING")).isEqualTo("PONG");
     assertThat(lookUp()).isNull();
     assertThat(ask("SENTINEL MASTERS")).isEqualTo(List.of());
-    assertThatThrownBy(() -> ask("SENTINEL CKQUORUM " + NAME)).hasMessageContaining("has not found the master yet");
+    assertThatThrownBy(() -> ask("SENTINEL CKQUORUM " + NAME))
+        .hasMessageContaining("has not found the master yet");
 
     List<String> events = subscribe();
     group.nodes().forEach(RedisNode::thaw);
@@ -203,7 +219,9 @@ class SentinelPortIT {
             .settings(Map.of("callTimeout", "2s"))
             .startTimeout(Waits.DEFAULT)
             .build()) {
-      assertThatThrownBy(() -> fenced.set("key", "fenced")).isInstanceOf(MasterUnavailableException.class).hasMessageContainingAll("was not applied", "too few monitors");
+      assertThatThrownBy(() -> fenced.set("key", "fenced"))
+          .isInstanceOf(MasterUnavailableException.class)
+          .hasMessageContainingAll("was not applied", "too few monitors");
     }
   }
 
@@ -221,14 +239,17 @@ class SentinelPortIT {
 
   @Test
   void theListenersPasswordAndLimitsApply() {
-    RedisFailoverClient client = open(Map.of("listener.requirePass", "port-secret", "listener.maxClients", 1));
+    RedisFailoverClient client =
+        open(Map.of("listener.requirePass", "port-secret", "listener.maxClients", 1));
 
     try (Jedis sentinel = connect()) {
       assertThatThrownBy(sentinel::sentinelMasters).hasMessageStartingWith("NOAUTH");
       sentinel.auth("port-secret");
       assertThat(sentinel.info("clients")).contains("maxclients:1\r\n");
     }
-    assertThat(client.dump()).contains("sentinelPort.listen " + port, "listener.requirePass set").doesNotContain("port-secret");
+    assertThat(client.dump())
+        .contains("sentinelPort.listen " + port, "listener.requirePass set")
+        .doesNotContain("port-secret");
   }
 
   @Test
@@ -245,7 +266,8 @@ class SentinelPortIT {
     RedisFailoverClient first = open(Map.of());
     assertThatIllegalStateException()
         .isThrownBy(() -> open(Map.of()))
-        .withMessageContainingAll("Sentinel port", port + " is already in use", "sentinelPort.listen");
+        .withMessageContainingAll(
+            "Sentinel port", port + " is already in use", "sentinelPort.listen");
     RedisNode master = group.master();
 
     try (Jedis sentinel = connect()) {
@@ -255,11 +277,17 @@ class SentinelPortIT {
     }
 
     new ServerSocket(port.port(), 1, InetAddress.getByName(port.host())).close();
-    eventually().untilAsserted(() -> assertThat(master.command("CLIENT", "LIST")).asString().doesNotContain("name=sentinel-port"));
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(master.command("CLIENT", "LIST"))
+                    .asString()
+                    .doesNotContain("name=sentinel-port"));
   }
 
   private NodeAddress freeAddress() {
-    return new NodeAddress(RedisServers.LOOPBACK, stage.servers().ports().any(RedisServers.LOOPBACK));
+    return new NodeAddress(
+        RedisServers.LOOPBACK, stage.servers().ports().any(RedisServers.LOOPBACK));
   }
 
   private RedisFailoverClient open(Map<String, ?> settings) {
@@ -276,7 +304,8 @@ class SentinelPortIT {
     String[] words = command.split(" ");
     try (Jedis sentinel = connect()) {
       return SafeEncoder.encodeObject(
-          sentinel.sendCommand(() -> SafeEncoder.encode(words[0]), Arrays.copyOfRange(words, 1, words.length)));
+          sentinel.sendCommand(
+              () -> SafeEncoder.encode(words[0]), Arrays.copyOfRange(words, 1, words.length)));
     }
   }
 

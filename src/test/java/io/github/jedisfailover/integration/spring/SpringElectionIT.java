@@ -1,6 +1,5 @@
 package io.github.jedisfailover.integration.spring;
 
-import redis.clients.jedis.Jedis;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,6 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import redis.clients.jedis.Jedis;
 
 /** Runs Spring Boot with node election and default settings. */
 @Tag("quick")
@@ -50,7 +50,8 @@ class SpringElectionIT {
       new ApplicationContextRunner()
           .withUserConfiguration(SpringBootTestIT.Application.class)
           .withPropertyValues(
-              "jedis-failover.nodes=" + group.nodes().stream().map(RedisNode::toString).collect(joining(",")),
+              "jedis-failover.nodes="
+                  + group.nodes().stream().map(RedisNode::toString).collect(joining(",")),
               "jedis-failover.election=nodes",
               "jedis-failover.sentinel-port.listen=localhost:" + port,
               "jedis-failover.sentinel-port.peers[0]=monitor-b",
@@ -60,7 +61,9 @@ class SpringElectionIT {
                 Readiness.await(group, context.getBean(RedisFailoverClient.class));
                 try (Jedis sentinel = new Jedis("localhost", port)) {
                   sentinel.auth("secret");
-                  assertThat(sentinel.sentinelSentinels("mymaster")).map(peer -> peer.get("name")).containsExactly("monitor-b:26379");
+                  assertThat(sentinel.sentinelSentinels("mymaster"))
+                      .map(peer -> peer.get("name"))
+                      .containsExactly("monitor-b:26379");
                 }
               });
     }

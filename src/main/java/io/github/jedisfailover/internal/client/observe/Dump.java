@@ -85,7 +85,8 @@ final class Dump {
           "stateDirectory " + monitor.stateDirectory().map(Object::toString).orElse("not set"));
       lines.add("voterTls " + given(monitor.voterTls().isPresent()));
     } else {
-      lines.add("sentinelPort.listen " + monitor.sentinelPort().map(Object::toString).orElse("not set"));
+      lines.add(
+          "sentinelPort.listen " + monitor.sentinelPort().map(Object::toString).orElse("not set"));
       lines.add("sentinelPort.peers " + monitor.sentinelPortPeers());
     }
     if (monitor.election() != ElectionMode.NODES || monitor.sentinelPort().isPresent()) {

@@ -44,7 +44,9 @@ final class MasterConfirmation implements AutoCloseable {
    * @param mayWrite whether the client would send a write to a healthy master now
    */
   MasterConfirmation(
-      String owner, BiFunction<NodeAddress, MasterProcess, MasterProbe> probes, BooleanSupplier mayWrite) {
+      String owner,
+      BiFunction<NodeAddress, MasterProcess, MasterProbe> probes,
+      BooleanSupplier mayWrite) {
     this.owner = owner;
     this.probes = probes;
     this.mayWrite = mayWrite;

@@ -45,7 +45,9 @@ final class MasterProbe {
       JedisClientConfig login,
       String infoCommand,
       Consumer<Connection> sourceCheck) {
-    connection = new KeptConnection(master, new LinkConfig(login, "sentinel-port", CONNECT_MILLIS, REPLY_MILLIS));
+    connection =
+        new KeptConnection(
+            master, new LinkConfig(login, "sentinel-port", CONNECT_MILLIS, REPLY_MILLIS));
     this.accepted = accepted;
     this.infoCommand = infoCommand;
     this.sourceCheck = sourceCheck;
@@ -76,7 +78,8 @@ final class MasterProbe {
   }
 
   private String runId(Connection open) {
-    return NodeInfo.parse(Connections.ask(open, () -> SafeEncoder.encode(infoCommand), "server")).runId();
+    return NodeInfo.parse(Connections.ask(open, () -> SafeEncoder.encode(infoCommand), "server"))
+        .runId();
   }
 
   /** Empty if this user may not run the query. The client then writes without that check too. */

@@ -54,7 +54,10 @@ public final class SentinelPort implements AutoCloseable {
   private final WarnPace loopbackWarnings = new WarnPace();
 
   private SentinelPort(
-      Supplier<FailoverConfig> group, MonitorConfig config, BuiltInSource source, ListenerSetup setup) {
+      Supplier<FailoverConfig> group,
+      MonitorConfig config,
+      BuiltInSource source,
+      ListenerSetup setup) {
     this.group = group;
     this.config = config;
     this.source = source;
@@ -83,14 +86,17 @@ public final class SentinelPort implements AutoCloseable {
    * @param config has the port's address
    * @throws IllegalStateException if the address or the ACL users cannot be used
    */
-  public static SentinelPort open(Supplier<FailoverConfig> group, MonitorConfig config, BuiltInSource source) {
+  public static SentinelPort open(
+      Supplier<FailoverConfig> group, MonitorConfig config, BuiltInSource source) {
     NodeAddress address = config.sentinelPort().orElseThrow();
     ListenerConfig listener = config.listener();
     ListenerAccess access = ListenerAccess.of(listener, MonotonicClock.SYSTEM);
     List<String> hosts = listener.bind().isEmpty() ? List.of(address.host()) : listener.bind();
-    ListenerSockets sockets = ListenerSockets.bind(hosts, address.port(), listener, SentinelPort::bindProblem);
+    ListenerSockets sockets =
+        ListenerSockets.bind(hosts, address.port(), listener, SentinelPort::bindProblem);
     ListenerFacts facts = ListenerFacts.ofApplication(Optional::empty);
-    ListenerSetup setup = new ListenerSetup(address, listener, sockets, access, facts, KEEP_ALIVE_SECONDS);
+    ListenerSetup setup =
+        new ListenerSetup(address, listener, sockets, access, facts, KEEP_ALIVE_SECONDS);
     SentinelPort port = new SentinelPort(group, config, source, setup);
     boolean started = false;
     try {
@@ -107,7 +113,8 @@ public final class SentinelPort implements AutoCloseable {
   private static String bindProblem(String address, IOException cause) {
     return "Cannot open the Sentinel port: "
         + (String.valueOf(cause.getMessage()).contains("in use")
-            ? address + " is already in use. Give each client on this host its own 'sentinelPort.listen', or set it in only one of them."
+            ? address
+                + " is already in use. Give each client on this host its own 'sentinelPort.listen', or set it in only one of them."
             : "it cannot listen on %s (%s). Set 'sentinelPort.listen' or 'listener.bind' to an address of this host, or to 0.0.0.0."
                 .formatted(address, cause.getMessage()));
   }
@@ -135,10 +142,13 @@ public final class SentinelPort implements AutoCloseable {
   private static String describe(ListenerSockets.Door door) {
     InetAddress bound = door.server().getInetAddress();
     String host = bound.isAnyLocalAddress() ? "0.0.0.0" : bound.getHostAddress();
-    return new NodeAddress(host, door.server().getLocalPort()) + (door.tls().isPresent() ? " (TLS)" : "");
+    return new NodeAddress(host, door.server().getLocalPort())
+        + (door.tls().isPresent() ? " (TLS)" : "");
   }
 
-  /** Takes a snapshot that the client has accepted. Call it on the source's thread. Never blocks. */
+  /**
+   * Takes a snapshot that the client has accepted. Call it on the source's thread. Never blocks.
+   */
   public void follow(TopologySnapshot snapshot) {
     confirmation.follow(new PortState(snapshot, source.masterProcess(), false));
   }
@@ -147,7 +157,10 @@ public final class SentinelPort implements AutoCloseable {
     PortState shown = shown(state, remote);
     for (PortEvents.Event event : events.next(shown)) {
       listener.publish(
-          remote, event.channel(), event.payload(), () -> views.of(shown, true, List.of(), readiness()));
+          remote,
+          event.channel(),
+          event.payload(),
+          () -> views.of(shown, true, List.of(), readiness()));
     }
   }
 
@@ -177,7 +190,10 @@ public final class SentinelPort implements AutoCloseable {
       }
       List<NodeAddress> peers =
           config.sentinelPortPeers().stream()
-              .filter(peer -> !peer.equals(caller.reached()) && !config.sentinelPort().equals(Optional.of(peer)))
+              .filter(
+                  peer ->
+                      !peer.equals(caller.reached())
+                          && !config.sentinelPort().equals(Optional.of(peer)))
               .filter(peer -> !caller.remote() || !ReportedAddresses.isLoopback(peer))
               .toList();
       return views.of(shown, caller.observer(), peers, readiness());

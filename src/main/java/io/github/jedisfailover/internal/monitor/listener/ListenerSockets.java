@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.listener;
 
-import java.util.function.BiFunction;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.ListenerTls.ClientCertificates;
@@ -13,6 +12,7 @@ import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import javax.net.ssl.SSLParameters;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,7 +53,10 @@ public final class ListenerSockets implements AutoCloseable {
    * @param problem makes the exception's message from the address and the cause
    */
   public static ListenerSockets bind(
-      List<String> hosts, int port, ListenerConfig config, BiFunction<String, IOException, String> problem) {
+      List<String> hosts,
+      int port,
+      ListenerConfig config,
+      BiFunction<String, IOException, String> problem) {
     ListenerSockets sockets = new ListenerSockets();
     try {
       for (String host : hosts) {
@@ -62,7 +65,8 @@ public final class ListenerSockets implements AutoCloseable {
           sockets.add(host, port, Optional.empty(), problem);
         }
         if (config.tls().isPresent()) {
-          sockets.add(host, config.tls().get().port(), config.tls().map(ListenerSockets::side), problem);
+          sockets.add(
+              host, config.tls().get().port(), config.tls().map(ListenerSockets::side), problem);
         }
       }
       return sockets;
@@ -89,7 +93,11 @@ public final class ListenerSockets implements AutoCloseable {
     return sockets;
   }
 
-  private void add(String host, int port, Optional<TlsSide> tls, BiFunction<String, IOException, String> problem) {
+  private void add(
+      String host,
+      int port,
+      Optional<TlsSide> tls,
+      BiFunction<String, IOException, String> problem) {
     try {
       ServerSocket server = new ServerSocket();
       doors.add(new Door(server, tls));
@@ -101,12 +109,13 @@ public final class ListenerSockets implements AutoCloseable {
   }
 
   private static String problem(String address, IOException e) {
-    return "Cannot start the monitor: " + (String.valueOf(e.getMessage()).contains("in use")
-        ? address
-            + " is already in use. If another client or JVM on this host runs that monitor,"
-            + " remove 'listen' and 'stateDirectory' here, or share one EmbeddedMonitor."
-        : "it cannot listen on %s (%s). Set 'listen' or 'listener.bind' to an address of this host."
-            .formatted(address, e.getMessage()));
+    return "Cannot start the monitor: "
+        + (String.valueOf(e.getMessage()).contains("in use")
+            ? address
+                + " is already in use. If another client or JVM on this host runs that monitor,"
+                + " remove 'listen' and 'stateDirectory' here, or share one EmbeddedMonitor."
+            : "it cannot listen on %s (%s). Set 'listen' or 'listener.bind' to an address of this host."
+                .formatted(address, e.getMessage()));
   }
 
   public List<Door> doors() {

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.listener;
 
-import java.util.stream.Stream;
 import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.internal.base.connection.KeepAlive;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
@@ -39,6 +38,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Serves the other voters and any Sentinel client on the addresses that were taken for it. */
 public final class RespListener implements AutoCloseable, ClientConnection.RequestHandler {
@@ -96,7 +96,11 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
    * @param port closes with the listener
    */
   public static RespListener readOnly(
-      ListenerSetup port, ReadOnlySource source, DaemonThreads threads, MonotonicClock clock, String runId) {
+      ListenerSetup port,
+      ReadOnlySource source,
+      DaemonThreads threads,
+      MonotonicClock clock,
+      String runId) {
     return new RespListener(port, null, source, threads, clock, runId);
   }
 
@@ -291,7 +295,8 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     publish(clients.stream().filter(c -> c.isRemote() == remote), channel, payload, view);
   }
 
-  private void publish(Stream<ClientConnection> receivers, String channel, String payload, Supplier<CoreView> view) {
+  private void publish(
+      Stream<ClientConnection> receivers, String channel, String payload, Supplier<CoreView> view) {
     byte[] news =
         SwitchAnnouncement.group(channel, payload)
             .flatMap(group -> view.get().master(group))

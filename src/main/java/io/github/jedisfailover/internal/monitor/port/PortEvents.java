@@ -64,7 +64,9 @@ public final class PortEvents {
       NodeAddress address = replica.address();
       String payload = "slave " + address + " " + words(address) + " @ " + named(master);
       Optional<NodeView> before =
-          previous.snapshot().replicas().stream().filter(r -> r.address().equals(address)).findAny();
+          previous.snapshot().replicas().stream()
+              .filter(r -> r.address().equals(address))
+              .findAny();
       if (before.isEmpty()) {
         events.add(new Event("+slave", payload));
       }

@@ -57,7 +57,8 @@ public record PortState(TopologySnapshot snapshot, MasterProcess process, boolea
       shown
           .apply(n.address())
           .filter(used::add)
-          .ifPresent(a -> nodes.add(new NodeView(a, n.role(), n.reachable(), n.linkUp(), n.syncing())));
+          .ifPresent(
+              a -> nodes.add(new NodeView(a, n.role(), n.reachable(), n.linkUp(), n.syncing())));
     }
     return new PortState(new TopologySnapshot(snapshot.version(), nodes), process, false)
         .withConfirmed(confirmed);

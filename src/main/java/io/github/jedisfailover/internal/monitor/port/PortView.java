@@ -41,15 +41,21 @@ public final class PortView {
    *     them itself, so it needs no confirmation
    * @param peers the other ports
    */
-  public CoreView of(PortState state, boolean observer, List<NodeAddress> peers, Readiness readiness) {
+  public CoreView of(
+      PortState state, boolean observer, List<NodeAddress> peers, Readiness readiness) {
     List<CoreView.Master> groups =
         state.master().map(at -> master(state, at, observer, peers, readiness)).stream().toList();
     long epoch = state.snapshot().version().configEpoch();
-    return new CoreView(id, epoch, false, -1, false, groups, GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
+    return new CoreView(
+        id, epoch, false, -1, false, groups, GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
   }
 
   private CoreView.Master master(
-      PortState state, NodeAddress address, boolean observer, List<NodeAddress> peers, Readiness readiness) {
+      PortState state,
+      NodeAddress address,
+      boolean observer,
+      List<NodeAddress> peers,
+      Readiness readiness) {
     boolean usable = observer ? state.candidate().isPresent() : state.confirmed();
     Set<String> accepted = state.process().runIds();
     String runId = accepted.size() == 1 ? accepted.iterator().next() : "";
@@ -96,7 +102,8 @@ public final class PortView {
         instance(address.toString(), address, "", "sentinel", true), 0, "?", 0, 1, null, 0, false);
   }
 
-  private CoreView.Instance instance(String name, NodeAddress address, String runId, String role, boolean up) {
+  private CoreView.Instance instance(
+      String name, NodeAddress address, String runId, String role, boolean up) {
     String flags = up ? role : "s_down," + role;
     return new CoreView.Instance(
         name, address, runId, flags, 0, 0, 0, 0, up ? -1 : 0, -1, settings.downAfterMillis());

@@ -31,7 +31,10 @@ class OutdatedTopologyIT {
   private final SentinelPort port =
       SentinelPort.open(
           () -> FailoverConfig.builder().nodes(master.address()).build(),
-          MonitorConfig.builder().election(ElectionMode.NODES).sentinelPort(RedisServers.LOOPBACK + ":" + number).build(),
+          MonitorConfig.builder()
+              .election(ElectionMode.NODES)
+              .sentinelPort(RedisServers.LOOPBACK + ":" + number)
+              .build(),
           source);
 
   @AfterEach
@@ -55,7 +58,8 @@ class OutdatedTopologyIT {
   void aDemotedMasterIsWithheldAtOnce() {
     accept();
 
-    master.command("REPLICAOF", RedisServers.LOOPBACK, "" + servers.ports().any(RedisServers.LOOPBACK));
+    master.command(
+        "REPLICAOF", RedisServers.LOOPBACK, "" + servers.ports().any(RedisServers.LOOPBACK));
 
     assertThat(isNamed()).isFalse();
   }
@@ -110,7 +114,9 @@ class OutdatedTopologyIT {
 
   private void follow(MasterProcess process) {
     source.process = process;
-    port.follow(new TopologySnapshot(new TopologySnapshot.Version(1, 1), List.of(NodeView.master(master.address()))));
+    port.follow(
+        new TopologySnapshot(
+            new TopologySnapshot.Version(1, 1), List.of(NodeView.master(master.address()))));
   }
 
   private boolean isNamed() {

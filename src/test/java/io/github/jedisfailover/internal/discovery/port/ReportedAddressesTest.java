@@ -25,6 +25,7 @@ class ReportedAddressesTest {
   void aRemoteCallerGetsAnyOtherAddressUnchanged(String text) {
     NodeAddress node = NodeAddress.parse(text);
 
-    assertThat(ReportedAddresses.of(node, FailoverConfig.builder().nodes(node).build(), true)).contains(node);
+    assertThat(ReportedAddresses.of(node, FailoverConfig.builder().nodes(node).build(), true))
+        .contains(node);
   }
 }

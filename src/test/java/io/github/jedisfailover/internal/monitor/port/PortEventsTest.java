@@ -21,7 +21,8 @@ class PortEventsTest {
   private final PortEvents events = new PortEvents("shop");
 
   private static PortState state(String runId, NodeView... nodes) {
-    TopologySnapshot snapshot = new TopologySnapshot(new TopologySnapshot.Version(1, 1), List.of(nodes));
+    TopologySnapshot snapshot =
+        new TopologySnapshot(new TopologySnapshot.Version(1, 1), List.of(nodes));
     return new PortState(snapshot, MasterProcess.of(runId), true);
   }
 
@@ -32,7 +33,8 @@ class PortEventsTest {
   @Test
   void theFirstMasterIsAnnouncedOnce() {
     assertThat(next(PortState.STARTING)).isEmpty();
-    assertThat(next(HEALTHY)).containsExactly("+switch-master shop a 1 a 1", "+slave slave b:2 b 2 @ shop a 1");
+    assertThat(next(HEALTHY))
+        .containsExactly("+switch-master shop a 1 a 1", "+slave slave b:2 b 2 @ shop a 1");
     assertThat(next(HEALTHY)).isEmpty();
   }
 
@@ -62,7 +64,8 @@ class PortEventsTest {
     next(HEALTHY);
     NodeView syncing = new NodeView(B, NodeRole.REPLICA, true, false, true);
 
-    assertThat(next(state("first", NodeView.master(A), syncing))).containsExactly("+sdown slave b:2 b 2 @ shop a 1");
+    assertThat(next(state("first", NodeView.master(A), syncing)))
+        .containsExactly("+sdown slave b:2 b 2 @ shop a 1");
     assertThat(next(HEALTHY)).containsExactly("-sdown slave b:2 b 2 @ shop a 1");
   }
 

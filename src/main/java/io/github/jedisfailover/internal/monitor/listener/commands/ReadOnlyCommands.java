@@ -32,17 +32,33 @@ final class ReadOnlyCommands {
     return new Command(
         command.arity(),
         switch (name) {
-          case "sentinel|get-master-addr-by-name", "sentinel|masters", "sentinel|myid",
-              "sentinel|help", "sentinel|info-cache", "sentinel|pending-scripts" -> body;
+          case "sentinel|get-master-addr-by-name",
+              "sentinel|masters",
+              "sentinel|myid",
+              "sentinel|help",
+              "sentinel|info-cache",
+              "sentinel|pending-scripts" ->
+              body;
           case "sentinel|master", "sentinel|replicas", "sentinel|slaves", "sentinel|sentinels" ->
               request -> explained(request, body.apply(request));
           case "sentinel|ckquorum" -> request -> explained(request, quorum(request));
           case "sentinel|config" ->
               request -> ("get".equals(request.lower(2)) ? body : rejected).apply(request);
-          case "sentinel|is-master-down-by-addr", "sentinel|epoch", "sentinel|doubts",
-              "sentinel|copies", "sentinel|attach" -> request -> request.error(NO_VOTE);
-          case "publish", "shutdown", "acl|setuser", "acl|deluser", "acl|save", "client|kill",
-              "client|pause", "client|unpause" -> rejected;
+          case "sentinel|is-master-down-by-addr",
+              "sentinel|epoch",
+              "sentinel|doubts",
+              "sentinel|copies",
+              "sentinel|attach" ->
+              request -> request.error(NO_VOTE);
+          case "publish",
+              "shutdown",
+              "acl|setuser",
+              "acl|deluser",
+              "acl|save",
+              "client|kill",
+              "client|pause",
+              "client|unpause" ->
+              rejected;
           default -> name.startsWith("sentinel|") ? rejected : body;
         });
   }
