@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.monitor.core.state.Times;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -24,8 +25,8 @@ import org.jspecify.annotations.NullMarked;
 /** A switchover in a group that uses node election, by a client that takes the lead for it. */
 @NullMarked
 final class ElectionSwitchover {
-  /** The leader closes the connections of the former master's clients after three seconds. */
-  private static final long DISMISSAL_MILLIS = 3_500;
+  /** This client must lead until it has disconnected the former master's clients. */
+  private static final long DISMISSAL_MILLIS = Times.DISMISSAL + 500;
 
   private ElectionSwitchover() {}
 

@@ -130,7 +130,11 @@ public final class HandoverRule {
     Handover h = g.failover().handover();
     boolean failed = g.master().sDown() || s.now > h.pausedUntil;
     boolean leased = s.elected && !g.suspicion.leasesExpired && !g.term().isGone();
-    if (h.steppedDown || failed && !g.countsCopies() && !leased) {
+    if (h.steppedDown) {
+      g.dismissals.put(h.master.address(), s.now + Times.DISMISSAL);
+      return true;
+    }
+    if (failed && !g.countsCopies() && !leased) {
       return true;
     }
     // Another server may have received the address while the step-down was awaited.
@@ -158,10 +162,13 @@ public final class HandoverRule {
     }
   }
 
-  /** The clients that follow us have left by then; the others must be made to. */
+  /**
+   * Repeats the disconnection if the other replicas took longer than the first one, for clients
+   * that learn of the new master only from {@code +switch-master}.
+   */
   void planDismissal(Group g) {
     if (g.failover().handover() != null && g.failover().handover().steppedDown) {
-      g.dismissals.put(g.failover().handover().master.address(), s.now + Times.DISMISSAL);
+      g.dismissals.putIfAbsent(g.failover().handover().master.address(), s.now + Times.DISMISSAL);
     }
   }
 

@@ -81,8 +81,12 @@ public final class Times {
    */
   public static final long LONGEST_PAUSE = 1_500;
 
-  /** From a planned switch to the moment when clients that did not follow it are thrown out. */
-  public static final long DISMISSAL = 3_000;
+  /**
+   * From the end of a switchover's pause until the former master's clients are disconnected. Many
+   * Sentinel clients look for the master only then. This library's clients need that time to learn
+   * of the change and to read their last replies, for which they allow 500 ms.
+   */
+  public static final long DISMISSAL = 1_000;
 
   /** Lateness of a tick below this is the scheduler's normal jitter. */
   public static final long JITTER = 20;

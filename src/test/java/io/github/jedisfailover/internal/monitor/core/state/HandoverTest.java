@@ -84,16 +84,32 @@ class HandoverTest {
     assertThat(s.published().master().orElseThrow().address()).isEqualTo(REPLICA_2);
     assertThat(s.published().version().configEpoch()).isEqualTo(1);
     assertThat(answers()).containsExactly(new OrderResult.Done());
-    s.run(1_500);
-    assertThat(s.events()).contains("+failover-end", "+switch-master");
-    assertThat(orders()).doesNotContain("ResumeWrites", "DismissClients");
+    s.run(500);
+    assertThat(orders()).as("calls in flight get their replies").doesNotContain("DismissClients");
+    s.run(600);
+    assertThat(orders()).contains("DismissClients");
     s.run(4_000);
-    assertThat(orders()).containsOnlyOnce("DismissClients");
+    assertThat(s.events()).contains("+failover-end", "+switch-master");
+    assertThat(orders()).containsOnlyOnce("DismissClients").doesNotContain("ResumeWrites");
     assertThat(s.all(CoreAction.PublishTopology.class))
         .as("no reason for a failover is logged")
         .filteredOn(p -> p.snapshot().version().configEpoch() == 1)
         .extracting(CoreAction.PublishTopology::trouble)
         .containsOnly("");
+  }
+
+  @Test
+  void clientsAreDisconnectedAlthoughAnotherReplicaIsNotReconfiguredYet() {
+    switchover(REPLICA_2);
+    vote();
+    s.run(50);
+    s.withoutInfo.add(REPLICA_1);
+    leads(REPLICA_2);
+    s.run(1_300);
+
+    assertThat(s.events()).contains("+promoted-slave").doesNotContain("+failover-end");
+    assertThat(s.all(CoreAction.DismissClients.class))
+        .containsExactly(new CoreAction.DismissClients(redis(MASTER)));
   }
 
   @Test
