@@ -21,6 +21,7 @@ import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPortMapper;
@@ -101,14 +102,23 @@ public final class SourceChoices {
   }
 
   private ClientRuntime.SourceChoice own(MonitorConfig monitor) {
-    return (group, events, figures) -> {
-      if (monitor.election() != ElectionMode.NODES) {
-        return monitored(group, monitor, events, figures);
+    return new ClientRuntime.SourceChoice() {
+      @Override
+      public TopologySource open(
+          FailoverConfig group, EventDispatcher events, FailoverMetrics figures) {
+        if (monitor.election() != ElectionMode.NODES) {
+          return monitored(group, monitor, events, figures);
+        }
+        return group.nodes().size() == 1
+            ? new SingleServerSource(group)
+            : new ElectionSource(
+                group, monitor, voters(group, sentinelConfig).login(), events, figures);
       }
-      return group.nodes().size() == 1
-          ? new SingleServerSource(group)
-          : new ElectionSource(
-              group, monitor, voters(group, sentinelConfig).login(), events, figures);
+
+      @Override
+      public Optional<MonitorConfig> ownMonitor() {
+        return Optional.of(monitor);
+      }
     };
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.failover;
 
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Decision;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;

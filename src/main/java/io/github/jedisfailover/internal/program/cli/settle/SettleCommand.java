@@ -16,6 +16,8 @@ import io.github.jedisfailover.internal.program.cli.deployment.DeploymentReader;
 import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
 import io.github.jedisfailover.internal.program.cli.deployment.NodeOrigins;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
+import io.github.jedisfailover.internal.program.cli.deployment.TemporaryLeader;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
@@ -251,10 +253,8 @@ public final class SettleCommand implements Callable<Integer> {
       try (TemporaryLeader leader =
           new TemporaryLeader(
               LeaderSettings.of(target, collector, election, joining(target, before, next)))) {
-        ExitDelay.during(
-            cli.terminal(),
-            "change of the master",
-            () -> leader.settle(LeaderSettings.address(target, next)));
+        Order order = new Order.Settle(election.group(), LeaderSettings.address(target, next));
+        ExitDelay.during(cli.terminal(), "change of the master", () -> leader.order(order, error -> SettleRequest.awaitsRetry(error, start)));
         report.run();
       }
     } else {

@@ -37,7 +37,8 @@ class MembershipRuleTest {
         0,
         group,
         List.of(),
-        List.of(), false);
+        List.of(),
+        false);
   }
 
   private static List<NodeReport> answering(NodeAddress... nodes) {

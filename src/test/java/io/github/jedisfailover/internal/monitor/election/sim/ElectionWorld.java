@@ -17,7 +17,7 @@ final class ElectionWorld {
   final Setup setup;
   final List<SimNode> nodes = new ArrayList<>();
   final List<SimClient> clients = new ArrayList<>();
-  
+
   /** The clients that never lead. They are not among {@link #clients}. */
   final List<SimClient> jobs = new ArrayList<>();
 
@@ -133,7 +133,8 @@ final class ElectionWorld {
   }
 
   SimClient addClient(List<NodeAddress> seeds, boolean usesLease, SimResolver resolver) {
-    SimClient client = new SimClient(this, (mayLead ? "client " : "job ") + ++startedClients, usesLease, resolver);
+    SimClient client =
+        new SimClient(this, (mayLead ? "client " : "job ") + ++startedClients, usesLease, resolver);
     (mayLead ? clients : jobs).add(client);
     client.configure(seeds);
     if (setup.hasNames()) {

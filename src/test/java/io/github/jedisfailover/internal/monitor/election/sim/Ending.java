@@ -26,7 +26,7 @@ final class Ending {
   private static final int PATIENCE_MILLIS = 2 * Setup.FAILOVER_TIMEOUT + 1_000;
 
   private static final int LOOK_MILLIS = 50;
- private static final int RESUME_MILLIS = 2_000;
+  private static final int RESUME_MILLIS = 2_000;
   private static final String SETTLE = "jedis-failover settle";
 
   private final ElectionWorld world;
@@ -67,7 +67,8 @@ final class Ending {
     long patience = PATIENCE_MILLIS + (world.setup.hasNames() ? SimResolver.STALE_MILLIS : 0);
     for (int waited = 0; waited < LIMIT_MILLIS && asked < patience; waited += LOOK_MILLIS) {
       resumeIfPaused(waited);
- world.clock.run(LOOK_MILLIS); if (problem().isEmpty()) {
+      world.clock.run(LOOK_MILLIS);
+      if (problem().isEmpty()) {
         return true;
       }
       asked = asksForOperator.getAsBoolean() ? asked + LOOK_MILLIS : 0;
@@ -160,7 +161,7 @@ final class Ending {
       NodeAddress route = client.tunnels.routes(world, List.of(chosen.address)).get(0);
       client.feed(new ElectionInput.Operator(ticket, new Order.Settle(Setup.GROUP, route)));
       for (int i = 0; i < 100 && !isServing(); i++) {
- resumeIfPaused(LOOK_MILLIS * (i + 1));
+        resumeIfPaused(LOOK_MILLIS * (i + 1));
         world.clock.run(LOOK_MILLIS);
       }
     }
@@ -183,9 +184,10 @@ final class Ending {
       return "the leaders are " + world.leaders();
     }
     if (world.records.committed.paused()) {
- return "failovers are paused";
- }
- for (SimClient client : world.clientsAndJobs()) { if (client.master != world.master() || !client.hasWritableMaster()) {
+      return "failovers are paused";
+    }
+    for (SimClient client : world.clientsAndJobs()) {
+      if (client.master != world.master() || !client.hasWritableMaster()) {
         return client + " cannot write to the master";
       } else if (client.usesLease && world.hasSentinel == client.leaseUntil > world.clock.now) {
         return client + (world.hasSentinel ? " has a lease beside a Sentinel" : " has no lease");

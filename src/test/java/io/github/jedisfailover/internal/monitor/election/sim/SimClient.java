@@ -32,7 +32,7 @@ final class SimClient extends Host {
   final List<SimConnection> connections = new ArrayList<>();
   final Deque<OrderResult> answers = new ArrayDeque<>();
   final boolean usesLease;
- final boolean mayLead;
+  final boolean mayLead;
   final int copies;
   final int unreachableAfter;
   final SimResolver resolver;
@@ -72,8 +72,8 @@ final class SimClient extends Host {
   private final Map<NodeAddress, SimSubscription> subscriptions = new TreeMap<>();
   private boolean alive = true;
   private boolean stepping;
- private boolean wasOrdered;
- private boolean hasSeenPromotion;
+  private boolean wasOrdered;
+  private boolean hasSeenPromotion;
   private long timerAt = Long.MAX_VALUE;
   private long steppedAt;
   private int steps;
@@ -88,7 +88,7 @@ final class SimClient extends Host {
     this.usesLease = usesLease;
     clock = world.clock;
     copies = world.copies;
- mayLead = world.mayLead;
+    mayLead = world.mayLead;
     tunnels = world.tunnels;
     unreachableAfter = world.unreachableAfter;
     clockOffset = clock.between(1, 1_000_000_000);
@@ -98,7 +98,8 @@ final class SimClient extends Host {
                 .setup
                 .settings(copies, world.downAfter)
                 .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
-                .with(MasterOption.NEVER_LEADS, mayLead ? 0 : 1).with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
+                .with(MasterOption.NEVER_LEADS, mayLead ? 0 : 1)
+                .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
             Departures.ALL,
             clock.random.split()::nextLong);
   }
@@ -151,7 +152,7 @@ final class SimClient extends Host {
   }
 
   void feed(ElectionInput input) {
- wasOrdered |= input instanceof ElectionInput.Operator;
+    wasOrdered |= input instanceof ElectionInput.Operator;
     inputs.add(input);
     if (!stepping) {
       stepping = true;
@@ -198,12 +199,16 @@ final class SimClient extends Host {
     if (action instanceof ElectionAction.Connect connect) {
       links.put(connect.link(), new SimLink(world, this, connect.node(), connect.link()));
     } else if (action instanceof ElectionAction.Send send) {
-      world.check(mayLead || send.commands().stream().allMatch(this::isPermittedToJob), "JOB: %s sends %s", this, send.commands());
- noteTerm(send.commands().get(0));
+      world.check(
+          mayLead || send.commands().stream().allMatch(this::isPermittedToJob),
+          "JOB: %s sends %s",
+          this,
+          send.commands());
+      noteTerm(send.commands().get(0));
       links.get(send.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Execute execute) {
       checkPause(execute.action());
- links.get(execute.link()).offer(action, term);
+      links.get(execute.link()).offer(action, term);
     } else if (action instanceof ElectionAction.Dial dial) {
       dial(dial.dial(), dial.route());
     } else if (action instanceof ElectionAction.Close close) {
@@ -236,7 +241,9 @@ final class SimClient extends Host {
           !Register.parse(sentRegister).record().paused()
               || world.node(action.target().address()).name.equals(masterName())
               || hasSeenPromotion,
-          "PAUSE: %s promotes %s", this, action.target().address());
+          "PAUSE: %s promotes %s",
+          this,
+          action.target().address());
     }
   }
 
@@ -302,7 +309,7 @@ final class SimClient extends Host {
       world.count(Tally.SHUTDOWN_SWITCHOVERS, note.text().contains("is shutting down") ? 1 : 0);
     } else if (action instanceof CoreAction.Report report) {
       world.log("%s: %s %s", this, report.name(), report.payload());
- hasSeenPromotion |= report.payload().matches("slave .* new reported role is master");
+      hasSeenPromotion |= report.payload().matches("slave .* new reported role is master");
     }
   }
 

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.program.cli.settle;
+package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
@@ -14,21 +14,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
-/** Takes the lead of node election to force a master, and keeps it until it is closed. */
+/** Takes the lead of node election for an operator's command, and keeps it until it is closed. */
 @NullMarked
-final class TemporaryLeader implements AutoCloseable {
+public final class TemporaryLeader implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(35);
 
-  private final String group;
+  
   private final ElectionRuntime runtime;
 
-  TemporaryLeader(Map<String, String> settings) {
+  public TemporaryLeader(Map<String, String> settings) {
     NamedSettings named = new NamedSettings(FailoverConfig.builder().clientName("cli"));
     named.add(settings);
     FailoverConfig config = named.build();
-    group = config.masterName();
+    
     runtime =
         new ElectionRuntime(
             config,
@@ -41,13 +42,19 @@ final class TemporaryLeader implements AutoCloseable {
   /**
    * @throws ExitException if the command is refused
    */
-  void settle(NodeAddress master) {
-    long start = MonotonicClock.SYSTEM.millis();
+  public void order(Order order) {
+    order(order, error -> false);
+  }
 
+  /**
+   * @param repeats whether the command is sent again after this error
+   * @throws ExitException if the command is refused
+   */
+  public void order(Order order, Predicate<String> repeats) {
     Optional<String> error;
     do {
-      error = runtime.order(new Order.Settle(group, master), LIMIT);
-    } while (error.isPresent() && SettleRequest.awaitsRetry(error.get(), start));
+      error = runtime.order(order, LIMIT);
+    } while (error.filter(repeats).isPresent());
     if (error.isPresent()) {
       throw new ExitException(Exit.REFUSED, error.get());
     }
