@@ -121,7 +121,10 @@ class ArchitectureTest {
 
   @Test
   void theSentinelPortsRepliesArePure() {
-    pure("internal.monitor.port", List.of(HA + ".topology", HA + ".internal.monitor.core.."), List.of());
+    pure(
+        "internal.monitor.port",
+        List.of(HA + ".topology", HA + ".internal.monitor.core.."),
+        List.of());
   }
 
   @Test
@@ -330,13 +333,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void picocliStaysInTheCommandLine() {
+  void picocliAndSnakeYamlStayInTheCommandLine() {
     noClasses()
         .that()
         .resideOutsideOfPackage(HA + ".internal.program.cli..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("picocli..")
+        .resideInAnyPackage("picocli..", "org.yaml..")
         .check(OURS);
   }
 

@@ -34,7 +34,7 @@ class CommandLineTest {
   private static final Pattern OPTION = Pattern.compile("--[a-z-]+");
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "status", "switchover", "promote", "settle", "doctor"})
+  @ValueSource(strings = {"", "status", "switchover", "promote", "settle", "doctor", "monitor"})
   void helpFitsTheTerminalAndThePageHasEveryOption(String command) throws IOException {
     Printed help = Printed.here(words(command + " --help")).ends(Exit.FINE);
     assertThat(help.out().lines()).allMatch(l -> l.length() <= Terminal.WIDTH);

@@ -82,7 +82,7 @@ class PackagedJarsIT {
   }
 
   @Test
-  void theCommandLineHasTheLibraryAndNoLogProvider() throws IOException {
+  void theCommandLineHasTheLibraryAndOnlyTheLogOfTheStandaloneMonitor() throws IOException {
     try (JarFile jar = jar("-cli\\.jar")) {
       assertThat(jar.getManifest().getMainAttributes().getValue("Main-Class"))
           .isEqualTo("io.github.jedisfailover.internal.program.cli.Main");
@@ -90,7 +90,7 @@ class PackagedJarsIT {
           .contains(CLI + "Main.class", "picocli/CommandLine.class")
           .contains("io/github/jedisfailover/RedisFailoverClient.class")
           .doesNotContain(PROVIDER)
-          .noneMatch(n -> n.startsWith(PROCESS))
+          .noneMatch(n -> n.matches(PROCESS + "(?!log/).+"))
           .noneMatch(n -> n.startsWith("io/github/jedisfailover/integration/"));
     }
   }

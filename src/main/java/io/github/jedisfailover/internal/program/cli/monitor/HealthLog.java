@@ -3,7 +3,6 @@ package io.github.jedisfailover.internal.program.cli.monitor;
 import io.github.jedisfailover.health.HealthReport;
 import io.github.jedisfailover.health.HealthStatus;
 import io.github.jedisfailover.internal.base.runtime.Log;
-import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -16,26 +15,28 @@ final class HealthLog {
   private static final Log log = Log.of(HealthLog.class);
   private static final long REPEAT_MILLIS = 60_000;
 
-  private final MonotonicClock clock;
   private HealthStatus previous = HealthStatus.UP;
   private @Nullable HealthStatus logged;
   private long loggedAt;
 
-  HealthLog(MonotonicClock clock) {
-    this.clock = clock;
-  }
-
-  void report(HealthReport health) {
+  /** Returns whether it has logged this report. */
+  boolean report(HealthReport health, long nowMillis) {
     HealthStatus status = health.status();
-    boolean due = status != logged || clock.millis() - loggedAt >= REPEAT_MILLIS;
-    if (status == HealthStatus.UP && logged != status) {
-      log.info("[{}] health is UP", health.client());
-      logged = status;
-    } else if (status != HealthStatus.UP && previous != HealthStatus.UP && due) {
-      log.warn("[{}] health is {}: {}", health.client(), status, String.join(" ", health.reasons()));
-      logged = status;
-      loggedAt = clock.millis();
-    }
+    boolean lasting = previous != HealthStatus.UP;
     previous = status;
+    if (status == HealthStatus.UP) {
+      if (logged == status) {
+        return false;
+      }
+      log.info("[{}] health is UP", health.client());
+    } else if (lasting && (status != logged || nowMillis - loggedAt >= REPEAT_MILLIS)) {
+      log.warn(
+          "[{}] health is {}: {}", health.client(), status, String.join(" ", health.reasons()));
+    } else {
+      return false;
+    }
+    logged = status;
+    loggedAt = nowMillis;
+    return true;
   }
 }

@@ -97,12 +97,12 @@ public final class MonitorCommand implements Callable<Integer> {
     Map<String, String> settings =
         MonitorSettings.of(SettingSources.merge(connection, config, given, around.environment()));
     ConsoleLog.show(logLevel);
-    try (RedisFailoverClient client = RedisFailoverClient.builder().settings(settings).build()) {
+    try (RedisFailoverClient client = start(settings)) {
       AtExit exit = AtExit.run("monitor", () -> stop(client));
       try {
-        HealthLog health = new HealthLog(MonotonicClock.SYSTEM);
+        HealthLog health = new HealthLog();
         do {
-          health.report(client.health());
+          health.report(client.health(), MonotonicClock.SYSTEM.millis());
         } while (DaemonThreads.pause(CHECK_MILLIS));
       } finally {
         exit.cancel();
@@ -111,6 +111,14 @@ public final class MonitorCommand implements Callable<Integer> {
       Log.flush(FLUSH_MILLIS);
     }
     return Exit.FINE;
+  }
+
+  private static RedisFailoverClient start(Map<String, String> settings) {
+    try {
+      return RedisFailoverClient.builder().settings(settings).build();
+    } catch (IllegalStateException e) { // The Sentinel port's address or ACL file is unusable.
+      throw new IllegalArgumentException(e.getMessage(), e);
+    }
   }
 
   /** The JVM would exit with 143 after SIGTERM, which supervisors report as a failure. */

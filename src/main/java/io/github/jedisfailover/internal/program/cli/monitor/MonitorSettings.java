@@ -30,7 +30,7 @@ final class MonitorSettings {
       settings.compute("user", (name, application) -> given.get("monitorUser"));
       settings.put("password", settings.get("monitorPassword"));
     }
-    settings.keySet().removeIf(name -> name.matches("database|durability|cache\\..*"));
+    settings.keySet().removeIf(name -> name.matches("database|cache\\..*"));
     settings.put("startTimeout", "0");
     return settings;
   }

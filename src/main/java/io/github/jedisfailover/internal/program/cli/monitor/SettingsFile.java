@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SettingsFile {
   private static final String SECTION = "jedisfailover";
+  private static final List<String> SPRING_ONLY = List.of("enabled", "cacheablefallback");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
 
   private SettingsFile() {}
@@ -33,7 +34,8 @@ final class SettingsFile {
     try {
       String text = SavedText.read(file);
       boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
-      Map<String, String> settings = section(yaml ? YamlText.read(text) : PropertiesText.read(text));
+      Map<String, String> settings =
+          section(yaml ? YamlText.read(text) : PropertiesText.read(text));
       if (settings.isEmpty()) {
         throw new IllegalArgumentException("the file has no settings");
       }
@@ -58,7 +60,7 @@ final class SettingsFile {
         }
       }
     }
-    named.remove("enabled"); // Only Spring Boot has this switch.
+    named.keySet().removeIf(name -> SPRING_ONLY.contains(Spelling.plain(name)));
     return SettingMap.flat(named);
   }
 
