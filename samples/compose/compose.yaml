@@ -40,6 +40,35 @@ x-app: &app
     start_period: 5m
   restart: unless-stopped
 
+# Optional: these processes take part in node election without an application, and answer Sentinel clients.
+x-monitor: &monitor
+  profiles: [monitor]
+  image: ${JAVA_IMAGE:-eclipse-temurin:17-jre}
+  user: "1000"
+  entrypoint: [java, -jar, /srv/jedis-failover.jar]
+  command:
+    - monitor
+    - --config=/srv/config/application.yml    # All clients need the same failover settings.
+    - --sentinel-port=0.0.0.0:26379
+    - --set=sentinelPort.peers=monitor-0:26379,monitor-1:26379
+  environment:
+    JDK_JAVA_OPTIONS: -Djava.security.properties=/srv/config/dns.properties -Xmx64m
+    REDIS_PASSWORD: *password
+    JEDIS_FAILOVER_LISTENER_REQUIRE_PASS: ${MONITOR_PASSWORD:-change-me-too}
+  volumes:
+    - ./app:/srv/config:ro
+    - type: bind
+      source: ${CLI_JAR:-../../target/jedis-failover-0.1.0-SNAPSHOT-cli.jar}
+      target: /srv/jedis-failover.jar
+      read_only: true
+      bind: {create_host_path: false}
+  depends_on: [redis-0, redis-1, redis-2]
+  healthcheck:
+    test: [CMD, bash, -c, ": </dev/tcp/127.0.0.1/26379"]
+    interval: 5s
+    start_period: 5m
+  restart: unless-stopped
+
 services:
   redis-0:
     <<: *redis
@@ -59,6 +88,8 @@ services:
   app-1:
     <<: *app
     ports: ["127.0.0.1:${APP_1_PORT:-8081}:8080"]
+  monitor-0: *monitor
+  monitor-1: *monitor
 
 volumes:
   redis-0:

@@ -1,8 +1,9 @@
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
-resources: [redis.yaml, app.yaml]
+resources: [redis.yaml, app.yaml]       # Add monitor.yaml for Sentinel clients, or if the application scales to zero.
 images:
   - {name: shop, newName: registry.example.com/shop, newTag: "1.0"}
+  - {name: monitor, newName: registry.example.com/monitor, newTag: "1.0"}
 configMapGenerator:
   - name: redis
     files: [redis/redis.conf, redis/start.sh, redis/first-master.sh, redis/ready.sh]
@@ -12,3 +13,5 @@ secretGenerator:
   # In a running group, change the password in the three steps that README.md describes.
   - name: redis
     literals: [password=change-me, extra-password=]
+  - name: monitor
+    literals: [password=change-me-too]

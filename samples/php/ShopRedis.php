@@ -34,6 +34,7 @@ final class ShopRedis
      * @param list<string> $monitors their addresses, host:port
      * @param float $patience seconds after which a call gives up waiting for a node
      * @param float $timeout seconds for each connection and each reply
+     * @param ?string $monitorPassword the password of the monitors' port
      */
     public function __construct(
         private array $monitors,
@@ -41,6 +42,7 @@ final class ShopRedis
         private readonly ?string $password = null,
         private readonly float $patience = 10,
         private readonly float $timeout = 0.5,
+        private readonly ?string $monitorPassword = null,
     ) {
     }
 
@@ -185,9 +187,10 @@ final class ShopRedis
     private function monitor(string $host, int $port): RedisSentinel
     {
         return version_compare(phpversion('redis'), '6', '<')
-            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout)
+            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout, $this->monitorPassword)
             : new RedisSentinel(
-                ['host' => $host, 'port' => $port, 'connectTimeout' => $this->timeout, 'readTimeout' => $this->timeout],
+                ['host' => $host, 'port' => $port, 'connectTimeout' => $this->timeout, 'readTimeout' => $this->timeout]
+                    + ($this->monitorPassword === null ? [] : ['auth' => $this->monitorPassword]),
             );
     }
 }

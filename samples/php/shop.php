@@ -31,7 +31,11 @@ function sell(ShopRedis $redis, string $order): bool
 }
 
 $monitors = getenv('REDIS_MONITORS') ?: '127.0.0.1:26379,127.0.0.1:26380,127.0.0.1:26381';
-$redis = new ShopRedis(explode(',', $monitors));
+$redis = new ShopRedis(
+    explode(',', $monitors),
+    password: getenv('REDIS_PASSWORD') ?: null,
+    monitorPassword: getenv('MONITOR_PASSWORD') ?: null,
+);
 if ($redis->read('get', 'stock:tea') === false) {
     $redis->writeIdempotent('set', 'stock:tea', 1000, ['nx']);
 }

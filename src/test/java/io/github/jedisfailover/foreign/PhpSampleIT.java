@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.docs.DocumentedCommand;
 import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testing.RedisNode;
@@ -25,7 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +39,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * The shop of {@code samples/php}: on the command line through the loss of its master, and as a
  * page.
  */
-@WithReplicatedRedis
+@WithReplicatedRedis(election = ElectionMode.NODES)
 class PhpSampleIT {
   private static final String SHOP = "samples/php/shop.php";
   private static final int VISITORS = 40;
@@ -45,6 +47,12 @@ class PhpSampleIT {
 
   /** What the old master acknowledged last may have died with it. */
   private static final int LOST = 1;
+
+  private static final String PASSWORD = "port-secret";
+
+  private final NodeAddress port =
+      new NodeAddress(RedisServers.LOOPBACK, new FreePorts().any(RedisServers.LOOPBACK));
+  private RedisFailoverClient application;
 
   @TempDir Path scratch;
 
@@ -64,12 +72,24 @@ class PhpSampleIT {
     String missing = ScriptClient.PHPREDIS.missing();
     assumeTrue(missing.isEmpty(), "skipped: " + missing);
     redis.flushAll();
+    application =
+        redis
+            .clientBuilder()
+            .settings(Map.of("sentinelPort.listen", port, "listener.requirePass", PASSWORD))
+            .build();
+  }
+
+  @AfterEach
+  void stop() {
+    if (application != null) {
+      application.close();
+    }
   }
 
   @ParameterizedTest
   @EnumSource
   void goesOnAtTheNextMaster(Fault fault, ReplicatedRedis redis) throws Exception {
-    Process shop = php(redis, SHOP, "" + VISITORS);
+    Process shop = php(SHOP, "" + VISITORS);
     RedisNode next;
     try {
       await("it sells").until(() -> output().lines().count() >= VISITORS / 4 || !shop.isAlive());
@@ -108,14 +128,14 @@ class PhpSampleIT {
           until count > 1 or now[1] * 1000 + now[2] / 1000 > start[1] * 1000 + start[2] / 1000 + 500
           return count
           LUA;
-        $redis = new ShopRedis(explode(',', getenv('REDIS_MONITORS')), timeout: 0.2);
+        $redis = new ShopRedis(explode(',', getenv('REDIS_MONITORS')), timeout: 0.2, monitorPassword: getenv('MONITOR_PASSWORD'));
         try {
             $redis->write('eval', SLOW, ['once'], 1);
         } catch (OutcomeUnknown $e) {
             echo $redis->writeIdempotent('eval', SLOW, ['again'], 1);
         }
         """;
-    assertThat(php(redis, "-r", code).waitFor()).as(this::output).isZero();
+    assertThat(php("-r", code).waitFor()).as(this::output).isZero();
     assertThat(output()).isEqualTo("2");
     assertThat(number(redis.master(), "once")).isEqualTo(1);
   }
@@ -127,15 +147,15 @@ class PhpSampleIT {
   @ParameterizedTest(name = "{0}")
   @MethodSource("commands")
   void startsAsItsReadmeSays(DocumentedCommand command, ReplicatedRedis redis) throws Exception {
-    Map<String, String> places = DocumentedCommand.places(redis.group(), redis.monitorAddresses());
+    Map<String, String> places = DocumentedCommand.places(redis.group(), List.of(port, port, port));
     places.put("localhost:8080", "localhost:" + new FreePorts().any(RedisServers.LOOPBACK));
-    command.run(places, Map.of());
+    command.run(places, Map.of("MONITOR_PASSWORD", PASSWORD));
   }
 
   @Test
   void isAPageToo(ReplicatedRedis redis) throws Exception {
     int port = new FreePorts().any(RedisServers.LOOPBACK);
-    Process server = php(redis, "-S", RedisServers.LOOPBACK + ":" + port, SHOP);
+    Process server = php("-S", RedisServers.LOOPBACK + ":" + port, SHOP);
     try {
       HttpRequest.Builder page = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port));
       await("it listens")
@@ -156,17 +176,12 @@ class PhpSampleIT {
     return HttpClient.newHttpClient().send(request.build(), BodyHandlers.ofString()).body();
   }
 
-  private Process php(ReplicatedRedis redis, String... arguments) throws IOException {
+  private Process php(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("php"));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder
-        .environment()
-        .put(
-            "REDIS_MONITORS",
-            redis.monitorAddresses().stream()
-                .map(NodeAddress::toString)
-                .collect(Collectors.joining(",")));
+    builder.environment().put("REDIS_MONITORS", port.toString());
+    builder.environment().put("MONITOR_PASSWORD", PASSWORD);
     return builder
         .redirectErrorStream(true)
         .redirectOutput(scratch.resolve("output").toFile())

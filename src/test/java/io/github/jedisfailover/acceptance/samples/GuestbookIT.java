@@ -15,6 +15,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
 
 /**
  * The guestbook of the samples in a real browser: its master is killed with the page's own button.
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class GuestbookIT {
   private static final Pattern ADDRESS = Pattern.compile("http://\\S+");
+  private static final Pattern SENTINEL = Pattern.compile("master at \\[([\\d.]+):(\\d+)");
   private static final String MASTER = "#drawing .node.master.running .title";
 
   @TempDir Path scratch;
@@ -48,6 +52,7 @@ class GuestbookIT {
 
       page.await("a new master is drawn", () -> !List.of("", old).contains(page.text(MASTER)));
       page.await("the entry waited", () -> page.text("#entries").contains("Still open!"));
+      page.await("the Sentinel port follows", () -> page.text(MASTER).equals(reportedPort(output)));
       page.await("the plot goes on", () -> number(page, "#writes") > 50);
       assertThat(page.text("#story li")).as("the story's begin").startsWith("You kill " + old);
       page.await("no monitor is alarmed", () -> page.text("#monitors .alarmed").isEmpty());
@@ -68,11 +73,12 @@ class GuestbookIT {
     }
   }
 
-  @Test
-  void losesNoDurableWrite() throws Exception {
+  @ParameterizedTest
+  @ValueSource(strings = {"--election", "--voters"})
+  void losesNoDurableWrite(String mode) throws Exception {
     assumeTrue(Browser.missing().isEmpty(), Browser.missing());
     File output = scratch.resolve("output").toFile();
-    Process guestbook = start(output, "--durable");
+    Process guestbook = start(output, "--durable", mode);
     try (Browser page = Browser.open(scratch.resolve("profile"))) {
       page.visit(address(page, output));
       page.await("writes are counted", () -> number(page, "#acknowledged") > 0);
@@ -119,6 +125,14 @@ class GuestbookIT {
     Matcher address = ADDRESS.matcher(Files.readString(output.toPath()));
     assertThat(address.find()).isTrue();
     return address.group();
+  }
+
+  private static String reportedPort(File output) throws IOException {
+    Matcher port = SENTINEL.matcher(Files.readString(output.toPath()));
+    assertThat(port.find()).isTrue();
+    try (Jedis sentinel = new Jedis(port.group(1), Integer.parseInt(port.group(2)))) {
+      return sentinel.sentinelGetMasterAddrByName("mymaster").get(1);
+    }
   }
 
   private static void sign(Browser page, String name, String text) {

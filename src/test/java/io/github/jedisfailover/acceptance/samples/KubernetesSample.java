@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /** Reads the Kubernetes sample, and translates its pods into Compose services. */
@@ -23,7 +24,8 @@ final class KubernetesSample {
 
   KubernetesSample() {
     List<String> files = at(kustomization, "resources");
-    files.forEach(file -> new Yaml().loadAll(read(file)).forEach(resources::add));
+    Stream.concat(files.stream(), Stream.of("monitor.yaml"))
+        .forEach(file -> new Yaml().loadAll(read(file)).forEach(resources::add));
   }
 
   static String read(String file) {
@@ -47,6 +49,10 @@ final class KubernetesSample {
     return spec("Deployment", "shop");
   }
 
+  Map<String, Object> monitor() {
+    return spec("Deployment", "monitor");
+  }
+
   static Map<String, Object> container(Map<String, Object> workload) {
     return at(workload, "template", "spec", "containers", 0);
   }
@@ -54,6 +60,29 @@ final class KubernetesSample {
   /** The application's image must have the name of the Compose project. */
   String composeFile() {
     Map<String, Object> services = new HashMap<>();
+    int port = at(container(app()), "readinessProbe", "httpGet", "port");
+    for (String name : SampleDeployment.APPS) {
+      Map<String, Object> service = service(app(), name);
+      service.put("image", "${COMPOSE_PROJECT_NAME}");
+      service.put("ports", List.of("127.0.0.1:${" + variable(name) + "_PORT}:" + port));
+      services.put(name, service);
+    }
+    return withServers(services);
+  }
+
+  /** The monitors' image must have the name of the Compose project. */
+  String monitorsComposeFile() {
+    Map<String, Object> services = new HashMap<>();
+    for (String name : List.of("monitor-0", "monitor-1")) {
+      Map<String, Object> service = service(monitor(), name);
+      service.put("image", "${COMPOSE_PROJECT_NAME}");
+      service.put("command", container(monitor()).get("args"));
+      services.put(name, service);
+    }
+    return withServers(services);
+  }
+
+  private String withServers(Map<String, Object> services) {
     Map<String, Object> volumes = new HashMap<>();
     for (String name : SampleDeployment.SERVERS) {
       Map<String, Object> service = service(redis(), name);
@@ -63,13 +92,6 @@ final class KubernetesSample {
           Map.of("default", Map.of("aliases", List.of(name + "." + redis().get("serviceName")))));
       services.put(name, service);
       volumes.put(name, Map.of());
-    }
-    int port = at(container(app()), "readinessProbe", "httpGet", "port");
-    for (String name : SampleDeployment.APPS) {
-      Map<String, Object> service = service(app(), name);
-      service.put("image", "${COMPOSE_PROJECT_NAME}");
-      service.put("ports", List.of("127.0.0.1:${" + variable(name) + "_PORT}:" + port));
-      services.put(name, service);
     }
     return new Gson().toJson(Map.of("services", services, "volumes", volumes));
   }

@@ -21,7 +21,7 @@ class KubernetesSampleTest {
 
   @Test
   void theSelectorsMatchThePods() {
-    Map.of("redis", manifests.redis(), "shop", manifests.app())
+    Map.of("redis", manifests.redis(), "shop", manifests.app(), "monitor", manifests.monitor())
         .forEach(
             (name, workload) -> {
               Map<String, String> labels = at(workload, "template", "metadata", "labels");

@@ -39,6 +39,7 @@ public final class GuestbookServer {
       Viewers viewers = new Viewers();
       String address = new Page(new Counter(shop, new Orders(shop)), viewers).open(options);
       film(shop, viewers);
+      System.out.println("Sentinel clients find the master at " + shop.sentinels());
       System.out.println("The guestbook is open: " + address + "   (Ctrl-C stops it)");
     } catch (Exception e) {
       System.err.println("Cannot start the guestbook: " + e.getMessage());

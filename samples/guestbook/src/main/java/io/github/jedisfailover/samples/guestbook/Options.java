@@ -21,19 +21,22 @@ record Options(
                --port N            HTTP port (default 8080, or a free port)
                --down-after-ms N   mark a node as down after N ms without a reply (default 1000)
                --durable           acknowledge a write only after a replica has it
-               --election          use node election instead of three voting monitors
+               --voters            use three voting monitors instead of node election
       """;
 
   static Options parse(String[] args) {
+    if (List.of(args).containsAll(List.of("--election", "--voters"))) {
+      throw new IllegalArgumentException("--election and --voters exclude each other");
+    }
     Options options =
         new Options(
             "127.0.0.1",
             Optional.empty(),
             1_000,
             List.of(args).contains("--durable"),
-            List.of(args).contains("--election"));
+            !List.of(args).contains("--voters"));
     List<String> pairs =
-        Stream.of(args).filter(word -> !word.matches("--durable|--election")).toList();
+        Stream.of(args).filter(word -> !word.matches("--durable|--election|--voters")).toList();
     for (int i = 0; i < pairs.size(); i += 2) {
       String value = i + 1 < pairs.size() ? pairs.get(i + 1) : "";
       options = options.with(pairs.get(i), value);

@@ -5,15 +5,21 @@ import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.config.SideEffect;
+import io.github.jedisfailover.testing.FreePorts;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /**
- * All that is behind the page: a master, two replicas and three monitors, the client, the book and
- * its visitors.
+ * All that is behind the page: a master and two replicas, the client, the book and its visitors.
  */
 final class Shop {
+  private static final int SENTINEL_PORT = 26379;
+
   private final Story story;
   private final Tally tally;
   private final ReplicatedRedis redis;
@@ -21,6 +27,7 @@ final class Shop {
   private final Guestbook book;
   private final Ledger ledger;
   private final boolean durable;
+  private final List<NodeAddress> sentinels;
 
   Shop(Options options) {
     durable = options.durable();
@@ -28,7 +35,7 @@ final class Shop {
     tally = new Tally(story::callFailed);
     redis =
         ReplicatedRedis.builder()
-            .preferredPorts(7000, 26379)
+            .preferredPorts(7000, SENTINEL_PORT)
             .election(options.election() ? ElectionMode.NODES : ElectionMode.VOTERS)
             .quorum(2)
             .copies(durable ? 1 : 0)
@@ -37,7 +44,8 @@ final class Shop {
             .listener(story.monitors())
             .start();
     try {
-      client = connect(options.election() ? redis.clientBuilder() : besideFirstVoter());
+      sentinels = options.election() ? List.of(freeSentinelPort()) : redis.monitorAddresses();
+      client = connect(options.election() ? withSentinelPort() : besideFirstVoter());
       if (options.election()) {
         redis.client().close(); // The application's client takes over the lead.
       }
@@ -48,6 +56,16 @@ final class Shop {
       redis.close();
       throw e;
     }
+  }
+
+  private static NodeAddress freeSentinelPort() {
+    String host = RedisServers.LOOPBACK;
+    return new NodeAddress(host, new FreePorts().preferably(host, SENTINEL_PORT));
+  }
+
+  /** Takes part in node election, and reports the master to programs such as the PHP sample. */
+  private RedisFailoverClient.Builder withSentinelPort() {
+    return redis.clientBuilder().settings(Map.of("sentinelPort.listen", sentinels.get(0)));
   }
 
   /** In one JVM with the first monitor, as an application that is a voter. */
@@ -67,6 +85,11 @@ final class Shop {
         .metrics(tally)
         .listener(story.client())
         .build();
+  }
+
+  /** The addresses at which Sentinel clients find the master. */
+  List<NodeAddress> sentinels() {
+    return sentinels;
   }
 
   ReplicatedRedis redis() {

@@ -1,0 +1,73 @@
+apiVersion: v1
+kind: Service
+metadata:
+  name: monitor
+spec:
+  selector:
+    app: monitor
+  ports:
+    - {name: sentinel, port: 26379}
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: monitor
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: monitor
+  template:
+    metadata:
+      labels:
+        app: monitor
+    spec:
+      securityContext:
+        runAsUser: 1000
+        runAsGroup: 1000
+      topologySpreadConstraints:
+        - maxSkew: 1
+          topologyKey: kubernetes.io/hostname
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app: monitor
+      containers:
+        - name: monitor
+          image: monitor
+          args:
+            - monitor
+            - --config=/srv/config/application.yml      # All clients need the same failover settings.
+            - --sentinel-port=0.0.0.0:26379
+            - --set=sentinelPort.peers=monitor:26379
+          env:
+            - name: REDIS_PASSWORD
+              valueFrom:
+                secretKeyRef: {name: redis, key: password}
+            - name: JEDIS_FAILOVER_LISTENER_REQUIRE_PASS
+              valueFrom:
+                secretKeyRef: {name: monitor, key: password}
+            - name: JDK_JAVA_OPTIONS
+              value: -Djava.security.properties=/srv/config/dns.properties -Xmx64m
+          ports:
+            - {name: sentinel, containerPort: 26379}
+          readinessProbe:               # This probe does not depend on Redis.
+            tcpSocket: {port: 26379}
+          resources:
+            requests: {cpu: 100m, memory: 192Mi}
+          volumeMounts:
+            - {name: config, mountPath: /srv/config}
+      volumes:
+        - name: config
+          configMap:
+            name: shop
+---
+apiVersion: policy/v1
+kind: PodDisruptionBudget
+metadata:
+  name: monitor
+spec:
+  maxUnavailable: 1
+  selector:
+    matchLabels:
+      app: monitor
