@@ -174,14 +174,15 @@ final class ShopRedis
             [$host, $port] = explode(':', $monitor);
             try {
                 $reply = $this->monitor($host, (int) $port)->$question($this->group);
-                if ($reply !== false) {
+                // During a failover, a Sentinel port returns no address, which phpredis turns into [].
+                if ($reply || ($reply === [] && $question === 'slaves')) {
                     return $reply;
                 }
             } catch (RedisException) {
                 // the next one
             }
         }
-        throw new RedisException("no monitor of $this->group answers");
+        throw new RedisException("no monitor reports the nodes of $this->group");
     }
 
     private function monitor(string $host, int $port): RedisSentinel

@@ -60,6 +60,7 @@ class MonitorIT {
                   "JEDIS_FAILOVER_MONITOR_PASSWORD", "monitor-secret",
                   "JEDIS_FAILOVER_LISTENER_REQUIRE_PASS", "port-secret"),
               "--nodes=" + nodes(group),
+              "--tls",
               "--config=" + file,
               "--sentinel-port=" + HOST + ":" + port);
       awaitLine(log, "health is DOWN", "Connection refused");
@@ -78,10 +79,10 @@ class MonitorIT {
                         .contains("" + next.port()));
       }
 
+      awaitLine(log, "failover:");
       monitor.destroy();
       assertThat(monitor.waitFor()).isZero();
       assertThat(Files.readString(log))
-          .contains("failover:")
           .endsWith("stopped\n")
           .doesNotContain("-secret", "NOPERM", "SLF4J");
     }
