@@ -333,13 +333,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void picocliStaysInTheCommandLine() {
+  void picocliAndSnakeYamlStayInTheCommandLine() {
     noClasses()
         .that()
         .resideOutsideOfPackage(HA + ".internal.program.cli..")
         .should()
         .dependOnClassesThat()
-        .resideInAPackage("picocli..")
+        .resideInAnyPackage("picocli..", "org.yaml..")
         .check(OURS);
   }
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SettingsFile {
   private static final String SECTION = "jedisfailover";
+  private static final List<String> SPRING_ONLY = List.of("enabled", "cacheablefallback");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
 
   private SettingsFile() {}
@@ -59,7 +60,7 @@ final class SettingsFile {
         }
       }
     }
-    named.remove("enabled"); // Only Spring Boot has this switch.
+    named.keySet().removeIf(name -> SPRING_ONLY.contains(Spelling.plain(name)));
     return SettingMap.flat(named);
   }
 
