@@ -296,8 +296,8 @@ public final class SentinelCore implements MonitorCore {
       groups.watch(in);
     } else if (input instanceof CoreInput.AwaitOperator in) {
       s.awaitsOperator = in.waits();
- } else if (input instanceof CoreInput.Pause in) {
- s.paused = in.paused();
+    } else if (input instanceof CoreInput.Pause in) {
+      s.paused = in.paused();
     } else if (input instanceof CoreInput.HostResolved in) {
       seeds.hostResolved(in.host(), in.ip());
     } else if (input instanceof CoreInput.HelloHeard in) {

@@ -203,7 +203,8 @@ final class Candidate implements Seizure.Owner {
                 group.get().configEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L)),
             group.get(),
             continues ? previous.orElseThrow().promotions() : List.of(),
-            continues ? previous.orElseThrow().labels() : List.of(), previous.filter(ElectionRecord::paused).isPresent());
+            continues ? previous.orElseThrow().labels() : List.of(),
+            previous.filter(ElectionRecord::paused).isPresent());
     for (Seizure seizure : List.copyOf(seizures.values())) {
       if (!seizure.isSeized()
           || !members.get().all().contains(seizure.channel.node())

@@ -199,12 +199,14 @@ final class Follower {
             && last.record().term() == record.term()
             && last.number() >= heartbeat.number();
     if (admitted && !context.settings.mayLead() && introducesGroup(record)) {
-      otherName = record.group().name().equals(context.settings.name()) ? "" : record.group().name();
+      otherName =
+          record.group().name().equals(context.settings.name()) ? "" : record.group().name();
       if (otherName.isEmpty()) {
         accept(heartbeat);
       }
       return otherName.isEmpty();
-    } else if (!admitted || before == null
+    } else if (!admitted
+        || before == null
         || !before.groupId().equals(record.groupId())
         || repeated
         || ElectionRecord.AGE.compare(record, before) < 0) {
@@ -239,7 +241,9 @@ final class Follower {
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now);
-    settingsWarning.check(heartbeat.settings(), context.now).filter(any -> context.settings.mayLead())
+    settingsWarning
+        .check(heartbeat.settings(), context.now)
+        .filter(any -> context.settings.mayLead())
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     heardAt = context.now;
     judgeManagers();

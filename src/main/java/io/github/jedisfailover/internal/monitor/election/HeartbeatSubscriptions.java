@@ -52,7 +52,10 @@ final class HeartbeatSubscriptions {
   void addProblems(Map<NodeAddress, String> problems) {
     errors.forEach(
         (node, error) -> {
-          String problem = context.settings.mayLead() ? PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error) : NeverLeadingRule.problem("PSUBSCRIBE", error);
+          String problem =
+              context.settings.mayLead()
+                  ? PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error)
+                  : NeverLeadingRule.problem("PSUBSCRIBE", error);
           if (!problem.isEmpty()) {
             problems.putIfAbsent(node, problem);
           }

@@ -105,8 +105,8 @@ final class Leader implements LeaderLinks.Listener {
   private long leasesEndAt = Context.NEVER;
   private boolean coreAwaitsLeases;
   private boolean coreAwaitsOperator;
- private boolean coreIsPaused;
- private long pauseOrderedAt;
+  private boolean coreIsPaused;
+  private long pauseOrderedAt;
   private String resignation = "";
   private boolean yields;
 
@@ -240,8 +240,8 @@ final class Leader implements LeaderLinks.Listener {
 
   void order(ElectionInput.Operator order) {
     tickets.add(order.ticket());
- orders.add(order);
- pauseOrderedAt = context.now;
+    orders.add(order);
+    pauseOrderedAt = context.now;
   }
 
   void cancel(long ticket) {

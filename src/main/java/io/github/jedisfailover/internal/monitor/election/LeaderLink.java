@@ -36,7 +36,8 @@ final class LeaderLink {
   }
 
   /** The leader tries again to save the state if one of these changes. */
-  record SaveAttempt(List<LabelledNode> labels, boolean paused, RewriteRule.Permission permission) {}
+  record SaveAttempt(
+      List<LabelledNode> labels, boolean paused, RewriteRule.Permission permission) {}
 
   final NodeAddress address;
   @Nullable Seizure seizure;

@@ -30,7 +30,7 @@ final class LeasePoll {
   private @Nullable NodeAddress master;
   private MasterProcess process = MasterProcess.HELD;
   private String denial = "";
- private long usedAt = Context.NEVER;
+  private long usedAt = Context.NEVER;
   private long until = Context.NEVER;
   private long polledAt = Context.NEVER;
   private long retryMillis = FIRST_RETRY_MILLIS;
@@ -107,7 +107,8 @@ final class LeasePoll {
     } else if (last != null) {
       reader.channel.send(
           List.of(NodeReport.READ),
-          replies -> NodeReport.setting(checked(replies.get(0))).map(last::with).ifPresent(callback));
+          replies ->
+              NodeReport.setting(checked(replies.get(0))).map(last::with).ifPresent(callback));
       return;
     }
     reader.channel.send(
@@ -120,7 +121,6 @@ final class LeasePoll {
                       callback.accept(report);
                     }));
   }
-
 
   private Object checked(Object reply) {
     String error = NodeChannel.error(List.of(reply));

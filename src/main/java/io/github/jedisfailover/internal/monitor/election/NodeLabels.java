@@ -110,7 +110,8 @@ final class NodeLabels {
     for (LeaderLink link : accepted(committed)) {
       NodeReport node = link.seizure().report();
       LeaderLink.SaveAttempt attempt =
-          new LeaderLink.SaveAttempt(committed.labels(), committed.paused(), RewriteRule.permission(node.register()));
+          new LeaderLink.SaveAttempt(
+              committed.labels(), committed.paused(), RewriteRule.permission(node.register()));
       if (link.saveAttempt == null && wasSaved(node, committed)) {
         link.saveAttempt = attempt;
       }
@@ -186,7 +187,8 @@ final class NodeLabels {
     ElectionRecord found = node.register().record();
     return node.isValid()
         && found != null
-        && found.labels().equals(committed.labels()) && found.paused() == committed.paused()
+        && found.labels().equals(committed.labels())
+        && found.paused() == committed.paused()
         && committed.labelled(node.register().label()).filter(LabelledNode::saved).isPresent();
   }
 }

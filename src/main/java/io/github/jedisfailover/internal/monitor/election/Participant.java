@@ -62,7 +62,7 @@ public final class Participant {
   private long standAt = Context.NEVER;
   private long orderAt = Context.NEVER;
   private long firstSurveyAt = Long.MAX_VALUE;
- private long shortSince;
+  private long shortSince;
   private int attempts;
   private int orderAttempts;
 
@@ -304,7 +304,9 @@ public final class Participant {
   private void follow(Survey survey) {
     firstSurveyAt = Math.min(firstSurveyAt, context.now);
     boolean waited = context.now - firstSurveyAt >= Follower.PATIENCE_MILLIS;
-    verdict = NeverLeadingRule.verdict(survey, context.seeds(), follower.otherName, waited && follower.heartbeat().isEmpty());
+    verdict =
+        NeverLeadingRule.verdict(
+            survey, context.seeds(), follower.otherName, waited && follower.heartbeat().isEmpty());
     if (verdict.kind() != Kind.REFUSED) {
       follower.admit();
     }

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -156,8 +156,11 @@ final class Routes {
         replies ->
             channel.send(
                 List.of(List.of("CLIENT", "LIST", "ID", replies.get(2).toString())),
-                clients -> endProbe(channel, NodeReport.of(route, replies.get(0), replies.get(1))
-                      .map(node -> node.withLocal(clients.get(0), replies.get(2))))));
+                clients ->
+                    endProbe(
+                        channel,
+                        NodeReport.of(route, replies.get(0), replies.get(1))
+                            .map(node -> node.withLocal(clients.get(0), replies.get(2))))));
   }
 
   private void endProbe(NodeChannel channel, Optional<NodeReport> report) {

@@ -97,7 +97,7 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     all.put("participants", participants());
     all.put("suspended", election.suspended());
     all.put("paused", stored.map(Stored::paused).orElse(false));
- all.put("obstacles", election.obstacles());
+    all.put("obstacles", election.obstacles());
     all.put("limits", election.leader().limits());
     all.put("unseen", election.rejected());
     return all;

@@ -56,8 +56,8 @@ final class Main implements Runnable {
     line.addSubcommand(new PromoteCommand(around));
     line.addSubcommand(new SettleCommand(around));
     line.addSubcommand(new PauseCommand.Pause(around));
- line.addSubcommand(new PauseCommand.Resume(around));
- line.addSubcommand(new DoctorCommand(around));
+    line.addSubcommand(new PauseCommand.Resume(around));
+    line.addSubcommand(new DoctorCommand(around));
     line.addSubcommand(MonitorCommand.create(around));
     line.setOut(around.terminal().out());
     line.setErr(around.terminal().err());

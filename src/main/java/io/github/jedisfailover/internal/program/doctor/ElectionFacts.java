@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Locale;
@@ -8,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
-import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -52,7 +52,9 @@ public record ElectionFacts(
       List<NodeAddress> nodes,
       Map<NodeAddress, NodeAddress> names,
       Set<String> caughtUp,
-      int copies, long downAfterMillis, boolean paused) {}
+      int copies,
+      long downAfterMillis,
+      boolean paused) {}
 
   /**
    * One node's register.
@@ -107,8 +109,11 @@ public record ElectionFacts(
 
   /** The leader's obstacles. The record shows a pause even if no client leads. */
   public List<String> obstacles() {
-    boolean unreported = stored.filter(Stored::paused).isPresent() && !leader.obstacles().contains(Readiness.PAUSED);
-    return unreported ? Stream.concat(Stream.of(Readiness.PAUSED), leader.obstacles().stream()).toList() : leader.obstacles();
+    boolean unreported =
+        stored.filter(Stored::paused).isPresent() && !leader.obstacles().contains(Readiness.PAUSED);
+    return unreported
+        ? Stream.concat(Stream.of(Readiness.PAUSED), leader.obstacles().stream()).toList()
+        : leader.obstacles();
   }
 
   public State state(NodeAddress node) {

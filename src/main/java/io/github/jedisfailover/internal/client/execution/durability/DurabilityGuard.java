@@ -170,7 +170,9 @@ public final class DurabilityGuard {
 
   /** Whether this {@link #obstacle} remains until the configuration is changed. */
   public static boolean isPermanent(String obstacle) {
-    return NO_COPIES.equals(obstacle) || SINGLE_SERVER.equals(obstacle) || obstacle.contains("NOPERM");
+    return NO_COPIES.equals(obstacle)
+        || SINGLE_SERVER.equals(obstacle)
+        || obstacle.contains("NOPERM");
   }
 
   private boolean mayDoWithoutLease(CallScope context) {

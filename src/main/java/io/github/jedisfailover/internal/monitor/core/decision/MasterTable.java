@@ -116,7 +116,9 @@ public record MasterTable(
       boolean down,
       boolean exited,
       boolean restarting,
-      boolean awaitsLoading, boolean held, boolean mayReturn,
+      boolean awaitsLoading,
+      boolean held,
+      boolean mayReturn,
       boolean quorum,
       long downMillis,
       long goneMillis,
@@ -129,7 +131,13 @@ public record MasterTable(
           successorAnswers,
           false,
           false,
-          false, true, held, false, true, 0, previousGoneMillis,
+          false,
+          true,
+          held,
+          false,
+          true,
+          0,
+          previousGoneMillis,
           changedMillis,
           offset);
     }
@@ -320,7 +328,8 @@ public record MasterTable(
     long uptime = master.data().startup().uptimeSeconds() * 1_000;
     // Clients use a new address only after an election.
     if (master.data().some()
-        && uptime > timeout && !reachability.held()
+        && uptime > timeout
+        && !reachability.held()
         && (reachability.mayReturn() || record.runId().isEmpty())) {
       return Decision.of(Row.IN_USE);
     }

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.core.failover;
 
-import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Decision;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
@@ -115,7 +114,8 @@ public final class FailoverFlow {
       return;
     }
     Row row = g.term().decision().row();
-    boolean tableWaits = row == Row.UNDECIDED || row == Row.GUARDED || s.paused && promotesReplica(g);
+    boolean tableWaits =
+        row == Row.UNDECIDED || row == Row.GUARDED || s.paused && promotesReplica(g);
     if (!s.remembers || s.diskFails || !election.mayStand() || tableWaits || s.awaitsOperator) {
       return;
     }
@@ -137,9 +137,15 @@ public final class FailoverFlow {
   /** Otherwise the election reinstates the master, or adopts a node that was promoted already. */
   private static boolean promotesReplica(Group g) {
     Optional<NodeAddress> moved = g.seeds.destinationOf(g.master().address());
-    return g.term().decision().node().map(g::node)
-        .filter(n -> n == g.master() || moved.equals(Optional.of(n.address()))
-            || n.reportsMaster() && g.record().has(n.runId(), GroupRecord.Role.REPLICA))
+    return g.term()
+        .decision()
+        .node()
+        .map(g::node)
+        .filter(
+            n ->
+                n == g.master()
+                    || moved.equals(Optional.of(n.address()))
+                    || n.reportsMaster() && g.record().has(n.runId(), GroupRecord.Role.REPLICA))
         .isEmpty();
   }
 

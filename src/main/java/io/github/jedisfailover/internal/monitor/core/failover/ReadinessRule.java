@@ -140,9 +140,9 @@ public final class ReadinessRule {
     List<String> limits = new ArrayList<>();
     List<String> besides = new ArrayList<>();
     awaitedOperator(g).ifPresent(obstacles::add);
- if (s.paused) {
- obstacles.add(Readiness.PAUSED);
- }
+    if (s.paused) {
+      obstacles.add(Readiness.PAUSED);
+    }
     g.replicas.values().forEach(r -> leftOut(g, r).ifPresent(limits::add));
     if (s.discovers && !s.departures.triesOrders()) {
       return new Readiness(obstacles, limits, besides); // It adds nothing to Sentinel's replies.

@@ -54,7 +54,8 @@ public final class ShutdownSwitchoverRule {
     return s.remembers
         && !s.tilt
         && !s.diskFails
-        && !s.awaitsOperator && !s.paused
+        && !s.awaitsOperator
+        && !s.paused
         && s.now >= g.election.standAt()
         && s.now - g.election.votedAt() > Times.LONGEST_PAUSE;
   }

@@ -21,7 +21,8 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
 
   public static final String SETTLE = "choose the master with jedis-failover settle";
 
-  public static final String PAUSED = "An operator has paused failovers. After the maintenance, run jedis-failover resume";
+  public static final String PAUSED =
+      "An operator has paused failovers. After the maintenance, run jedis-failover resume";
 
   public Readiness {
     obstacles = List.copyOf(obstacles);

@@ -234,7 +234,7 @@ public final class MasterRule {
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !s.elected || !s.departures.endedMaster() || g.settings.awaitsLoading(),
         s.elected && g.replicas.values().stream().anyMatch(r -> isSetAside(g, r)),
- !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
+        !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
         term.goneSince() == NEVER ? 0 : s.now - term.goneSince(),

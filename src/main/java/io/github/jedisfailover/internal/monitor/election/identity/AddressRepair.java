@@ -75,7 +75,8 @@ public final class AddressRepair {
         r.labels().stream()
             .map(
                 node -> new LabelledNode(node.id(), of(node.address()), node.saved(), node.names()))
-            .toList(), r.paused());
+            .toList(),
+        r.paused());
   }
 
   private PersistentState.Nodes nodes(PersistentState.Nodes before) {

@@ -40,8 +40,6 @@ public sealed interface ElectionAction {
   /** Sets the end of the lease for the master of the last topology. */
   record Lease(long untilMillis) implements ElectionAction {}
 
-  
-
   /**
    * The state for health reports and metrics.
    *

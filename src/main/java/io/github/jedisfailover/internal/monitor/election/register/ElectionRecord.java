@@ -43,7 +43,7 @@ public record ElectionRecord(
     PersistentState.Group group,
     List<Promotion> promotions,
     List<LabelledNode> labels,
- boolean paused) {
+    boolean paused) {
 
   /** More would not fit into the register of Redis 6.2. */
   private static final int MAX_PROMOTIONS = 3;
@@ -94,7 +94,8 @@ public record ElectionRecord(
             currentEpoch,
             group,
             promotions,
-            changed, paused);
+            changed,
+            paused);
   }
 
   /** All nodes that the record names. */
@@ -140,7 +141,8 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels, paused);
+        labels,
+        paused);
   }
 
   public ElectionRecord with(Members changed) {
@@ -156,7 +158,8 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels, paused);
+        labels,
+        paused);
   }
 
   /** Clients use a lower value at once, so the same commit lowers what a failover relies on. */
@@ -173,7 +176,8 @@ public record ElectionRecord(
         currentEpoch,
         group.with(group.nodes().withAtMostCopies(changed)),
         promotions,
-        labels, paused);
+        labels,
+        paused);
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
@@ -189,11 +193,25 @@ public record ElectionRecord(
         currentEpoch,
         group,
         promotions,
-        labels, paused);
+        labels,
+        paused);
   }
 
   public ElectionRecord withPaused(boolean isPaused) {
-    return new ElectionRecord(groupId, term, sequence, members, copies, downAfterMillis, suspect, confirmed, currentEpoch, group, promotions, labels, isPaused);
+    return new ElectionRecord(
+        groupId,
+        term,
+        sequence,
+        members,
+        copies,
+        downAfterMillis,
+        suspect,
+        confirmed,
+        currentEpoch,
+        group,
+        promotions,
+        labels,
+        isPaused);
   }
 
   /** Adds the promotion if it is new and descends from the master's replication ID. */
@@ -219,7 +237,8 @@ public record ElectionRecord(
         currentEpoch,
         group,
         Stream.concat(promotions.stream(), Stream.of(seen)).toList(),
-        labels, paused);
+        labels,
+        paused);
   }
 
   public ElectionRecord with(PersistentState state) {
@@ -247,6 +266,7 @@ public record ElectionRecord(
         state.currentEpoch(),
         stored,
         g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of(),
-        labels, paused);
+        labels,
+        paused);
   }
 }

@@ -78,9 +78,9 @@ final class RecordText {
               "label " + node.id() + " " + node.saved() + " " + node.address(), node.names()));
     }
     if (record.paused()) {
- lines.add("paused");
- }
- byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
+      lines.add("paused");
+    }
+    byte[] packed = deflate(String.join("\n", lines).getBytes(StandardCharsets.UTF_8));
     return Base64.getUrlEncoder().withoutPadding().encodeToString(packed);
   }
 
@@ -130,7 +130,8 @@ final class RecordText {
             NodeLines.decode(master, lines.all("node")),
             lines.addresses("attached")),
         lines.all("promotion").stream().map(RecordText::promotion).toList(),
-        lines.all("label").stream().map(RecordText::label).toList(), !lines.all("paused").isEmpty());
+        lines.all("label").stream().map(RecordText::label).toList(),
+        !lines.all("paused").isEmpty());
   }
 
   private static LabelledNode label(String line) {

@@ -195,8 +195,9 @@ final class ElectionSurvey {
         located.names(),
         stored.group().nodes().level(),
         stored.copies(),
-        stored.downAfterMillis(), stored.paused());
- }
+        stored.downAfterMillis(),
+        stored.paused());
+  }
 
   private List<NodeAddress> missing(List<NodeAddress> known) {
     if (registers.proven().isPresent() || own.stream().anyMatch(a -> a.report().isEmpty())) {

@@ -2,14 +2,12 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
-import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.embedded.ElectionRuntime;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.metrics.FailoverMetrics;
-import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -22,14 +20,13 @@ import org.jspecify.annotations.NullMarked;
 public final class TemporaryLeader implements AutoCloseable {
   private static final Duration LIMIT = Duration.ofSeconds(35);
 
-  
   private final ElectionRuntime runtime;
 
   public TemporaryLeader(Map<String, String> settings) {
     NamedSettings named = new NamedSettings(FailoverConfig.builder().clientName("cli"));
     named.add(settings);
     FailoverConfig config = named.build();
-    
+
     runtime =
         new ElectionRuntime(
             config,

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
@@ -17,7 +18,6 @@ import io.github.jedisfailover.internal.program.cli.deployment.LeaderSettings;
 import io.github.jedisfailover.internal.program.cli.deployment.NodeOrigins;
 import io.github.jedisfailover.internal.program.cli.deployment.ReplicaCatchUp;
 import io.github.jedisfailover.internal.program.cli.deployment.TemporaryLeader;
-import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
@@ -254,7 +254,10 @@ public final class SettleCommand implements Callable<Integer> {
           new TemporaryLeader(
               LeaderSettings.of(target, collector, election, joining(target, before, next)))) {
         Order order = new Order.Settle(election.group(), LeaderSettings.address(target, next));
-        ExitDelay.during(cli.terminal(), "change of the master", () -> leader.order(order, error -> SettleRequest.awaitsRetry(error, start)));
+        ExitDelay.during(
+            cli.terminal(),
+            "change of the master",
+            () -> leader.order(order, error -> SettleRequest.awaitsRetry(error, start)));
         report.run();
       }
     } else {

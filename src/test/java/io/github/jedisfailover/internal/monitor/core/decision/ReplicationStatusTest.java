@@ -216,7 +216,8 @@ class ReplicationStatusTest {
             Departures.ALL,
             false,
             master,
-            new MasterTable.Reachability(true, false, false, false, true, false, true, false, 0, 0, 0, 0),
+            new MasterTable.Reachability(
+                true, false, false, false, true, false, true, false, 0, 0, 0, 0),
             List.of(replica),
             Absent.NONE);
 

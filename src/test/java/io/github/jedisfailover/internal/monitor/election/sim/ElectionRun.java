@@ -16,8 +16,8 @@ final class ElectionRun {
 
   private final SimClock clock;
   private final boolean recreatesAll;
- private final boolean hasJobs;
- private final boolean hasPauses;
+  private final boolean hasJobs;
+  private final boolean hasPauses;
   private final ElectionFaults faults;
 
   /**
@@ -27,8 +27,8 @@ final class ElectionRun {
     clock = new SimClock(seed);
     Setup setup = Setup.random(clock);
     hasJobs = seed % 7 < 2;
- hasPauses = seed % 11 < 2;
- recreatesAll = names && seed % 10 == 0;
+    hasPauses = seed % 11 < 2;
+    recreatesAll = names && seed % 10 == 0;
     while (recreatesAll && setup.diskKind() != NodeData.AOF) {
       setup = Setup.random(clock);
     }
@@ -82,7 +82,8 @@ final class ElectionRun {
         faults.orderPause(!clock.oneIn(4));
         clock.run(clock.between(0, 1_500));
       }
-      faults.rewriteSome(); faults.injectOne();
+      faults.rewriteSome();
+      faults.injectOne();
       clock.run(
           clock.between(
               0,

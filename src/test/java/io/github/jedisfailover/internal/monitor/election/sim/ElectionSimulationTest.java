@@ -100,8 +100,8 @@ class ElectionSimulationTest {
             (tally, least) ->
                 assertThat(sums.get(tally)).as("%s", tally).isGreaterThanOrEqualTo(least));
     assertThat(sums.get(Tally.JOBS)).isGreaterThanOrEqualTo(SEEDS / 10);
- assertThat(sums.get(Tally.PAUSES)).isGreaterThanOrEqualTo(SEEDS / 10);
- assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(SEEDS / 200);
+    assertThat(sums.get(Tally.PAUSES)).isGreaterThanOrEqualTo(SEEDS / 10);
+    assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(SEEDS / 200);
     assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(SEEDS / 200);
     CAPS.forEach(
         (tally, cap) -> {

@@ -50,7 +50,9 @@ final class IdentityCheck {
 
     misled.forEach(
         (node, clients) ->
-            world.clientsAndJobs().stream().filter(client -> mistakes(client, node)).forEach(clients::add));
+            world.clientsAndJobs().stream()
+                .filter(client -> mistakes(client, node))
+                .forEach(clients::add));
   }
 
   /**

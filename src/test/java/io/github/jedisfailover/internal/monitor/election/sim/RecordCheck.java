@@ -201,9 +201,11 @@ final class RecordCheck {
     check(
         client.master == null
             || client.master.address.equals(masters.get(epoch))
-            || (epoch == 0 || epoch == sentinelEpoch || !client.mayLead) && masters.containsValue(client.master.address)
+            || (epoch == 0 || epoch == sentinelEpoch || !client.mayLead)
+                && masters.containsValue(client.master.address)
             || !client.mayLead && masterNames.contains(client.master.name)
- || epoch == 0 && masterNames.contains(client.master.name)
+            || epoch == 0
+                && masterNames.contains(client.master.name)
                 && !client.status.summary().contains("(term "),
         "CHAIN: %s uses %s in epoch %d, whose committed master is %s",
         client,

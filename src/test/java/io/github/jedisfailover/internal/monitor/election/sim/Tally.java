@@ -13,9 +13,9 @@ enum Tally {
   /** Member changes that left fewer members. */
   MEMBER_DROPS,
   ORDERS_DONE,
- /** Clients that never lead. */
- JOBS,
- PAUSES,
+  /** Clients that never lead. */
+  JOBS,
+  PAUSES,
   LEASES,
   ACKNOWLEDGED_WRITES,
   BLANK_RESTARTS,

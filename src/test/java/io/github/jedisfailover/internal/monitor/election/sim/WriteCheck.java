@@ -47,7 +47,8 @@ final class WriteCheck {
     }
     world.identities.checkNotForeign(master, client, "writes to");
     // Without a leader, a job uses a restarted master that its replicas have already copied.
-    if (master == world.master() && (client.mayLead || client.status.copies() >= 0)) { checkHasAcknowledged(master);
+    if (master == world.master() && (client.mayLead || client.status.copies() >= 0)) {
+      checkHasAcknowledged(master);
     }
     NodeData.Write write = master.data.write();
     if (client.copies > 0 && client.status.copies() >= client.copies) {
