@@ -228,7 +228,7 @@ public final class QuorumPromotionRule {
     boolean proven =
         caughtUp.contains(m.runId()) || s.storedIsCurrent && g.record().accepts(m.runId());
     boolean intact =
-        m.isDetached()
+        (m.isDetached() || s.elected && followsOwnReplica(g))
             && m.link.up()
             && m.isKnownProcess()
             && proven
@@ -240,6 +240,21 @@ public final class QuorumPromotionRule {
       m.progress().commanded(s.now);
       s.act(new CoreAction.MakeMaster(m.target, s.dismisses(m)));
     }
+  }
+
+  /**
+   * An outdated Sentinel may have attached the master to a replica, which then had no more data.
+   */
+  private static boolean followsOwnReplica(Group g) {
+    WatchedNode m = g.master();
+    WatchedNode upstream =
+        m.info() == null || m.reportsMaster() ? null : g.replicas.get(m.reportedMaster());
+    return upstream != null
+        && isDetachedProcess(g, upstream)
+        && g.replicas.values().stream()
+            .filter(r -> g.attachments().caughtUp.contains(r.runId()))
+            .allMatch(
+                r -> isDetachedProcess(g, r) && m.info().data().covers(detachedInfo(g, r).data()));
   }
 
   /** Whether the process that runs now is the one that was detached. */

@@ -69,7 +69,7 @@ final class IdentityCheck {
 
   /** A stranger that a misled client has used is a node of the group from then on. */
   void checkNotForeign(SimNode node, SimClient client, String action) {
-    if (strangers.contains(node) && findsNoGroup(client)) {
+    if (strangers.contains(node) && (findsNoGroup(client) || wasFoundedFrom(node))) {
       // Nothing tells a client without a group which of the listed servers are meant.
       throw new LimitReached(Tally.STRANGERS_AT_FOUNDING);
     } else if (strangers.contains(node)) {
@@ -99,6 +99,12 @@ final class IdentityCheck {
                 .filter(node -> node.alive)
                 .map(node -> Register.parse(node.setting).record())
                 .noneMatch(held -> held != null && held.groupId().equals(committed.groupId()));
+  }
+
+  /** Whether the first leader took the state of the stranger's group for its own. */
+  private boolean wasFoundedFrom(SimNode stranger) {
+    ElectionRecord held = Register.parse(stranger.setting).record();
+    return held != null && held.groupId().equals(world.records.committed.groupId());
   }
 
   /** Empty if the record has each node once, at its current address, or if a list is incomplete. */

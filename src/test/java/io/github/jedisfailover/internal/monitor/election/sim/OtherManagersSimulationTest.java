@@ -41,6 +41,29 @@ class OtherManagersSimulationTest {
   }
 
   @Test
+  void aMasterThatWasAttachedToARestartedReplicaIsReinstated() {
+    Scene.play(
+        3,
+        1,
+        s -> {
+          SimClient founder = s.startLeader();
+          s.clock.run(2_000);
+          founder.crash(true);
+          SimClient client = s.startLeader();
+          ForgottenSentinel sentinel = startIgnored(s, client);
+          s.cut(s.node(0), s.node(2));
+          s.crash(s.node(2));
+          s.node(2).start(0);
+          s.clock.run(1_500);
+
+          sentinel.convertLate(s.node(0), s.node(2));
+
+          assertThat(client.master).isSameAs(s.node(0));
+          sentinel.stop();
+        });
+  }
+
+  @Test
   void aLeaderResignsForASentinelThatNamesItsMaster() {
     Scene.play(
         3,
