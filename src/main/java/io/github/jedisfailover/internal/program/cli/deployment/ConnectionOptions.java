@@ -1,17 +1,17 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
+import java.net.URI;
 import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.base.settings.SettingMap;
 import java.io.Console;
 import java.io.IOException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.Option;
 
 /** Which deployment, and how to get in. The environment has the rest. */
 public final class ConnectionOptions {

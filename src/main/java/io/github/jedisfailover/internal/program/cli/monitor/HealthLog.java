@@ -32,8 +32,7 @@ final class HealthLog {
       log.info("[{}] health is UP", health.client());
       logged = status;
     } else if (status != HealthStatus.UP && previous != HealthStatus.UP && due) {
-      log.warn(
-          "[{}] health is {}: {}", health.client(), status, String.join(" ", health.reasons()));
+      log.warn("[{}] health is {}: {}", health.client(), status, String.join(" ", health.reasons()));
       logged = status;
       loggedAt = clock.millis();
     }

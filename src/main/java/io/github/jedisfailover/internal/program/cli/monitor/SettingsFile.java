@@ -33,8 +33,7 @@ final class SettingsFile {
     try {
       String text = SavedText.read(file);
       boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
-      Map<String, String> settings =
-          section(yaml ? YamlText.read(text) : PropertiesText.read(text));
+      Map<String, String> settings = section(yaml ? YamlText.read(text) : PropertiesText.read(text));
       if (settings.isEmpty()) {
         throw new IllegalArgumentException("the file has no settings");
       }

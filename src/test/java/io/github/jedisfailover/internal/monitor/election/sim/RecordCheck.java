@@ -201,8 +201,7 @@ final class RecordCheck {
     check(
         client.master == null
             || client.master.address.equals(masters.get(epoch))
-            || (epoch == 0 || epoch == sentinelEpoch)
-                && masters.containsValue(client.master.address)
+            || (epoch == 0 || epoch == sentinelEpoch) && masters.containsValue(client.master.address)
             || epoch == 0
                 && masterNames.contains(client.master.name)
                 && !client.status.summary().contains("(term "),
