@@ -34,6 +34,7 @@ final class ShopRedis
      * @param list<string> $monitors their addresses, host:port
      * @param float $patience seconds after which a call gives up waiting for a node
      * @param float $timeout seconds for each connection and each reply
+     * @param ?string $monitorPassword the password of the monitors' port
      */
     public function __construct(
         private array $monitors,
@@ -41,6 +42,7 @@ final class ShopRedis
         private readonly ?string $password = null,
         private readonly float $patience = 10,
         private readonly float $timeout = 0.5,
+        private readonly ?string $monitorPassword = null,
     ) {
     }
 
@@ -172,22 +174,24 @@ final class ShopRedis
             [$host, $port] = explode(':', $monitor);
             try {
                 $reply = $this->monitor($host, (int) $port)->$question($this->group);
-                if ($reply !== false) {
+                // During a failover, a Sentinel port returns no address, which phpredis turns into [].
+                if ($reply || ($reply === [] && $question === 'slaves')) {
                     return $reply;
                 }
             } catch (RedisException) {
                 // the next one
             }
         }
-        throw new RedisException("no monitor of $this->group answers");
+        throw new RedisException("no monitor reports the nodes of $this->group");
     }
 
     private function monitor(string $host, int $port): RedisSentinel
     {
         return version_compare(phpversion('redis'), '6', '<')
-            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout)
+            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout, $this->monitorPassword)
             : new RedisSentinel(
-                ['host' => $host, 'port' => $port, 'connectTimeout' => $this->timeout, 'readTimeout' => $this->timeout],
+                ['host' => $host, 'port' => $port, 'connectTimeout' => $this->timeout, 'readTimeout' => $this->timeout]
+                    + ($this->monitorPassword === null ? [] : ['auth' => $this->monitorPassword]),
             );
     }
 }
