@@ -39,6 +39,9 @@ final class SettingsFile {
       if (settings.isEmpty()) {
         throw new IllegalArgumentException("the file has no settings");
       }
+      if (!yaml) {
+        settings.forEach(SettingsFile::rejectQuotes);
+      }
       settings.replaceAll((name, value) -> value(name, value, environment));
       return settings;
     } catch (IOException e) {
@@ -66,6 +69,13 @@ final class SettingsFile {
 
   private static boolean isInSection(String key) {
     return Spelling.plain(key).startsWith(SECTION + ".");
+  }
+
+  private static void rejectQuotes(String name, String value) {
+    if (value.matches("\".*\"|'.*'")) {
+      throw new IllegalArgumentException(
+          name + " is quoted. Remove the quotes, which a properties file treats as part of the value");
+    }
   }
 
   private static String value(String name, String written, Map<String, String> environment) {

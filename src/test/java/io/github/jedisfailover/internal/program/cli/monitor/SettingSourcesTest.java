@@ -88,6 +88,7 @@ class SettingSourcesTest {
           a.yml  | password: s3cret;password: s3cret  | password is given twice
           a.yml  | a: &x {b: *x}                      | line 1 has an anchor that contains itself
           a.conf | down-after=1s;downAfter=2s         | downAfter is given twice
+          a.conf | password="s3cret"                  | password is quoted
           a.conf | s3cret==                           | a line has an unknown name and no value
           a.conf | nodes=a;keyStore=C:\\s3cret        | line 2 has a single backslash
           a.conf | password=s3creté                   | password is not valid UTF-8
