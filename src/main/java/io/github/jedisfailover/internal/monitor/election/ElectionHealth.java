@@ -3,10 +3,10 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction.Status;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
-import io.github.jedisfailover.internal.monitor.election.register.OtherManagers;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 

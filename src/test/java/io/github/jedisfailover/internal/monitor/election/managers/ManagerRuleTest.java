@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election.register;
+package io.github.jedisfailover.internal.monitor.election.managers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

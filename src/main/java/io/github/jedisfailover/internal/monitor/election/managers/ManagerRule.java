@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election.register;
+package io.github.jedisfailover.internal.monitor.election.managers;
 
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;

@@ -1,8 +1,9 @@
-package io.github.jedisfailover.internal.monitor.election.register;
+package io.github.jedisfailover.internal.monitor.election.managers;
 
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
-import io.github.jedisfailover.internal.monitor.election.register.OtherManagers.Stance;
+import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers.Stance;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.HashSet;

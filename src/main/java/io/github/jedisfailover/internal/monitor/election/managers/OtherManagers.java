@@ -1,6 +1,7 @@
-package io.github.jedisfailover.internal.monitor.election.register;
+package io.github.jedisfailover.internal.monitor.election.managers;
 
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
