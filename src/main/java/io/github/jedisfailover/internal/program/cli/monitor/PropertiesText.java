@@ -32,7 +32,7 @@ final class PropertiesText {
     List<Map.Entry<String, Object>> entries = new ArrayList<>();
     new Properties() {
       @Override
-      public synchronized @Nullable Object put(Object name, Object value) {
+      public @Nullable Object put(Object name, Object value) {
         entries.add(Map.entry(name.toString(), value.toString().stripTrailing()));
         return null;
       }

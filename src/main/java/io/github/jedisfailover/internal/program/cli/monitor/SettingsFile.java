@@ -74,7 +74,8 @@ final class SettingsFile {
   private static void rejectQuotes(String name, String value) {
     if (value.matches("\".*\"|'.*'")) {
       throw new IllegalArgumentException(
-          name + " is quoted. Remove the quotes, which a properties file treats as part of the value");
+          name
+              + " is quoted. Remove the quotes, which a properties file treats as part of the value");
     }
   }
 
