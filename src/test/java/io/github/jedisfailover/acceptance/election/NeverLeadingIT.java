@@ -75,7 +75,8 @@ class NeverLeadingIT {
     assertThat(job.incr("runs")).isOne();
     stage.awaitHealthy(leader, job);
     group.awaitReplicated();
-    assertThat(group.nodes()).allSatisfy(n -> assertThat((List<?>) n.command("ACL", "LOG")).isEmpty());
+    assertThat(group.nodes())
+        .allSatisfy(n -> assertThat((List<?>) n.command("ACL", "LOG")).isEmpty());
     RedisNode second = group.master();
     second.kill();
     RedisNode third = group.awaitMasterOtherThan(second);

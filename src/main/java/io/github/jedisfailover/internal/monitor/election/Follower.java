@@ -182,11 +182,7 @@ final class Follower {
                   if (replies.get(0) instanceof String text) {
                     InfoReport info = InfoParser.parse(text);
                     NodeAddress upstream = info.masterAddress();
-                    check.read(
-                        node,
-                        info,
-                        upstream == null ? null : asRecorded(upstream),
-                        record);
+                    check.read(node, info, upstream == null ? null : asRecorded(upstream), record);
                   }
                 });
       }

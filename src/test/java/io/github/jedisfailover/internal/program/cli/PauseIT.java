@@ -61,7 +61,8 @@ class PauseIT {
   }
 
   private static boolean hasSavedPause(RedisNode node) {
-    Matcher line = Pattern.compile(Register.SETTING + " \"?([^\"\n]*)").matcher(node.configuration());
+    Matcher line =
+        Pattern.compile(Register.SETTING + " \"?([^\"\n]*)").matcher(node.configuration());
     return line.find() && Register.parse(line.group(1)).record().paused();
   }
 
@@ -88,7 +89,8 @@ class PauseIT {
   void statusShowsThePauseWithoutALeader() {
     startAndPause(Map.of()).close();
 
-    assertThat(run("status").ends(Exit.FINDINGS).out()).containsIgnoringWhitespaces("paused failovers");
+    assertThat(run("status").ends(Exit.FINDINGS).out())
+        .containsIgnoringWhitespaces("paused failovers");
     assertThat(run("status --json").json().getAsJsonObject("election").get("paused").getAsBoolean())
         .isTrue();
   }
@@ -96,10 +98,10 @@ class PauseIT {
   @Test
   void replicasThatAreAheadStayProtectedBeyondTheFailoverTimeout() {
     RedisFailoverClient client = startAndPause(Map.of("failoverTimeout", "1s"));
-    
+
     master.empty();
     master.command("SET", "written directly", "by another client");
-    
+
     eventually().until(() -> replicas.stream().noneMatch(r -> r.isReplicaOf(master.address())));
 
     assertNoPromotion();

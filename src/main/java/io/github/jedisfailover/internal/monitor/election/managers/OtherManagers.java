@@ -55,10 +55,9 @@ public final class OtherManagers {
   private record Choice(NodeAddress master, long epoch) {}
 
   private final Set<NodeAddress> senders = new TreeSet<>();
-  
+
   /** The current choice of each monitor, by its run ID. */
   private final Map<String, Choice> choices = new TreeMap<>();
-
 
   private long seenAt = Long.MIN_VALUE / 4; // Differences with it do not overflow.
   private @Nullable Hello latest;

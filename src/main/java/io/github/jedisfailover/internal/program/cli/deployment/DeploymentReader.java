@@ -1,14 +1,10 @@
 package io.github.jedisfailover.internal.program.cli.deployment;
 
 import io.github.jedisfailover.config.FailoverConfig;
-import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
-import java.io.Console;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -160,9 +156,11 @@ public final class DeploymentReader {
     put("nodes", options.nodes);
     put("masterName", options.masterName);
     put("user", options.user);
-    put("password", secret(options.passwordFile, "--password-file"));
+    put("password", ConnectionOptions.secret(options.passwordFile, "--password-file"));
     put("sentinelUser", options.sentinelUser);
-    put("sentinelPassword", secret(options.sentinelPasswordFile, "--sentinel-password-file"));
+    put(
+        "sentinelPassword",
+        ConnectionOptions.secret(options.sentinelPasswordFile, "--sentinel-password-file"));
     put("tls", options.tls ? "true" : null);
     put("sentinelTls", options.sentinelTls ? "true" : null);
     put("tlsVerify", options.tlsVerify);
@@ -173,7 +171,7 @@ public final class DeploymentReader {
     put("connectionTimeout", timeout(options.timeout));
     put("socketTimeout", options.timeout);
     if (options.askPassword) {
-      values.put("password", asked());
+      values.put("password", ConnectionOptions.asked());
     }
   }
 
@@ -196,31 +194,5 @@ public final class DeploymentReader {
     if (value != null) {
       values.put(setting, value);
     }
-  }
-
-  private static String secret(Path file, String option) {
-    if (file == null) {
-      return null;
-    }
-    try {
-      String line = SavedText.read(file).lines().findFirst().orElse("");
-      if (line.isEmpty()) {
-        throw new IllegalArgumentException(
-            option + " must be a file whose first line is the password, was empty: " + file);
-      }
-      return line;
-    } catch (IOException e) {
-      throw new IllegalArgumentException(option + " must be a readable file, was " + file, e);
-    }
-  }
-
-  private static String asked() {
-    Console console = System.console();
-    char[] typed = console == null ? null : console.readPassword("Redis password: ");
-    if (typed == null) {
-      throw new IllegalArgumentException(
-          "--ask-password requires a terminal. Use --password-file instead.");
-    }
-    return new String(typed);
   }
 }

@@ -1,8 +1,8 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
-import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
