@@ -35,6 +35,9 @@ public final class DurabilityReadiness {
       return;
     }
     TreeSet<NodeAddress> missing = missingReplicas(s, g);
+    List<NodeAddress> unsynchronized =
+        missing.stream().filter(node -> hasNoWritesOfItsOwn(s, g, g.replicas.get(node))).toList();
+    unsynchronized.forEach(missing::remove);
     boolean waits = g.countsCopies() && !g.settings.promotesUncertain();
     if (g.master().sDown()) {
       boolean overdue =
@@ -57,6 +60,12 @@ public final class DurabilityReadiness {
       limits.add(
           "Replicated writes are rejected, because %s. Run all monitors with the same 'copies'"
               .formatted(why));
+    }
+    // Such a replica prevents a failover from its synchronization until it has caught up.
+    if (!unsynchronized.isEmpty()) {
+      limits.add(
+          "The first synchronization of %s is not complete. Wait before you stop another node"
+              .formatted(unsynchronized));
     }
     long linked = g.linkedReplicas().count();
     if (linked < copies) {
@@ -138,7 +147,7 @@ public final class DurabilityReadiness {
   private static TreeSet<NodeAddress> missingReplicas(CoreState s, Group g) {
     TreeSet<NodeAddress> missing = countedByAnyMonitor(s.names, g);
     usableReplicas(g).forEach(r -> missing.remove(r.address()));
-    missing.removeIf(node -> hasNoWritesOfItsOwn(s, g, g.replicas.get(node)));
+
     return missing;
   }
 
