@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.monitor.election;
+package io.github.jedisfailover.internal.monitor.election.warmup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
