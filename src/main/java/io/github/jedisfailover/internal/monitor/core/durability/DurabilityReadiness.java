@@ -140,7 +140,10 @@ public final class DurabilityReadiness {
 
   /** Whether this monitor can use enough replicas to find all acknowledged writes. */
   static boolean reachesEnoughReplicas(CoreState s, Group g) {
-    return missingReplicas(s, g).size() < g.provenCopies()
+    return missingReplicas(s, g).stream()
+                .filter(node -> !hasNoWritesOfItsOwn(s, g, g.replicas.get(node)))
+                .count()
+            < g.provenCopies()
         && usableReplicas(g).anyMatch(WatchedNode::obeys);
   }
 
