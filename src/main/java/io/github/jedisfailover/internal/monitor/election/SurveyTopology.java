@@ -164,8 +164,11 @@ final class SurveyTopology {
    */
   private boolean isOrphan(NodeReport node) {
     boolean promoted = !node.info().data().former().isEmpty();
-    return node.info().replicas().isEmpty()
-        && (promoted || !registers.where(other -> namesAnother(other, node)).isEmpty());
+    // The node whose record led to this address has not completed its answer.
+    boolean unrelated = registers.own().size() == 1 && !context.seeds().contains(node.address());
+    return unrelated
+        || node.info().replicas().isEmpty()
+            && (promoted || !registers.where(other -> namesAnother(other, node)).isEmpty());
   }
 
   private boolean namesAnother(NodeReport replica, NodeReport master) {
