@@ -54,7 +54,7 @@ final class PermissionCheck {
   static String problem(String command, String error) {
     return switch (ServerError.of(error)) {
       case NOPERM ->
-          "denies %s to the monitor's user (%s). If that is the application's user, which should not administer Redis, set 'monitorUser' and 'monitorPassword' to a separate user. For the monitor's user, %s. If another client leads this group, you can set 'mayLead' to false instead"
+          "denies %s to the monitor's user (%s). If this client need not lead, set 'mayLead' to false. Otherwise, if that is the application's user, which should not administer Redis, set 'monitorUser' and 'monitorPassword' to a separate user. For the monitor's user, %s"
               .formatted(command, error, advice(error));
       case NOAUTH, WRONGPASS ->
           "rejects the monitor's credentials (%s). Check 'monitorUser' and 'monitorPassword' or, if they are not set, 'user' and 'password'"

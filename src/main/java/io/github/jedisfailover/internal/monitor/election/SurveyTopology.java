@@ -220,6 +220,9 @@ final class SurveyTopology {
                     .replicas()
                     .forEach(
                         a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false))));
+    if (registers.newest().isEmpty() && !context.settings.mayLead()) {
+      context.seeds().stream().filter(a -> !survey.reports.containsKey(a)).forEach(a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false)));
+    }
     Set<String> processes = new HashSet<>(own == null ? Set.of() : Set.of(own.runId()));
     for (NodeReport node : registers.own()) {
       InfoReport info = node.info();

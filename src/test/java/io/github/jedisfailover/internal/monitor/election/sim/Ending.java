@@ -71,7 +71,8 @@ final class Ending {
       if (problem().isEmpty()) {
         return true;
       }
-      asked = asksForOperator.getAsBoolean() ? asked + LOOK_MILLIS : 0;
+      boolean paused = world.records.committed != null && world.records.committed.paused();
+ asked = asksForOperator.getAsBoolean() && !paused ? asked + LOOK_MILLIS : 0;
     }
     return false;
   }
