@@ -71,7 +71,8 @@ final class PortWriter implements AutoCloseable {
    */
   static PortWriter python(List<NodeAddress> ports, boolean secure, Path directory)
       throws IOException {
-    String source = recipe("python", secure ? 1 : 0, ports).replace("\"app\"", "\"default\"") + PYTHON_LOOP;
+    String source =
+        recipe("python", secure ? 1 : 0, ports).replace("\"app\"", "\"default\"") + PYTHON_LOOP;
     return script("redis-py", "/usr/bin/python3", source, directory);
   }
 

@@ -123,7 +123,6 @@ class SentinelPortIT {
     List<String> events = subscribe();
 
     old.freeze();
-    assertThat(lookUp()).isNotEqualTo(old.address());
     RedisNode master = group.awaitMasterOtherThan(old);
 
     String switched =

@@ -23,6 +23,9 @@ final class MasterConfirmation implements AutoCloseable {
   /** How long a lookup waits for the master's reply. */
   private static final long LOOKUP_MILLIS = 1_000;
 
+  /** A restart ends the connection sooner, so a master that is silent for this long is busy. */
+  private static final long BUSY_MILLIS = 200;
+
   private static final long PERIOD_MILLIS = 1_000;
   private static final long RETRY_MILLIS = 100;
 
@@ -79,13 +82,22 @@ final class MasterConfirmation implements AutoCloseable {
     return gate.call(() -> state);
   }
 
-  /** Returns a state that is confirmed only by a check which began after this call. */
+  /**
+   * Returns a state that is confirmed by a check which began after this call. A busy master stays
+   * confirmed, as it does with Sentinel.
+   */
   PortState fresh() throws InterruptedException {
     long number = gate.call(() -> probe == null || rejected ? Long.MAX_VALUE : ++requested);
     if (number != Long.MAX_VALUE) {
-      gate.await(() -> answered >= number, LOOKUP_MILLIS);
+      gate.await(() -> answered >= number, BUSY_MILLIS);
+      gate.await(() -> answered >= number || isBusy(), LOOKUP_MILLIS - BUSY_MILLIS);
     }
-    return gate.call(() -> state.withConfirmed(state.confirmed() && answered >= number));
+    return gate.call(
+        () -> state.withConfirmed(state.confirmed() && (answered >= number || isBusy())));
+  }
+
+  private boolean isBusy() {
+    return !rejected && probe != null && probe.isVerified() && mayWrite.getAsBoolean();
   }
 
   /** Checks the master until this is closed, and reports the state after each check. */

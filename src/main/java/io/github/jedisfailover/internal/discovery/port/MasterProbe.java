@@ -20,8 +20,8 @@ import redis.clients.jedis.util.SafeEncoder;
 
 /**
  * Checks that an accepted process answers as a master at one address. A connection never changes
- * its process, so the run ID is read once for each. Only {@link #cut()} may be called by a second
- * thread.
+ * its process, so the run ID is read once for each. A second thread may call only {@link #cut()}
+ * and {@link #isVerified()}.
  */
 @NullMarked
 final class MasterProbe {
@@ -32,6 +32,7 @@ final class MasterProbe {
   private final MasterProcess accepted;
   private final String infoCommand;
   private final Consumer<Connection> sourceCheck;
+  private volatile boolean verified;
 
   /**
    * Opens no connection.
@@ -56,9 +57,13 @@ final class MasterProbe {
   /** Returns why the node must not be used, or an empty string. */
   String objection() {
     boolean reused = connection.isOpen();
+    verified &= reused;
     try {
-      return connection.ask(open -> objection(open, reused));
+      String objection = connection.ask(open -> objection(open, reused));
+      verified = objection.isEmpty();
+      return objection;
     } catch (JedisException e) {
+      verified = false;
       // A server closes its clients' connections when its role changes, and when they are idle.
       return reused ? objection() : Connections.reason(e);
     }
@@ -93,6 +98,11 @@ final class MasterProbe {
       }
       throw e;
     }
+  }
+
+  /** Whether the last check has passed, and its connection has not ended since. */
+  boolean isVerified() {
+    return verified;
   }
 
   /** Aborts a check that is in flight, and makes all later ones fail. */

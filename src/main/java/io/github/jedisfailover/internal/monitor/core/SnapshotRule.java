@@ -114,7 +114,7 @@ final class SnapshotRule {
    * negative time, and so does one that was set aside with all that it has.
    */
   private boolean holdsTheData(Group g, WatchedNode n, NodeAddress current) {
-    if (g.isHeld(s.departures) && n.isDetached()) {
+    if ((g.isHeld(s.departures) || g.term().isGone() && s.paused) && n.isDetached()) {
       return n.info() != null && n.info().data().some() && !n.loads();
     }
     boolean masterServes =

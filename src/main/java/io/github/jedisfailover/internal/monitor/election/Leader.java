@@ -554,7 +554,8 @@ final class Leader implements LeaderLinks.Listener {
       return;
     }
     labels.save(record);
-    if (links.areIdle() || context.now - pauseOrderedAt >= SAVE_MILLIS) {
+    // The previous leader's client needs a new topology, because it has lost its connections.
+    if (links.areIdle() && announcer.isSettled() || context.now - pauseOrderedAt >= SAVE_MILLIS) {
       carryOut(new CoreAction.AnswerOperator(orders.remove().ticket(), new OrderResult.Done()));
       yields = true;
       resign("it has " + (paused ? "paused" : "resumed") + " failovers");

@@ -221,7 +221,9 @@ final class SurveyTopology {
                     .forEach(
                         a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false))));
     if (registers.newest().isEmpty() && !context.settings.mayLead()) {
-      context.seeds().stream().filter(a -> !survey.reports.containsKey(a)).forEach(a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false)));
+      context.seeds().stream()
+          .filter(a -> !survey.reports.containsKey(a))
+          .forEach(a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false)));
     }
     Set<String> processes = new HashSet<>(own == null ? Set.of() : Set.of(own.runId()));
     for (NodeReport node : registers.own()) {

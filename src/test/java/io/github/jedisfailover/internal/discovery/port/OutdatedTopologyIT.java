@@ -74,14 +74,14 @@ class OutdatedTopologyIT {
   }
 
   @Test
-  void aFrozenMasterIsWithheldUntilItAnswers() {
+  void aBusyMasterIsNamedUntilItsProcessExits() {
     accept();
 
     master.freeze();
-    assertThat(isNamed()).isFalse();
+    assertThat(isNamed()).isTrue();
 
-    master.thaw();
-    await().until(this::isNamed);
+    master.kill();
+    await().until(() -> !isNamed());
   }
 
   @Test

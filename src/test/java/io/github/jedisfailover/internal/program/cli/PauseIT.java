@@ -111,6 +111,24 @@ class PauseIT {
   }
 
   @Test
+  void anEmptyMasterIsNotAcceptedWhileTheOnlyReplicaWithDataIsAway() {
+    RedisFailoverClient client = startAndPause(Map.of());
+    master.kill();
+    eventually().until(() -> replicas.stream().noneMatch(r -> r.isReplicaOf(master.address())));
+    assertThat(client.get("order")).as("a read from a detached replica").isEqualTo("paid");
+    master.start();
+    replicas.get(0).empty();
+    eventually().until(() -> client.health().reasons().toString().contains("has restarted"));
+
+    replicas.get(1).freeze();
+    eventually().pollDelay(LONGER_THAN_A_FAILOVER).until(() -> true);
+    replicas.get(1).thaw();
+    run("resume").ends(Exit.FINE);
+
+    assertThat(client.getDel("order")).isEqualTo("paid");
+  }
+
+  @Test
   void aSwitchoverAndAManualPromotionWorkAndKeepThePause() {
     RedisFailoverClient client = startAndPause(Map.of());
 

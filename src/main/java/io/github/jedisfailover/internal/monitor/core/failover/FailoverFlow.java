@@ -16,6 +16,7 @@ import io.github.jedisfailover.internal.monitor.core.quorum.FailoverEnd;
 import io.github.jedisfailover.internal.monitor.core.quorum.HelloRule;
 import io.github.jedisfailover.internal.monitor.core.quorum.MasterSwitch;
 import io.github.jedisfailover.internal.monitor.core.safety.MasterRule;
+import io.github.jedisfailover.internal.monitor.core.safety.PauseRule;
 import io.github.jedisfailover.internal.monitor.core.safety.RecordExchange;
 import io.github.jedisfailover.internal.monitor.core.settings.Period;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
@@ -115,7 +116,9 @@ public final class FailoverFlow {
     }
     Row row = g.term().decision().row();
     boolean tableWaits =
-        row == Row.UNDECIDED || row == Row.GUARDED || s.paused && promotesReplica(g);
+        row == Row.UNDECIDED
+            || row == Row.GUARDED
+            || s.paused && !PauseRule.needsNoPromotion(g, g.term().decision());
     if (!s.remembers || s.diskFails || !election.mayStand() || tableWaits || s.awaitsOperator) {
       return;
     }
@@ -132,21 +135,6 @@ public final class FailoverFlow {
       String text = "Next failover delay: I will not start a failover of %s within %s ms";
       s.act(new CoreAction.Note(CoreAction.Level.NOTICE, text.formatted(g.name(), wait), true));
     }
-  }
-
-  /** Otherwise the election reinstates the master, or adopts a node that was promoted already. */
-  private static boolean promotesReplica(Group g) {
-    Optional<NodeAddress> moved = g.seeds.destinationOf(g.master().address());
-    return g.term()
-        .decision()
-        .node()
-        .map(g::node)
-        .filter(
-            n ->
-                n == g.master()
-                    || moved.equals(Optional.of(n.address()))
-                    || n.reportsMaster() && g.record().has(n.runId(), GroupRecord.Role.REPLICA))
-        .isEmpty();
   }
 
   /** As {@code SENTINEL FAILOVER}: no ODOWN, no delay, no election; the vote is recorded. */

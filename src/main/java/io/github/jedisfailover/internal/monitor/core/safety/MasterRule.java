@@ -52,6 +52,12 @@ public final class MasterRule {
       masterChanged(g);
     }
     MasterTable.Decision decision = isSteady(g) ? MasterTable.Decision.UNCHANGED : decide(g);
+    if (decision.row() == MasterTable.Row.IN_USE && mayBeHeld(g)) {
+      decision = MasterTable.Decision.of(MasterTable.Row.UNDECIDED);
+    }
+    if (s.paused && !g.failingOver()) {
+      decision = PauseRule.apply(g, decision, () -> table(g));
+    }
     if (decision.row().accepts() && mayAccept(g)) {
       if (!MasterDownReason.ofRestart(g).isEmpty()) {
         note(g, "It remains the master and overwrites its replicas (possible data loss)");
@@ -65,6 +71,14 @@ public final class MasterRule {
       announce(g, decision.row());
     }
     decision.detach().forEach(address -> detach(g, g.node(address)));
+  }
+
+  /** A new leader learns only from the replicas' replies that its predecessor has detached them. */
+  private boolean mayBeHeld(Group g) {
+    return s.elected
+        && s.now - g.term().changedAt() < MasterTable.MEMBER_WAIT_MILLIS
+        && g.replicas.values().stream()
+            .anyMatch(r -> r.info() == null && g.record().members().containsKey(r.address()));
   }
 
   private static boolean isSteady(Group g) {

@@ -25,6 +25,7 @@ public final class MasterTerm {
   private long changedAt;
   private boolean failed;
   private boolean down;
+  private boolean outranked;
   private boolean silent;
   private boolean moved;
   private @Nullable InfoReport successor;
@@ -86,6 +87,16 @@ public final class MasterTerm {
 
   public void masterChanged(long now) {
     changedAt = now;
+    outranked = false;
+  }
+
+  /** Whether a replica was preferred to the process that runs at the master's address. */
+  public boolean isOutranked() {
+    return outranked;
+  }
+
+  public void markOutranked() {
+    outranked = true;
   }
 
   /** Whether the master is silent, loads for too long, or cannot save. */

@@ -32,7 +32,7 @@ final class MonitorSettings {
     }
     settings.keySet().removeIf(name -> name.matches("database|cache\\..*"));
     settings.put("startTimeout", "0");
- settings.putIfAbsent("protocol", "resp2"); // There is no time to negotiate it at startup.
+    settings.putIfAbsent("protocol", "resp2"); // There is no time to negotiate it at startup.
     return settings;
   }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,23 @@ final class PropertiesText {
 
   private PropertiesText() {}
 
-  /** Returns all entries in their order, also those with the same name. */
-  static List<Map.Entry<String, Object>> read(String text) throws IOException {
-    List<String> lines = text.lines().toList();
+  /**
+   * Returns all entries in their order, also those with the same name.
+   *
+   * @param isOurs if it accepts any line, the other lines belong to an application and are not
+   *     checked
+   */
+  static List<Map.Entry<String, Object>> read(String text, Predicate<String> isOurs)
+      throws IOException {
+    List<String> lines = text.lines().map(String::stripLeading).toList();
+    boolean shared = lines.stream().anyMatch(isOurs);
+    boolean checked = false;
+    boolean continued = false;
     for (int i = 0; i < lines.size(); i++) {
       String line = lines.get(i).replace("\\\\", "");
-      if (!line.matches("\\s*[#!].*") && LONE_BACKSLASH.matcher(line).find()) {
+      checked = continued ? checked : !shared || isOurs.test(line);
+      continued = line.endsWith("\\");
+      if (checked && !line.matches("\\s*[#!].*") && LONE_BACKSLASH.matcher(line).find()) {
         throw new IllegalArgumentException(
             "line " + (i + 1) + " has a single backslash. Write two, or use slashes in a path");
       }

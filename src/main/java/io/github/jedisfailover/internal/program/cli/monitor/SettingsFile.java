@@ -35,7 +35,8 @@ final class SettingsFile {
       String text = SavedText.read(file);
       boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
       Map<String, String> settings =
-          section(yaml ? YamlText.read(text) : PropertiesText.read(text));
+          section(
+              yaml ? YamlText.read(text) : PropertiesText.read(text, SettingsFile::isInSection));
       if (settings.isEmpty()) {
         throw new IllegalArgumentException("the file has no settings");
       }
@@ -43,6 +44,9 @@ final class SettingsFile {
         settings.forEach(SettingsFile::rejectQuotes);
       }
       settings.replaceAll((name, value) -> value(name, value, environment));
+      settings
+          .values()
+          .removeIf(String::isEmpty); // As in Spring, an empty placeholder sets nothing.
       return settings;
     } catch (IOException e) {
       throw new IllegalArgumentException("--config must be a readable file, was " + file, e);

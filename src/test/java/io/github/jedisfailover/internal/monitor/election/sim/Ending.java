@@ -72,7 +72,7 @@ final class Ending {
         return true;
       }
       boolean paused = world.records.committed != null && world.records.committed.paused();
- asked = asksForOperator.getAsBoolean() && !paused ? asked + LOOK_MILLIS : 0;
+      asked = asksForOperator.getAsBoolean() && !paused ? asked + LOOK_MILLIS : 0;
     }
     return false;
   }
@@ -187,7 +187,9 @@ final class Ending {
     if (world.records.committed.paused()) {
       return "failovers are paused";
     }
-    for (SimClient client : world.clientsAndJobs()) {
+    // A job recognizes its group only by a majority of the nodes, which may have been left out.
+    boolean serveJobs = !world.jobs.isEmpty() && world.records.hasMajority(world.master());
+    for (SimClient client : serveJobs ? world.clientsAndJobs() : world.clients) {
       if (client.master != world.master() || !client.hasWritableMaster()) {
         return client + " cannot write to the master";
       } else if (client.usesLease && world.hasSentinel == client.leaseUntil > world.clock.now) {

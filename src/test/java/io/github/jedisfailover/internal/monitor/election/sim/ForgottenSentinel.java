@@ -66,6 +66,9 @@ final class ForgottenSentinel {
     // Until the clients miss its hello messages, they would yield to it after the next fault.
     clock.run(2 * HELLO_MILLIS);
     await("the report ends", () -> world.clients.stream().noneMatch(this::isReportedBy));
+    await(
+        "all clients follow the leader again",
+        () -> world.clients.stream().allMatch(c -> c.process.judged()));
     new Ending(world, faults.crashed).awaitHealth();
   }
 

@@ -74,6 +74,9 @@ final class IdentityCheck {
     if (strangers.contains(node) && (findsNoGroup(client) || wasFoundedFrom(node))) {
       // Nothing tells a client without a group which of the listed servers are meant.
       throw new LimitReached(Tally.STRANGERS_AT_FOUNDING);
+    } else if (strangers.contains(node) && !client.mayLead && world.records.hasMajority(node)) {
+      // Most replicas have copied it, and a job cannot read its election state.
+      throw new LimitReached(Tally.STRANGERS_AS_MASTER);
     } else if (strangers.contains(node)) {
       advance();
       Set<SimClient> excused = misled.getOrDefault(node, Set.of());

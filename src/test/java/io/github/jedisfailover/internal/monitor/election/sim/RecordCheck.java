@@ -203,7 +203,8 @@ final class RecordCheck {
             || client.master.address.equals(masters.get(epoch))
             || (epoch == 0 || epoch == sentinelEpoch || !client.mayLead)
                 && masters.containsValue(client.master.address)
-            || !client.mayLead && masterNames.contains(client.master.name)
+            || !client.mayLead
+                && (masterNames.contains(client.master.name) || hasMajority(client.master))
             || epoch == 0
                 && masterNames.contains(client.master.name)
                 && !client.status.summary().contains("(term "),
@@ -212,6 +213,13 @@ final class RecordCheck {
         client.master,
         epoch,
         masters.get(epoch));
+  }
+
+  /** Whether most nodes have this node's replication ID, as a job without a leader requires. */
+  boolean hasMajority(SimNode master) {
+    long copies =
+        world.nodes.stream().filter(n -> n.info().data().sameHistory(master.info().data())).count();
+    return 2 * copies > Math.min(world.setup.nodes(), world.installed().size());
   }
 
   /** The committed record, and the later ones that a leader may still continue from. */

@@ -156,4 +156,14 @@ class SettingSourcesTest {
                 "password", "variable",
                 "user", "a=b"));
   }
+
+  @Test
+  void anApplicationsOtherLinesAndEmptyPlaceholdersAreIgnored() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("application.properties"),
+            "other.tab=a\\tb\njedis-failover.nodes=a:1\njedis-failover.password=${REDIS_PASSWORD:}\n");
+
+    assertThat(SettingsFile.read(file, Map.of())).isEqualTo(Map.of("nodes", "a:1"));
+  }
 }

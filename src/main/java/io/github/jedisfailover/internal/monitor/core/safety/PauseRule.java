@@ -1,0 +1,66 @@
+package io.github.jedisfailover.internal.monitor.core.safety;
+
+import io.github.jedisfailover.internal.monitor.core.decision.FailureTable;
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Decision;
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable.Row;
+import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
+import io.github.jedisfailover.internal.monitor.core.state.Group;
+import io.github.jedisfailover.internal.monitor.core.state.WatchedNode;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import org.jspecify.annotations.NullMarked;
+
+/**
+ * Adapts the decisions of {@link MasterTable} to a pause. The table expects that a promotion
+ * follows at once, while in a pause the replicas must stay protected for any length of time.
+ */
+@NullMarked
+public final class PauseRule {
+  private PauseRule() {}
+
+  /** Whether the decision reinstates the master, or adopts a node that was promoted already. */
+  public static boolean needsNoPromotion(Group g, Decision decision) {
+    return keepsMaster(g, decision)
+        || decision
+            .node()
+            .map(g::node)
+            .filter(n -> n.reportsMaster() && g.record().has(n.runId(), GroupRecord.Role.REPLICA))
+            .isPresent();
+  }
+
+  private static boolean keepsMaster(Group g, Decision decision) {
+    Optional<NodeAddress> node = decision.node();
+    return decision.row().accepts()
+        || node.isPresent()
+            && (node.get().equals(g.master().address())
+                || node.equals(g.seeds.destinationOf(g.master().address())));
+  }
+
+  static Decision apply(Group g, Decision decision, Supplier<MasterTable> table) {
+    if (g.term().isGone() && g.term().goneBy() != FailureTable.Verdict.UNREACHABLE) {
+      // A replica could otherwise copy an empty successor before the leader has seen it.
+      return new Decision(decision.row(), decision.node(), replicasOfMaster(g));
+    } else if (!keepsMaster(g, decision)) {
+      if (decision.node().isPresent() && g.master().hasFreshInfo() && !g.master().loads()) {
+        g.term().markOutranked();
+      }
+      return decision;
+    }
+    boolean blank = g.hasUnacceptedMaster() && g.master().status(g.record()).isBlank();
+    // The better replica may only be restarting, or may have lost its connection to this leader.
+    return (blank || g.term().isOutranked()) && table.get().absent() != MasterTable.Absent.NONE
+        ? Decision.of(Row.GUARDED)
+        : decision;
+  }
+
+  private static List<NodeAddress> replicasOfMaster(Group g) {
+    return g.replicas.values().stream()
+        .filter(r -> r.member() && r.usable() && r.hasFreshInfo() && !r.reportsMaster())
+        .filter(r -> g.master().address().equals(r.reportedMaster()) && !r.info().linkUp())
+        .map(WatchedNode::address)
+        .toList();
+  }
+}
