@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -65,7 +66,12 @@ final class HeartbeatSubscriptions {
   /** Heartbeats are expected from every member except the master. */
   void replaceSilent(ElectionRecord record) {
     heard(context.route(record.master()));
-    for (NodeAddress member : record.members().all()) {
+    replaceSilent(record.members().all());
+  }
+
+  /** A subscription can be half-open after a node's host has restarted. */
+  void replaceSilent(Collection<NodeAddress> members) {
+    for (NodeAddress member : members) {
       NodeAddress node = context.route(member);
       if (context.now - heardAt.getOrDefault(node, context.now) > SILENCE_MILLIS) {
         heard(node);

@@ -313,6 +313,7 @@ public final class Participant {
     if (verdict.kind() != Kind.REFUSED && waited) {
       follower.show(survey);
     }
+    follower.subscriptions.replaceSilent(survey.reports.keySet());
     follower.surveyIn(Follower.PATIENCE_MILLIS);
   }
 

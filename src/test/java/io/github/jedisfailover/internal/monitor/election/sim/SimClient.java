@@ -284,6 +284,7 @@ final class SimClient extends Host {
 
   private void tell(CoreAction action) {
     if (action instanceof CoreAction.PublishTopology topology) {
+      SimNode before = master;
       master =
           topology
               .snapshot()
@@ -299,7 +300,9 @@ final class SimClient extends Host {
           status.leads() && topology.trouble().contains("is unreachable") ? 1 : 0);
       long epoch = topology.snapshot().version().configEpoch();
       world.log("%s uses %s in epoch %d, %s %s", this, master, epoch, process, topology.trouble());
-      world.records.published(this, epoch);
+      if (mayLead || master != before) { // A job may keep a master that has lost its majority.
+        world.records.published(this, epoch);
+      }
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       world.log("%s answers %s", this, answer.result());
       answers.add(answer.result());
