@@ -187,8 +187,9 @@ final class ShopRedis
 
     private function monitor(string $host, int $port): RedisSentinel
     {
+        $auth = $this->monitorPassword === null ? [] : [$this->monitorPassword];
         return version_compare(phpversion('redis'), '6', '<')
-            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout, $this->monitorPassword)
+            ? new RedisSentinel($host, $port, $this->timeout, null, 0, $this->timeout, ...$auth)
             : new RedisSentinel(
                 ['host' => $host, 'port' => $port, 'connectTimeout' => $this->timeout, 'readTimeout' => $this->timeout]
                     + ($this->monitorPassword === null ? [] : ['auth' => $this->monitorPassword]),

@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.sim.SimResolver;
 import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.MasterProcess;
@@ -80,6 +81,9 @@ final class SimClient extends Host {
 
   /** The term of {@link #sentRegister}. */
   private long term;
+
+  /** The last value that did not erase a register. */
+  private String sentRecord = "";
 
   SimClient(ElectionWorld world, String name, boolean usesLease, SimResolver resolver) {
     this.resolver = resolver;
@@ -237,8 +241,9 @@ final class SimClient extends Host {
   /** A paused leader may only reinstate the master, or complete a promotion that has happened. */
   private void checkPause(CoreAction.ToLink action) {
     if (action instanceof CoreAction.MakeMaster && !wasOrdered && world.guaranteed) {
+      ElectionRecord record = Register.parse(sentRecord).record();
       world.check(
-          !Register.parse(sentRegister).record().paused()
+          !record.paused()
               || world.node(action.target().address()).name.equals(masterName())
               || hasSeenPromotion,
           "PAUSE: %s promotes %s",
@@ -267,6 +272,7 @@ final class SimClient extends Host {
     if (command.size() == 4 && command.get(2).equals(Register.SETTING)) {
       sentRegister = command.get(3);
       String[] fields = sentRegister.split(":");
+      sentRecord = fields.length > 4 ? sentRegister : sentRecord;
       term = fields.length > 4 ? Long.parseLong(fields[4]) : term;
     }
   }
