@@ -107,7 +107,9 @@ public final class FailoverFlow {
     if (!s.departures.livingMaster() || !early || planned || g.master().sDown()) {
       return false;
     }
-    return !g.countsCopies() || isTheSameProcess(g); // or it is as good as dead
+    // A master that has exited is not marked as down while the new address of its name is awaited.
+    return !g.countsCopies()
+        || isTheSameProcess(g) && !g.term().isGone(); // or it is as good as dead
   }
 
   private void startIfNeeded(Group g) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,31 @@ class MovedNodeSimulationTest {
   @MethodSource("setups")
   void aMasterThatKeepsAReplicaIsFencedWhenItsNameMoves(Setup setup) {
     Scene.play(setup, s -> abandonMaster(s, true));
+  }
+
+  @Test
+  void aFailoverWithCopiesContinuesWhenTheNameMovesDuringTheSelection() {
+    Scene.play(
+        new Setup(3, 1, Scene.DOWN_AFTER, 1, 0, true, true, "", Setup.Naming.WITHOUT_ROLE),
+        s -> {
+          SimClient leader = s.startLeader();
+          s.clock.run(3_000);
+          SimNode old = s.node(0);
+          s.once(
+              "Detach",
+              connection -> {
+                connection.requests.heldUntil = s.clock.now + 200;
+                SimNode next = new Moves(s.world).move(old, s.world.addVacancy());
+                next.start(0);
+                next.stoppedUntil = s.clock.now + 500;
+                leader.configure(s.world.names());
+              });
+
+          s.crash(old);
+
+          s.await(
+              "a replica is promoted", () -> leader.master != old && leader.hasWritableMaster());
+        });
   }
 
   /** The writer still reaches all registers, so only a commit can end its lease. */
