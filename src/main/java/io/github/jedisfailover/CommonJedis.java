@@ -30,7 +30,7 @@ abstract class CommonJedis extends UnifiedJedis {
       CommandExecutor executor,
       ConnectionProvider provider,
       JedisClientConfig config) {
-    super(new RoutedCommands(executor, provider), config.getRedisProtocol());
+    super(new RoutedCommands(context, executor, provider), config.getRedisProtocol());
     this.context = context;
     JedisFeatures.treatAsConfigured(this, config);
   }

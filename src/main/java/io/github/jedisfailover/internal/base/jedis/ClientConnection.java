@@ -73,7 +73,7 @@ final class ClientConnection extends Connection {
   }
 
   /** Uses reflection, because no accessor exists in all supported Jedis releases. */
-  private static ConnectionProvider providerOf(UnifiedJedis client) {
+  static ConnectionProvider providerOf(UnifiedJedis client) {
     try {
       Field provider = UnifiedJedis.class.getDeclaredField("provider");
       provider.setAccessible(true);

@@ -1,12 +1,15 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.topology.TopologyView;
 import java.util.Map;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 import redis.clients.jedis.util.Pool;
@@ -15,7 +18,8 @@ import redis.clients.jedis.util.Pool;
  * The client's {@link RoutedConnections} in the form that a {@code RedisClient} needs: its {@code
  * getPool()} casts to the pooled provider.
  */
-public final class MasterConnectionProvider extends PooledConnectionProvider {
+public final class MasterConnectionProvider extends PooledConnectionProvider
+    implements ClientAccess {
   private final RoutedConnections connections;
   private final Connection commands;
   private final PipelineReplay next;
@@ -62,6 +66,16 @@ public final class MasterConnectionProvider extends PooledConnectionProvider {
   @Override
   public Map<?, Pool<Connection>> getPrimaryNodesConnectionMap() {
     return connections.getPrimaryNodesConnectionMap();
+  }
+
+  @Override
+  public JedisClientConfig clientConfig() {
+    return connections.context().config().clientConfig();
+  }
+
+  @Override
+  public TopologyView topology() {
+    return connections.context().topology();
   }
 
   @Override

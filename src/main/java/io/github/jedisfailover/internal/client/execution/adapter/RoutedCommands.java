@@ -1,9 +1,13 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.topology.TopologyView;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.util.IOUtils;
@@ -13,7 +17,8 @@ import redis.clients.jedis.util.IOUtils;
  * ConnectionProvider} that Jedis expects.
  */
 @NullMarked
-public final class RoutedCommands implements ConnectionProvider {
+public final class RoutedCommands implements ConnectionProvider, ClientAccess {
+  private final CallContext context;
   private final CommandExecutor executor;
   private final ConnectionProvider connections;
   private final Connection commands;
@@ -21,7 +26,9 @@ public final class RoutedCommands implements ConnectionProvider {
   /**
    * @param executor is closed together with this provider
    */
-  public RoutedCommands(CommandExecutor executor, ConnectionProvider connections) {
+  public RoutedCommands(
+      CallContext context, CommandExecutor executor, ConnectionProvider connections) {
+    this.context = context;
     this.executor = executor;
     this.connections = connections;
     this.commands = new RoutingConnection(executor);
@@ -46,6 +53,16 @@ public final class RoutedCommands implements ConnectionProvider {
   @Override
   public Map<?, ?> getPrimaryNodesConnectionMap() {
     return connections.getPrimaryNodesConnectionMap();
+  }
+
+  @Override
+  public JedisClientConfig clientConfig() {
+    return context.config().clientConfig();
+  }
+
+  @Override
+  public TopologyView topology() {
+    return context.topology();
   }
 
   @Override

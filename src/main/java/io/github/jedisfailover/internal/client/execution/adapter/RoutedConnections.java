@@ -43,6 +43,10 @@ public final class RoutedConnections implements ConnectionProvider {
     this.onSwitch = onSwitch;
   }
 
+  CallContext context() {
+    return context;
+  }
+
   public RoutedConnections view(CallContext own) {
     return new RoutedConnections(own, new NodeSearch(own), turns, onSwitch);
   }

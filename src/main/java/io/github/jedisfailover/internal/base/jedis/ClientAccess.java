@@ -1,0 +1,26 @@
+package io.github.jedisfailover.internal.base.jedis;
+
+import io.github.jedisfailover.topology.TopologyView;
+import java.util.Optional;
+import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.UnifiedJedis;
+
+/**
+ * Gives integrations the parts of a client that are not public API. The connection providers
+ * implement it, because the client itself may be one of Jedis' own types.
+ */
+@NullMarked
+public interface ClientAccess {
+  /** Returns an empty value if the client does not use this library's connections. */
+  static Optional<ClientAccess> of(UnifiedJedis client) {
+    return ClientConnection.providerOf(client) instanceof ClientAccess access
+        ? Optional.of(access)
+        : Optional.empty();
+  }
+
+  /** Returns the current settings for connections to the Redis servers. */
+  JedisClientConfig clientConfig();
+
+  TopologyView topology();
+}
