@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
 import java.util.Locale;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSocket;
@@ -49,21 +51,15 @@ public final class TlsLayer {
       throws IOException, GeneralSecurityException {
     SslOptions options = config.getSslOptions();
     SSLSocketFactory factory = config.getSslSocketFactory();
-    SSLParameters parameters = config.getSslParameters();
     if (options != null) {
       factory = options.createSslContext().getSocketFactory();
-      parameters = options.getSslParameters();
     } else if (factory == null) {
       factory = (SSLSocketFactory) SSLSocketFactory.getDefault();
     } else if (factory instanceof CurrentSocketFactory ours) {
       factory = ours.resuming();
     }
-    if (parameters == null) {
-      parameters = new SSLParameters();
-      parameters.setEndpointIdentificationAlgorithm("HTTPS");
-    }
     SSLSocket tls = (SSLSocket) factory.createSocket(plain, node.getHost(), node.getPort(), true);
-    tls.setSSLParameters(parameters);
+    tls.setSSLParameters(parameters(config));
     tls.startHandshake();
     boolean verified =
         config.getHostnameVerifier() == null
@@ -72,5 +68,40 @@ public final class TlsLayer {
       throw new SSLPeerUnverifiedException("The certificate is not for " + node.getHost());
     }
     return new SSLSocketWrapper(tls, plain);
+  }
+
+  /**
+   * Returns an engine with the settings of {@link #over}. The caller applies the host name
+   * verifier.
+   */
+  @SuppressWarnings("deprecation") // The settings that SslOptions replaces still apply.
+  public static SSLEngine engine(HostAndPort node, JedisClientConfig config)
+      throws IOException, GeneralSecurityException {
+    SSLContext context;
+    if (config.getSslOptions() != null) {
+      context = config.getSslOptions().createSslContext();
+    } else if (config.getSslSocketFactory() instanceof CurrentSocketFactory ours) {
+      context = ours.context();
+    } else if (config.getSslSocketFactory() == null) {
+      context = SSLContext.getDefault();
+    } else {
+      throw new GeneralSecurityException("A custom SSLSocketFactory cannot create an SSLEngine");
+    }
+    SSLEngine engine = context.createSSLEngine(node.getHost(), node.getPort());
+    engine.setUseClientMode(true);
+    engine.setSSLParameters(parameters(config));
+    return engine;
+  }
+
+  @SuppressWarnings("deprecation") // The settings that SslOptions replaces still apply.
+  private static SSLParameters parameters(JedisClientConfig config) {
+    SslOptions options = config.getSslOptions();
+    SSLParameters parameters =
+        options == null ? config.getSslParameters() : options.getSslParameters();
+    if (parameters == null) {
+      parameters = new SSLParameters();
+      parameters.setEndpointIdentificationAlgorithm("HTTPS");
+    }
+    return parameters;
   }
 }

@@ -59,6 +59,11 @@ public final class CurrentSocketFactory extends SSLSocketFactory {
     return sessions == null ? this : sessions.getSocketFactory();
   }
 
+  /** Returns the context for one connection. */
+  public SSLContext context() {
+    return context.get();
+  }
+
   private SSLSocketFactory current() {
     return context.get().getSocketFactory();
   }

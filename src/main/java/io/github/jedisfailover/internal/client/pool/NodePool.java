@@ -328,6 +328,10 @@ public final class NodePool {
     return loans.waiting();
   }
 
+  boolean admits(String runId) {
+    return gate.admits(runId);
+  }
+
   PoolMeter meter() {
     return meter;
   }

@@ -64,6 +64,12 @@ final class RunIdGate {
     }
   }
 
+  /** Whether a connection that was admitted with this run ID may still be used. */
+  boolean admits(String runId) {
+    MasterProcess report = usable;
+    return !isShut(report) && (runId.isEmpty() || report.admits(runId));
+  }
+
   boolean isShut() {
     return isShut(usable);
   }

@@ -111,6 +111,10 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     }
   }
 
+  public InetSocketAddress remoteAddress() {
+    return (InetSocketAddress) socket.getRemoteSocketAddress();
+  }
+
   public NodeEvidence evidence() {
     return live.evidence();
   }
