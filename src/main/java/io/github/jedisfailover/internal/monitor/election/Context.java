@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.KeyspaceEventsWarning;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ final class Context {
 
   final Routes routes;
   final OtherManagers managers = new OtherManagers();
+  final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
 
   boolean warnedOfRewrite;
   long now;

@@ -592,6 +592,7 @@ final class Leader implements LeaderLinks.Listener {
   }
 
   private void maintainGroup() {
+    links.compareKeyspaceEvents(record);
     List<NodeReport> responsive = links.responsive();
     Set<NodeAddress> configured = context.configured(record);
     Members target =

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.KeyspaceEventsWarning;
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
@@ -57,6 +58,9 @@ final class LeaderLink {
 
   /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Object subscribers = List.of();
+
+  /** The last reply to {@link KeyspaceEventsWarning#READ}. */
+  Object keyspaceEvents = List.of();
 
   /** The node ID that this leader writes; empty until the process is recorded. */
   String label = "";
@@ -147,6 +151,7 @@ final class LeaderLink {
     refuses = refused;
     closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
     subscribers = List.of();
+    keyspaceEvents = List.of();
     label = "";
     saveAttempt = null;
     saved = null;
@@ -174,10 +179,12 @@ final class LeaderLink {
       seizure()
           .channel
           .send(
-              List.of(NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS),
+              List.of(
+                  NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS, KeyspaceEventsWarning.READ),
               replies -> {
                 checkAt = context.now + CHECK_MILLIS;
                 subscribers = replies.get(1);
+                keyspaceEvents = replies.get(2);
                 comparison.accept(replies.get(0));
               });
     }

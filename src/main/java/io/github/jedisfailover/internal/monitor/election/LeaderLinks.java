@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election;
 
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -225,6 +226,18 @@ final class LeaderLinks implements Seizure.Owner {
   /** The members' last replies to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Stream<Object> subscribers(Members members) {
     return carriers(members.all()).map(link -> link.subscribers);
+  }
+
+  /** Any node of the group can become the master, also one that is no member of the election. */
+  void compareKeyspaceEvents(ElectionRecord record) {
+    Map<NodeAddress, String> values = new TreeMap<>();
+    for (LeaderLink link : carriers(record.nodes()).toList()) {
+      NodeReport.setting(link.keyspaceEvents).ifPresent(value -> values.put(link.address, value));
+    }
+    context
+        .keyspaceEvents
+        .check(values, context.now)
+        .ifPresent(warning -> context.log(CoreAction.Level.WARNING, warning));
   }
 
   /** Erases the registers of the nodes that are no longer members. */

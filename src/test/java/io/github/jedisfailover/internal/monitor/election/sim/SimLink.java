@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.KeyspaceEventsWarning;
 import io.github.jedisfailover.internal.monitor.link.ElectionQueue;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -76,7 +77,8 @@ final class SimLink {
     List<Object> replies = new ArrayList<>();
     long delay = world.delay();
     for (List<String> words : commands) {
-      delay += world.gap();
+      // No decision uses that reply, so it needs no interleavings of its own.
+      delay += words.equals(KeyspaceEventsWarning.READ) ? 0 : world.gap();
       connection.request(
           delay,
           () -> words.get(0).equals("PUBLISH") ? node.writesPausedUntil : 0,
