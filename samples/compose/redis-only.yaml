@@ -8,18 +8,27 @@ x-redis: &redis
     interval: 1s
     start_period: 1m
 
+# A replica gets the master's address and not its name. Redis blocks while it looks up a name, which can take
+# 10 s for a stopped container and prevents the failover. If redis-0 is down, the application assigns a master.
+x-replica: &replica
+  <<: *redis
+  command:
+    - sh
+    - -c
+    - |
+      set -- $$(getent hosts redis-0)
+      master=$${1:+$$1 6379}
+      exec docker-entrypoint.sh redis-server --protected-mode no --repl-diskless-sync-delay 0 --replicaof $${master:-127.0.0.1 1}
+  depends_on: [redis-0]
+
 services:
   redis-0:
     <<: *redis
     command: redis-server --protected-mode no --repl-diskless-sync-delay 0
     ports: ["127.0.0.1:${REDIS_0_PORT:-6379}:6379"]
   redis-1:
-    <<: *redis
-    command: redis-server --protected-mode no --repl-diskless-sync-delay 0 --replicaof redis-0 6379
+    <<: *replica
     ports: ["127.0.0.1:${REDIS_1_PORT:-6380}:6379"]
-    depends_on: [redis-0]
   redis-2:
-    <<: *redis
-    command: redis-server --protected-mode no --repl-diskless-sync-delay 0 --replicaof redis-0 6379
+    <<: *replica
     ports: ["127.0.0.1:${REDIS_2_PORT:-6381}:6379"]
-    depends_on: [redis-0]

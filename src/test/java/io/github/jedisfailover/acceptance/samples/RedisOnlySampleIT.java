@@ -67,6 +67,34 @@ class RedisOnlySampleIT {
   }
 
   /**
+   * No DNS server answers for the name of a stopped container here. A replica that looked up its
+   * master's name would block, and only a failover before its first lookup would succeed.
+   */
+  @Test
+  void aFailoverSucceedsAfterTheNameOfTheMasterHasGone() throws Exception {
+    documented("up");
+    try (RedisFailoverClient client = client()) {
+      writeAndAwaitReplication(client, "before", SERVERS);
+      await().untilAsserted(() -> assertThat(client.health().status()).isEqualTo(HealthStatus.UP));
+    }
+    documented("kill");
+    List<String> replicas = List.of("redis-1", "redis-2");
+    await("the replicas have tried to reconnect")
+        .until(
+            () ->
+                replicas.stream()
+                    .allMatch(
+                        replica ->
+                            redis(replica, "INFO replication")
+                                .matches(
+                                    "(?s).*master_link_down_since_seconds:([2-9]|[0-9]{2}).*")));
+
+    try (RedisFailoverClient client = client()) {
+      writeAndAwaitReplication(client, "after the kill", replicas);
+    }
+  }
+
+  /**
    * As with Docker Desktop, the host cannot reach the addresses that the servers report. On Linux,
    * a container cannot tell a published port from a direct connection, so the test publishes
    * another port.
@@ -106,14 +134,17 @@ class RedisOnlySampleIT {
     return project.run("docker inspect --format '" + format + "' " + project.container(server));
   }
 
+  private RedisFailoverClient client() {
+    return RedisFailoverClient.builder()
+        .nodes(nodes.toArray(String[]::new))
+        .election(ElectionMode.NODES)
+        .build();
+  }
+
   private void killAndRestart(Consumer<String> onStart) throws Exception {
     documented("up");
     SERVERS.forEach(onStart);
-    try (RedisFailoverClient client =
-        RedisFailoverClient.builder()
-            .nodes(nodes.toArray(String[]::new))
-            .election(ElectionMode.NODES)
-            .build()) {
+    try (RedisFailoverClient client = client()) {
       writeAndAwaitReplication(client, "before", SERVERS);
       await().untilAsserted(() -> assertThat(client.health().status()).isEqualTo(HealthStatus.UP));
 
