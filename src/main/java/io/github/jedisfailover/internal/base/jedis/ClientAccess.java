@@ -23,4 +23,7 @@ public interface ClientAccess {
   JedisClientConfig clientConfig();
 
   TopologyView topology();
+
+  /** Waits for a usable master as a write does, and checks it with a new connection. */
+  AdmittedMaster awaitMaster();
 }

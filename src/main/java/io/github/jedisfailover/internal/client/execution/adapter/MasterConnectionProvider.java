@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.NodePool;
@@ -71,6 +72,11 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   @Override
   public JedisClientConfig clientConfig() {
     return connections.context().config().clientConfig();
+  }
+
+  @Override
+  public AdmittedMaster awaitMaster() {
+    return connections.awaitMaster();
   }
 
   @Override

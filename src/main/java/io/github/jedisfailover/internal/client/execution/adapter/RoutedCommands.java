@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.topology.TopologyView;
@@ -58,6 +59,11 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   @Override
   public JedisClientConfig clientConfig() {
     return context.config().clientConfig();
+  }
+
+  @Override
+  public AdmittedMaster awaitMaster() {
+    return new RoutedConnections(context).awaitMaster();
   }
 
   @Override

@@ -1,11 +1,13 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.config.OnSwitch;
+import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
+import io.github.jedisfailover.internal.client.pool.DialledMaster;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -97,6 +99,10 @@ public final class RoutedConnections implements ConnectionProvider {
   public Map<?, Pool<Connection>> getPrimaryNodesConnectionMap() {
     NodePool pool = atMaster((lane, rounds) -> lane.pool(), context.clock().nanos());
     return Map.of(pool.address(), pool.jedisPool());
+  }
+
+  AdmittedMaster awaitMaster() {
+    return atMaster((lane, rounds) -> DialledMaster.of(lane.pool()), context.clock().nanos());
   }
 
   private <R> R atMaster(BiFunction<Lane, CandidateRounds, R> step, long start) {
