@@ -5,12 +5,17 @@ import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
 /** One client out of defaults, settings and what the application adds. */
 final class ClientAssembly {
+  private static final Logger log = LoggerFactory.getLogger(ClientAssembly.class);
+
   /** What is of the configured group and not of one that somebody else knows. */
   private static final String[] OF_THE_GROUP = {
     "nodes",
@@ -45,7 +50,18 @@ final class ClientAssembly {
    */
   RedisFailover start(
       JedisFailoverConnectionDetails details, List<JedisFailoverBuilderCustomizer> customizers) {
+    String note = properties.ignored();
     try {
+      Optional<ServiceServer> service =
+          details == null
+              ? defaults
+                  .serviceAddress()
+                  .flatMap(address -> ServiceServer.at(address, defaults, values.all()))
+              : Optional.empty();
+      if (service.isPresent()) {
+        note = "\n" + service.get();
+        return startOn(service.get(), customizers);
+      }
       RedisFailover.Builder builder = RedisFailover.builder();
       JedisClientConfig connections = defaults.connections(details == null);
       builder.clientConfig(connections).poolConfig(defaults.pool());
@@ -60,12 +76,25 @@ final class ClientAssembly {
       customizers.forEach(c -> c.customize(builder));
       return builder.build();
     } catch (IllegalArgumentException e) {
-      throw new WrongSettingException(e, properties.ignored());
+      throw new WrongSettingException(e, note);
     } catch (MasterUnavailableException e) {
-      throw properties.ignored().isEmpty()
-          ? e
-          : new MasterUnavailableException(e.getMessage() + properties.ignored(), e);
+      throw note.isEmpty() ? e : new MasterUnavailableException(e.getMessage() + note, e);
     }
+  }
+
+  private RedisFailover startOn(
+      ServiceServer server, List<JedisFailoverBuilderCustomizer> customizers) {
+    log.warn("{}", server);
+    RedisFailover.Builder builder = RedisFailover.builder();
+    builder
+        .clientConfig(server.connections())
+        .poolConfig(defaults.pool())
+        .settings(server.settings());
+    customizers.forEach(c -> c.customize(builder));
+    // A customizer must not lead a test back to the group.
+    return builder
+        .nodes(new NodeAddress(server.address().getHost(), server.address().getPort()))
+        .build();
   }
 
   /** Boot's TLS properties apply to its Sentinels too. */

@@ -28,6 +28,9 @@ import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
  *
  * <p>With {@code jedis-failover.enabled=true} and none of these, the client adopts {@code
  * spring.data.redis.sentinel.*}.
+ *
+ * <p>A service connection to a single server outside the group replaces the configured addresses.
+ * It does not activate this configuration.
  */
 @AutoConfiguration(
     beforeName = {
@@ -43,6 +46,12 @@ public final class JedisFailoverAutoConfiguration {
 
   /** Made by Spring Boot. */
   JedisFailoverAutoConfiguration() {}
+
+  @Bean
+  static BypassWarnings jedisFailoverBypassWarnings(
+      ListableBeanFactory beans, Environment environment) {
+    return new BypassWarnings(beans, environment);
+  }
 
   @Bean
   JedisFailoverProperties jedisFailoverProperties(

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.integration.spring;
 
 import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
@@ -28,9 +30,7 @@ final class OnFailoverSettings extends AnyNestedCondition {
   @ConditionalOnMissingBean(
       type = {
         "io.github.jedisfailover.RedisFailover",
-        "io.github.jedisfailover.RedisFailoverClient",
-        SpringDataDetails.BOOT_4,
-        SpringDataDetails.BOOT_3
+        "io.github.jedisfailover.RedisFailoverClient"
       })
   static final class ByAdoption {}
 
@@ -39,8 +39,9 @@ final class OnFailoverSettings extends AnyNestedCondition {
     public ConditionOutcome getMatchOutcome(
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       return new ConditionOutcome(
-          new BootSentinels(context.getEnvironment()).areRequested(),
-          "jedis-failover.enabled=true with spring.data.redis.sentinel.nodes");
+          new BootSentinels(context.getEnvironment()).areRequested()
+              && !SpringDataDetails.areDefinedByApplication(context.getBeanFactory()),
+          "jedis-failover.enabled=true with spring.data.redis.sentinel.nodes and no own connection details");
     }
   }
 
@@ -56,11 +57,7 @@ final class OnFailoverSettings extends AnyNestedCondition {
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       MarkedProperties.refuseIn(context.getEnvironment());
       ConditionMessage.Builder message = ConditionMessage.forCondition("Jedis Failover");
-      return NAMES.stream()
-          .filter(name -> !"uri".equals(name) || !isUriForOwnClient(context))
-          .map(PropertyNames::property)
-          .filter(name -> isSet(context.getEnvironment(), name))
-          .findFirst()
+      return property(context.getEnvironment(), context.getBeanFactory())
           .map(name -> ConditionOutcome.match(message.foundExactly(name)))
           .orElseGet(
               () ->
@@ -70,9 +67,17 @@ final class OnFailoverSettings extends AnyNestedCondition {
                           .items(NAMES.stream().map(PropertyNames::property).toList())));
     }
 
-    private static boolean isUriForOwnClient(ConditionContext context) {
-      return JedisFailoverProperties.isUriFromVariable(context.getEnvironment())
-          && OwnBeans.hasClient(context.getBeanFactory());
+    /** Returns the first property that gives the auto-configuration an address. */
+    static Optional<String> property(Environment environment, ListableBeanFactory beans) {
+      return NAMES.stream()
+          .filter(name -> !"uri".equals(name) || !isUriForOwnClient(environment, beans))
+          .map(PropertyNames::property)
+          .filter(name -> isSet(environment, name))
+          .findFirst();
+    }
+
+    private static boolean isUriForOwnClient(Environment environment, ListableBeanFactory beans) {
+      return JedisFailoverProperties.isUriFromVariable(environment) && OwnBeans.hasClient(beans);
     }
 
     private static boolean isSet(Environment environment, String name) {

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLParameters;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
@@ -11,6 +12,7 @@ import org.springframework.util.StringUtils;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPoolConfig;
 import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 
@@ -46,6 +48,22 @@ final class SpringDataDefaults {
    * @param login whether user and password are known to Spring Data, and not to somebody else
    */
   JedisClientConfig connections(boolean login) {
+    return connections(login, sslBundle());
+  }
+
+  /** Returns the address of the service connection, if there is one. */
+  Optional<HostAndPort> serviceAddress() {
+    return details.source() == SpringDataDetails.Source.SERVICE_CONNECTION
+        ? Optional.ofNullable(details.address())
+        : Optional.empty();
+  }
+
+  /** Ignores the scheme of Boot's URL, which describes another server. */
+  JedisClientConfig serviceConnections() {
+    return connections(true, details.tls());
+  }
+
+  private JedisClientConfig connections(boolean login, SslBundle bundle) {
     // Spring Data converts what RESP2 replies with.
     DefaultJedisClientConfig.Builder config =
         DefaultJedisClientConfig.builder().protocol(RedisProtocol.RESP2);
@@ -63,7 +81,6 @@ final class SpringDataDefaults {
     ifSet(
         "connect-timeout", Duration.class, t -> config.connectionTimeoutMillis((int) t.toMillis()));
     ifSet("client-name", String.class, name -> ifText(name, config::clientName));
-    SslBundle bundle = sslBundle();
     if (bundle != null) {
       tls(config, bundle);
     }

@@ -1,25 +1,32 @@
 package io.github.jedisfailover.integration.spring;
 
-import java.lang.reflect.Method;
-import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.container.ContainerImageMetadata;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Protocol;
 
 /**
  * Boot's connection details for Redis, which come from properties, a URL or a container. They are
  * read by reflection, because the bean's type has different names in Boot 3 and Boot 4.
  *
+ * @param address {@code null} if the details name no single server
  * @param database {@code null} if it is unknown
  * @param tls {@code null} if there is no SSL bundle
  * @param bundles the registry that reports updates of the bundle, if there is one
  */
 @NullMarked
 record SpringDataDetails(
+    Source source,
+    @Nullable HostAndPort address,
     @Nullable String username,
     @Nullable String password,
     @Nullable Integer database,
@@ -29,36 +36,78 @@ record SpringDataDetails(
       "org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails";
   static final String BOOT_3 =
       "org.springframework.boot.autoconfigure.data.redis.RedisConnectionDetails";
-  private static final List<String> TYPES = List.of(BOOT_4, BOOT_3);
+
+  /** Where the details come from. */
+  enum Source {
+    PROPERTIES,
+    SERVICE_CONNECTION,
+    APPLICATION;
+
+    String description() {
+      return switch (this) {
+        case PROPERTIES -> "the spring.data.redis properties";
+        case SERVICE_CONNECTION -> "the service connection";
+        case APPLICATION -> "the application's connection details bean";
+      };
+    }
+  }
 
   static SpringDataDetails in(ListableBeanFactory beans) {
-    ClassLoader loader = SpringDataDetails.class.getClassLoader();
-    return TYPES.stream()
-        .filter(name -> ClassUtils.isPresent(name, loader))
-        .map(name -> beans.getBeanProvider(ClassUtils.resolveClassName(name, loader)))
-        .findFirst()
-        .map(bean -> read(bean.getIfAvailable(), beans))
-        .orElseGet(() -> read(null, beans));
-  }
-
-  private static SpringDataDetails read(@Nullable Object details, ListableBeanFactory beans) {
-    Object standalone = get(details, "getStandalone");
-    Object ofNode = get(standalone, "getSslBundle"); // Boot 3 keeps it here.
-    return new SpringDataDetails(
-        (String) get(details, "getUsername"),
-        (String) get(details, "getPassword"),
-        (Integer) get(standalone, "getDatabase"),
-        (SslBundle) (ofNode == null ? get(details, "getSslBundle") : ofNode),
-        beans.getBeanProvider(SslBundles.class).getIfUnique());
-  }
-
-  /** Calls a getter. Returns {@code null} if the target is {@code null} or has no such method. */
-  private static @Nullable Object get(@Nullable Object target, String getter) {
-    Method method = target == null ? null : ReflectionUtils.findMethod(target.getClass(), getter);
-    if (method == null) {
-      return null;
+    Class<?> type = type().orElse(null);
+    Object details = type == null ? null : beans.getBeanProvider(type).getIfAvailable();
+    SslBundles bundles = beans.getBeanProvider(SslBundles.class).getIfUnique();
+    if (type == null || details == null) {
+      return new SpringDataDetails(Source.PROPERTIES, null, null, null, null, null, bundles);
     }
-    ReflectionUtils.makeAccessible(method);
-    return ReflectionUtils.invokeMethod(method, target);
+    Object ofNode =
+        Reflective.get(type, details, "getStandalone", "getSslBundle"); // Boot 3 has it.
+    return new SpringDataDetails(
+        sourceOf(details, beans),
+        addressOf(type, details),
+        (String) Reflective.get(type, details, "getUsername"),
+        (String) Reflective.get(type, details, "getPassword"),
+        (Integer) Reflective.get(type, details, "getStandalone", "getDatabase"),
+        (SslBundle) (ofNode == null ? Reflective.get(type, details, "getSslBundle") : ofNode),
+        bundles);
+  }
+
+  /** The answer is meaningful only before Boot defines the details for its properties. */
+  static boolean areDefinedByApplication(ListableBeanFactory beans) {
+    return names(beans).anyMatch(name -> !isServiceConnection(name, beans));
+  }
+
+  private static Optional<Class<?>> type() {
+    return Reflective.type(BOOT_4).or(() -> Reflective.type(BOOT_3));
+  }
+
+  private static Stream<String> names(ListableBeanFactory beans) {
+    return type().stream()
+        .map(type -> BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, type, true, false))
+        .flatMap(Stream::of);
+  }
+
+  private static @Nullable HostAndPort addressOf(Class<?> type, Object details) {
+    return Reflective.get(type, details, "getStandalone", "getHost") instanceof String host
+            && Reflective.get(type, details, "getStandalone", "getPort") instanceof Integer port
+        ? new HostAndPort(host, port < 0 ? Protocol.DEFAULT_PORT : port) // A URL may have no port.
+        : null;
+  }
+
+  private static Source sourceOf(Object details, ListableBeanFactory beans) {
+    if (names(beans)
+        .anyMatch(name -> isServiceConnection(name, beans) && beans.getBean(name) == details)) {
+      return Source.SERVICE_CONNECTION;
+    }
+    return details.getClass().getName().startsWith("org.springframework.boot.")
+        ? Source.PROPERTIES
+        : Source.APPLICATION;
+  }
+
+  /** Boot marks the beans of Testcontainers and Docker Compose with the container's image. */
+  private static boolean isServiceConnection(String name, @Nullable BeanFactory beans) {
+    return beans instanceof ConfigurableListableBeanFactory factory
+        && (factory.containsBeanDefinition(name)
+            ? ContainerImageMetadata.isPresent(factory.getBeanDefinition(name))
+            : isServiceConnection(name, factory.getParentBeanFactory()));
   }
 }

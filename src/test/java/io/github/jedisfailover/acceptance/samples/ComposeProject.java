@@ -1,12 +1,10 @@
 package io.github.jedisfailover.acceptance.samples;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import io.github.jedisfailover.docs.DocumentedCommand;
 import io.github.jedisfailover.testing.containers.Engine;
-import io.github.jedisfailover.testsupport.SearchPath;
 import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -37,14 +35,9 @@ final class ComposeProject implements AutoCloseable {
   /** Skips the test if Docker or Compose is missing. */
   ComposeProject(Path file, Path directory) {
     Engine.assume();
-    SearchPath.assumeInstalled("docker");
     this.directory = directory;
     overrideFile = directory.resolve("override.json");
-    program = succeeds("docker compose version") ? "docker compose" : "docker-compose";
-    assumeTrue(
-        succeeds(program + " ls"),
-        "Docker Compose 2 or later is not installed"
-            + (SearchPath.find("micromamba").isEmpty() ? ", and neither is micromamba" : ""));
+    program = Engine.assumeCompose();
     environment.put("COMPOSE_PROJECT_NAME", name);
     environment.put("COMPOSE_FILE", file.toAbsolutePath() + ":" + overrideFile);
   }

@@ -35,6 +35,10 @@ final class BootProcess implements AutoCloseable {
     process.getOutputStream().flush();
   }
 
+  void closeInput() throws IOException {
+    process.getOutputStream().close();
+  }
+
   /** Waits for the first complete line that starts with the prefix, and returns its remainder. */
   String awaitLine(String prefix) throws IOException {
     await()

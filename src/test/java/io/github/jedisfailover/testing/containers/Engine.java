@@ -1,5 +1,7 @@
 package io.github.jedisfailover.testing.containers;
 
+import io.github.jedisfailover.testsupport.SearchPath;
+import java.io.IOException;
 import org.junit.jupiter.api.Assumptions;
 import org.testcontainers.DockerClientFactory;
 import org.testcontainers.images.RemoteDockerImage;
@@ -19,6 +21,33 @@ public final class Engine {
       new RemoteDockerImage(DockerImageName.parse(image)).get();
     } catch (Exception e) {
       skip("the image " + image + " cannot be had: " + e.getMessage());
+    }
+  }
+
+  public static String image() {
+    return RedisReplicationContainers.configuredImage();
+  }
+
+  /** Returns the command for Docker Compose, or skips the test if it is missing. */
+  public static String assumeCompose() {
+    SearchPath.assumeInstalled("docker");
+    String program = succeeds("docker compose version") ? "docker compose" : "docker-compose";
+    Assumptions.assumeTrue(
+        succeeds(program + " ls"),
+        "Docker Compose 2 or later is not installed"
+            + (SearchPath.find("micromamba").isEmpty() ? ", and neither is micromamba" : ""));
+    return program;
+  }
+
+  private static boolean succeeds(String command) {
+    ProcessBuilder process =
+        new ProcessBuilder(command.split(" "))
+            .redirectErrorStream(true)
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD);
+    try {
+      return process.start().onExit().join().exitValue() == 0;
+    } catch (IOException e) {
+      return false;
     }
   }
 
