@@ -21,7 +21,7 @@ import org.springframework.util.ReflectionUtils;
 @NullMarked
 final class Boot3Health {
   static final String INDICATOR = "org.springframework.boot.actuate.health.HealthIndicator";
-  private static final String PACKAGE = "org.springframework.boot.actuate.health.";
+  static final String PACKAGE = "org.springframework.boot.actuate.health.";
 
   private Boot3Health() {}
 

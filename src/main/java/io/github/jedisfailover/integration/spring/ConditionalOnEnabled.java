@@ -9,6 +9,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -22,12 +23,17 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @interface ConditionalOnEnabled {
   /** Reads the property. */
   final class Check extends SpringBootCondition {
+    static boolean isEnabled(Environment environment) {
+      String value = environment.getProperty("jedis-failover.enabled", "");
+      return value.isEmpty() || Boolean.parseBoolean(value);
+    }
+
     @Override
     public ConditionOutcome getMatchOutcome(
         ConditionContext context, AnnotatedTypeMetadata metadata) {
       String value = context.getEnvironment().getProperty("jedis-failover.enabled", "");
       return new ConditionOutcome(
-          value.isEmpty() || Boolean.parseBoolean(value),
+          isEnabled(context.getEnvironment()),
           "jedis-failover.enabled is " + (value.isEmpty() ? "not set" : value));
     }
   }

@@ -4,14 +4,14 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
-import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
-import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.beans.factory.FactoryBean;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -31,30 +31,34 @@ public final class JedisFailoverBoot3HealthAutoConfiguration {
   /** Spring Boot calls this constructor. */
   JedisFailoverBoot3HealthAutoConfiguration() {}
 
-  /** Registers a bean definition, because Boot looks for a type that this code cannot name. */
   @Bean
-  static BeanDefinitionRegistryPostProcessor jedisFailoverBoot3Health(
-      ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
-    return new BeanDefinitionRegistryPostProcessor() {
-      @Override
-      public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
-        environment
-            .getPropertySources()
-            .addLast(
-                new MapPropertySource(
-                    "jedis-failover",
-                    Map.of(HealthStatusDefaults.NAME, HealthStatusDefaults.ORDER)));
-        if (!registry.containsBeanDefinition(NAME)) {
-          RootBeanDefinition definition = new RootBeanDefinition();
-          definition.setTargetType(Boot3Health.type("HealthContributor"));
-          definition.setInstanceSupplier(
-              () -> Boot3Health.contributor(beans.getBeansOfType(RedisFailoverClient.class)));
-          registry.registerBeanDefinition(NAME, definition);
-        }
-      }
+  static BeanFactoryPostProcessor jedisFailoverBoot3Health(ConfigurableEnvironment environment) {
+    Map<String, Object> order = Map.of(HealthStatusDefaults.NAME, HealthStatusDefaults.ORDER);
+    return beans ->
+        environment.getPropertySources().addLast(new MapPropertySource("jedis-failover", order));
+  }
 
-      @Override
-      public void postProcessBeanFactory(ConfigurableListableBeanFactory factory) {}
-    };
+  @Bean(NAME)
+  @ConditionalOnMissingBean(name = NAME)
+  static Contributor<?> jedisFailoverHealthContributor(ListableBeanFactory beans) {
+    return new Contributor<>(beans);
+  }
+
+  /**
+   * Creates the contributor, whose type this code cannot name.
+   *
+   * @param <T> stays unresolved, so that Spring calls {@link #getObjectType}
+   */
+  record Contributor<T>(ListableBeanFactory beans) implements FactoryBean<T> {
+    @Override
+    public Class<?> getObjectType() {
+      return Boot3Health.type("HealthContributor");
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // T stands for the object type.
+    public T getObject() {
+      return (T) Boot3Health.contributor(beans.getBeansOfType(RedisFailoverClient.class));
+    }
   }
 }

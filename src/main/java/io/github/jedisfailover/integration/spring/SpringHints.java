@@ -1,0 +1,76 @@
+package io.github.jedisfailover.integration.spring;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.ExecutableMode;
+import org.springframework.aot.hint.MemberCategory;
+import org.springframework.aot.hint.ReflectionHints;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+
+/** Registers this package's reflection and proxies for a native image. */
+@NullMarked
+final class SpringHints implements RuntimeHintsRegistrar {
+  /** The methods that are called by reflection, as regular expressions by type name. */
+  private static final Map<String, String> METHODS =
+      Map.ofEntries(
+          Map.entry(SpringDataDetails.BOOT_3, "get.*"),
+          Map.entry(SpringDataDetails.BOOT_3 + "$Standalone", "get.*"),
+          Map.entry(SpringDataDetails.BOOT_4, "get.*"),
+          Map.entry(SpringDataDetails.BOOT_4 + "$Standalone", "get.*"),
+          Map.entry(Boot3Health.PACKAGE + "CompositeHealthContributor", "fromMap"),
+          Map.entry(Boot3Health.PACKAGE + "Health", "status"),
+          Map.entry(Boot3Health.PACKAGE + "Health$Builder", "withDetails|build"),
+          Map.entry(SessionAutoConfiguration.CONFIGURATION, "setRedisConnectionFactory"),
+          Map.entry(FixedAddresses.REDISSON, "getConfig"),
+          Map.entry("org.redisson.config.Config", "get.*Servers?Config"),
+          Map.entry("org.redisson.config.SingleServerConfig", "getAddress"),
+          Map.entry("org.redisson.config.MasterSlaveServersConfig", "getMasterAddress"));
+
+  private static final String CONNECTION = "org.springframework.data.redis.connection.";
+
+  private static final Map<String, String> FIELDS =
+      Map.of(
+          CONNECTION + "lettuce.LettuceConnectionFactory",
+          "configuration",
+          FixedAddresses.REDISSON_FACTORY,
+          "redisson");
+
+  /** Each of these interfaces has a proxy, which may pass on a call by reflection. */
+  private static final List<String> PROXIES =
+      List.of(
+          Boot3Health.INDICATOR,
+          CONNECTION + "RedisStreamCommands",
+          CONNECTION + "RedisServerCommands");
+
+  /** These types are only looked up by name. */
+  private static final List<String> TYPES =
+      List.of(
+          AotClientCheck.FACTORY,
+          Boot3Health.PACKAGE + "HealthContributor",
+          "io.micrometer.core.instrument.MeterRegistry");
+
+  @Override
+  public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+    ReflectionHints reflection = hints.reflection();
+    TYPES.forEach(name -> reflection.registerTypeIfPresent(loader, name));
+    FIELDS.forEach(
+        (name, field) ->
+            reflection.registerTypeIfPresent(loader, name, type -> type.withField(field)));
+    METHODS.forEach(
+        (name, methods) ->
+            Reflective.type(name).stream()
+                .flatMap(type -> Stream.of(type.getDeclaredMethods()))
+                .filter(method -> method.getName().matches(methods))
+                .forEach(method -> reflection.registerMethod(method, ExecutableMode.INVOKE)));
+    for (String name : PROXIES) {
+      Reflective.type(name).ifPresent(hints.proxies()::registerJdkProxy);
+      reflection.registerTypeIfPresent(loader, name, MemberCategory.INVOKE_PUBLIC_METHODS);
+    }
+    reflection.registerTypeIfPresent(
+        loader, CONNECTION + "jedis.JedisConnection", MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
+  }
+}
