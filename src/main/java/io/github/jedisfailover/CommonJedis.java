@@ -30,7 +30,9 @@ abstract class CommonJedis extends UnifiedJedis {
       CommandExecutor executor,
       ConnectionProvider provider,
       JedisClientConfig config) {
-    super(new RoutedCommands(context, executor, provider), config.getRedisProtocol());
+    super(
+        new RoutedCommands(context, executor, provider, config.getRedisProtocol()),
+        config.getRedisProtocol());
     this.context = context;
     JedisFeatures.treatAsConfigured(this, config);
   }

@@ -12,22 +12,21 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.data.redis.connection.RedisServerCommands;
 import org.springframework.data.redis.connection.RedisStreamCommands;
-import org.springframework.data.redis.connection.jedis.JedisConnection;
 import redis.clients.jedis.AbstractPipeline;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
- * A Spring Data connection over the failover client. It holds a Redis connection only for a
- * pipeline, a transaction or {@code WATCH}, so most instances have nothing to close. Spring Data
- * would find that out through an exception with a stack trace, after nearly every template call.
+ * A Spring Data connection over the failover client. It has something to close only after a
+ * pipeline, a transaction or {@code WATCH}. Spring Data would find that out through an exception
+ * with a stack trace, after nearly every template call.
  *
  * <p>The client may use RESP3. Jedis decodes typed replies for either protocol. This class converts
  * raw replies to their RESP2 form, which Spring Data and its users expect.
  */
 @NullMarked
-final class FailoverConnection extends JedisConnection {
-  private boolean holdsConnection;
+final class FailoverConnection extends TranslatingConnection {
+  private boolean needsClosing;
   private boolean closed;
   private boolean raw;
 
@@ -37,26 +36,30 @@ final class FailoverConnection extends JedisConnection {
 
   @Override
   public void watch(byte[]... keys) {
-    holdsConnection = true;
+    needsClosing = true;
     super.watch(keys);
   }
 
   @Override
   public void multi() {
-    holdsConnection = true;
-    super.multi();
+    needsClosing = true;
+    SpringCalls.MULTI.marked(
+        () -> {
+          super.multi();
+          return null;
+        });
   }
 
   @Override
   public void openPipeline() {
-    holdsConnection = true;
+    needsClosing = true;
     super.openPipeline();
   }
 
   @Override
   protected void doClose() {
     closed = true;
-    if (holdsConnection) {
+    if (needsClosing) {
       super.doClose();
     }
   }
@@ -71,7 +74,7 @@ final class FailoverConnection extends JedisConnection {
     raw = true;
     try {
       // The reply is null in a pipeline or transaction.
-      Object reply = SpringCalls.marked(() -> super.execute(command, args));
+      Object reply = SpringCalls.STREAM.marked(() -> super.execute(command, args));
       return Resp2Replies.of(command.getBytes(StandardCharsets.UTF_8), reply);
     } finally {
       raw = false;
@@ -100,7 +103,7 @@ final class FailoverConnection extends JedisConnection {
             new Class<?>[] {RedisStreamCommands.class},
             (proxy, method, arguments) -> {
               try {
-                return SpringCalls.marked(() -> method.invoke(own, arguments));
+                return SpringCalls.STREAM.marked(() -> method.invoke(own, arguments));
               } catch (InvocationTargetException e) {
                 throw e.getCause();
               }

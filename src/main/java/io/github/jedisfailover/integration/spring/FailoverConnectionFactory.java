@@ -3,12 +3,13 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.FailoverView;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
-import io.github.jedisfailover.topology.NodeAddress;
-import io.github.jedisfailover.topology.NodeView;
-import io.github.jedisfailover.topology.TopologyView;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -16,12 +17,15 @@ import org.springframework.data.redis.connection.jedis.JedisClientConfiguration;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.util.ClassUtils;
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
  * Spring Data's factory over a client that survives failovers. Its connections are that client:
- * pipelines, transactions and subscriptions have its semantics. The auto-configuration makes one;
- * make another over a view of the client for what needs another policy:
+ * pipelines and subscriptions have its semantics. A transaction without {@code WATCH} holds no
+ * connection before {@code exec()}, which is retried if certainly nothing was applied. The
+ * auto-configuration makes one; make another over a view of the client for what needs another
+ * policy:
  *
  * <pre>{@code
  * @Bean(defaultCandidate = false) // templates and caches keep the other one
@@ -31,20 +35,24 @@ import redis.clients.jedis.UnifiedJedis;
  * }
  * }</pre>
  *
- * <p>Stopping, pausing and destroying this factory does not close the client, which others use.
- * What a {@code JedisConnectionFactory} can be told about connections means nothing here; host and
- * port are the present master's. The client may speak RESP2 or RESP3: Spring Data reads the same.
- * Thread-safe.
+ * <p>Stopping, pausing and destroying this factory does not close the client, which others use. The
+ * setters for connection settings do not affect the client. The getters return the client's current
+ * settings, but a connection that is opened with them follows no failover. The client may speak
+ * RESP2 or RESP3: Spring Data reads the same. Thread-safe.
  */
 public final class FailoverConnectionFactory extends JedisConnectionFactory {
   /** Up to 4.0 a connection of Spring Data is over a {@code Jedis} object. */
   private static final boolean TAKES_CLIENT =
       ClassUtils.hasConstructor(JedisConnection.class, UnifiedJedis.class);
 
+  private static final Logger log = LoggerFactory.getLogger(FailoverConnectionFactory.class);
+
   private final UnifiedJedis client;
+  private final AtomicBoolean warned = new AtomicBoolean();
+  private volatile boolean wasStopped;
 
   /**
-   * Makes a factory; Spring starts it.
+   * Creates a factory that is ready for use, also if it is not a bean.
    *
    * @param client a {@code RedisFailoverClient}, a view of one, or a {@code RedisClient} over one
    */
@@ -59,20 +67,27 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
   /**
    * The client as a connection; takes none of its pool before it is used.
    *
-   * @throws IllegalStateException unless this factory was started, or once it is stopped
+   * @throws IllegalStateException while this factory is stopped
    */
   @Override
   public RedisConnection getConnection() {
-    if (!isRunning()) {
+    if (wasStopped && !isRunning()) {
       throw new IllegalStateException("The connection factory is not running. Call start() first");
     }
     UnifiedJedis used = FailFastScope.apply(client);
     JedisConnection connection =
         TAKES_CLIENT
             ? new FailoverConnection(used)
-            : new JedisConnection(new JedisOverClient(used));
+            : new TranslatingConnection(new JedisOverClient(used));
     connection.setConvertPipelineAndTxResults(getConvertPipelineAndTxResults());
     return connection;
+  }
+
+  /** Refuses new connections until {@link #start()} is called. */
+  @Override
+  public void stop() {
+    wasStopped = true;
+    super.stop();
   }
 
   /** One that prefers the master; empty if somebody has chosen who serves reads. */
@@ -81,23 +96,25 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
         || !own.settings().readFrom().equals(ReadFrom.REPLICA_PREFERRED)) {
       return Optional.empty();
     }
-    FailoverConnectionFactory cache =
-        new FailoverConnectionFactory(own.reading(ReadFrom.MASTER_PREFERRED));
-    cache.afterPropertiesSet();
-    cache.start();
-    return Optional.of(cache);
+    return Optional.of(new FailoverConnectionFactory(own.reading(ReadFrom.MASTER_PREFERRED)));
   }
 
   /** Of the master now; it may be another one soon. */
   @Override
   public String getHostName() {
-    return master().map(NodeAddress::host).orElseGet(super::getHostName);
+    return settings()
+        .flatMap(FactorySettings::address)
+        .map(HostAndPort::getHost)
+        .orElseGet(super::getHostName);
   }
 
   /** Of the master now; it may be another one soon. */
   @Override
   public int getPort() {
-    return master().map(NodeAddress::port).orElseGet(super::getPort);
+    return settings()
+        .flatMap(FactorySettings::address)
+        .map(HostAndPort::getPort)
+        .orElseGet(super::getPort);
   }
 
   /**
@@ -106,34 +123,101 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
    */
   @Override
   public int getDatabase() {
-    if (client instanceof RedisFailoverClient own) {
-      return own.database();
+    return settings().map(own -> own.config().getDatabase()).orElseGet(super::getDatabase);
+  }
+
+  /**
+   * Does not change the client's database, and logs a warning if that is another one.
+   *
+   * @deprecated Set the client's {@code database} instead.
+   */
+  @Deprecated
+  @Override
+  public void setDatabase(int index) {
+    super.setDatabase(index);
+    if (index != getDatabase()) {
+      log.warn(
+          "setDatabase({}) has no effect: the connection factory uses database {} of its client."
+              + " Set jedis-failover.database, or create a second client",
+          index,
+          getDatabase());
     }
-    return client instanceof FailoverView view ? view.database() : super.getDatabase();
+  }
+
+  /**
+   * Returns the client's password, unless {@code setPassword} has supplied another. The first call
+   * logs a warning, because the caller probably opens its own connections.
+   */
+  @Override
+  public String getPassword() {
+    if (settings().isPresent() && !warned.getAndSet(true)) {
+      log.warn(
+          "{} reads the password of the Redis connection factory. Connections that it opens"
+              + " itself do not follow a failover. Pass it the client instead:"
+              + " see spring-checklist.md#passing-the-client in the manual",
+          StackWalker.getInstance()
+              .walk(frames -> frames.skip(1).findFirst())
+              .map(StackWalker.StackFrame::getClassName)
+              .orElse("Native code"));
+    }
+    String supplied = super.getPassword();
+    return supplied != null
+        ? supplied
+        : getStandaloneConfiguration().getPassword().map(String::new).orElse(null);
+  }
+
+  /** Returns a copy of the current master's address, the database and the credentials. */
+  @Override
+  public RedisStandaloneConfiguration getStandaloneConfiguration() {
+    return settings().map(FactorySettings::standalone).orElseGet(super::getStandaloneConfiguration);
+  }
+
+  /** Returns a copy of the client's timeouts, connection name and TLS settings. */
+  @Override
+  public JedisClientConfiguration getClientConfiguration() {
+    return settings()
+        .map(FactorySettings::clientConfiguration)
+        .orElseGet(super::getClientConfiguration);
+  }
+
+  /** Returns whether the client uses TLS. */
+  @Override
+  public boolean isUseSsl() {
+    return settings().filter(FactorySettings::usesTls).isPresent();
+  }
+
+  /** Returns the client's socket timeout in milliseconds. */
+  @Override
+  public int getTimeout() {
+    return settings()
+        .map(own -> own.config().getSocketTimeoutMillis())
+        .orElseGet(super::getTimeout);
+  }
+
+  /** Returns the name of the client's connections, or {@code null} if they have none. */
+  @Override
+  public String getClientName() {
+    return settings().map(own -> own.config().getClientName()).orElse(null);
+  }
+
+  /** Returns {@code false}, because the pools belong to the client. */
+  @Override
+  @SuppressWarnings("deprecation") // Spring's start() and stop() would load the TLS stores.
+  public boolean getUsePool() {
+    return false;
   }
 
   /** Returns a factory that reads from the master, or this one if its client has no views. */
   RedisConnectionFactory forSessions() {
-    FailoverConnectionFactory sessions;
     if (client instanceof RedisFailoverClient own) {
-      sessions = new FailoverConnectionFactory(own.reading(ReadFrom.MASTER));
-    } else if (client instanceof FailoverView view) {
-      sessions = new FailoverConnectionFactory(view.reading(ReadFrom.MASTER));
-    } else {
-      return this;
+      return new FailoverConnectionFactory(own.reading(ReadFrom.MASTER));
     }
-    sessions.afterPropertiesSet();
-    sessions.start();
-    return sessions;
+    return client instanceof FailoverView view
+        ? new FailoverConnectionFactory(view.reading(ReadFrom.MASTER))
+        : this;
   }
 
-  private Optional<NodeAddress> master() {
-    TopologyView nodes = null;
-    if (client instanceof RedisFailoverClient own) {
-      nodes = own.topology();
-    } else if (client instanceof FailoverView view) {
-      nodes = view.topology();
-    }
-    return Optional.ofNullable(nodes).flatMap(n -> n.current().master()).map(NodeView::address);
+  private Optional<FactorySettings> settings() {
+    return ClientAccess.of(client).map(FactorySettings::new);
   }
 }

@@ -134,7 +134,13 @@ public final class ClientRuntime implements AutoCloseable {
     views = new Views(context, routes, probes, connected, cache);
     own = views.ofClient(this::close);
     provider =
-        new MasterConnectionProvider(connected, own.executor(), views::atNextMaster, this::close);
+        new MasterConnectionProvider(
+            connected,
+            own.executor(),
+            views::atNextMaster,
+            own.transactions()::deferred,
+            clientConfig().getRedisProtocol(),
+            this::close);
     settings.takenBy(this::changed);
     observation.of(
         new Parts(

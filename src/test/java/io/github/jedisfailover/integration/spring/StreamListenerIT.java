@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.jedis.JedisOverClient;
 import io.github.jedisfailover.testing.RedisNode;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.MapRecord;
@@ -39,7 +41,7 @@ import redis.clients.jedis.StreamEntryID;
 import redis.clients.jedis.params.XReadGroupParams;
 import redis.clients.jedis.util.SafeEncoder;
 
-/** Covers which reads of a consumer group are retried after their connection breaks. */
+/** Covers which commands of a consumer group are retried after their connection breaks. */
 class StreamListenerIT {
   private static final Consumer CONSUMER = Consumer.from("g", "c");
   private static final StreamOffset<String> NEW =
@@ -100,11 +102,78 @@ class StreamListenerIT {
   }
 
   @Test
-  void aNoackListenerStopsWithAnUnknownOutcome() {
-    Subscription subscription = container.receiveAutoAck(CONSUMER, NEW, this::receive);
-    breakTheBlockedCall();
-    await().until(() -> !subscription.isActive());
-    assertThat(errors.get(0)).hasCauseInstanceOf(OutcomeUnknownException.class);
+  void aNoackListenerContinuesWithAWarning() {
+    try (LogLines log = LogLines.from(Level.WARN)) {
+      container.receiveAutoAck(CONSUMER, NEW, this::receive);
+      breakTheBlockedCall();
+      deliversANewEntry();
+      assertThat(errors).isEmpty();
+      assertThat(log.with("Entries may be lost")).hasSize(1);
+    }
+  }
+
+  /** The socket timeout applies to a raw command, also if it blocks. */
+  @Test
+  void aNoackReadIsNotRetriedAfterATimeout() {
+    client.settings().socketTimeout(Duration.ofMillis(300)).callTimeout(Waits.DEFAULT);
+    assertThatThrownBy(() -> rawGroupRead("GROUP g c BLOCK 30000 NOACK STREAMS s >"))
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @Test
+  void aNoackReadThatDoesNotBlockIsNotRetried() {
+    client.settings().socketTimeout(Waits.DEFAULT);
+    pauseWrites();
+    Future<?> reply = interrupted(() -> rawGroupRead("GROUP g BLOCK NOACK STREAMS s >"));
+    node.command("CLIENT", "UNPAUSE");
+    assertThatThrownBy(() -> Waits.resultOf(reply))
+        .cause()
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"OFF", "ON"})
+  void aListenerSurvivesAStallDuringItsAcknowledgement(SharedConnections multiplexing) {
+    client
+        .settings()
+        .socketTimeout(Duration.ofMillis(300))
+        .callTimeout(Waits.DEFAULT)
+        .change("sharedConnections", multiplexing.name());
+    container.receive(
+        CONSUMER,
+        NEW,
+        entry -> {
+          node.command("CLIENT", "PAUSE", "1000", "WRITE");
+          new StringRedisTemplate(factory).opsForStream().acknowledge("g", entry);
+          receive(entry);
+        });
+    deliversANewEntry();
+    awaitBlocked(1);
+    assertThat(errors).isEmpty();
+    assertThat(client.xpending("s", "g").getTotal()).isZero();
+  }
+
+  @Test
+  void aListenersXaddIsNotRetried() {
+    client.settings().socketTimeout(Waits.DEFAULT);
+    pauseWrites();
+    Future<?> reply =
+        interrupted(
+            () -> new StringRedisTemplate(factory).opsForStream().add("s", Map.of("k", "v")));
+    node.command("CLIENT", "UNPAUSE");
+    assertThatThrownBy(() -> Waits.resultOf(reply))
+        .cause()
+        .hasCauseInstanceOf(OutcomeUnknownException.class);
+  }
+
+  private void pauseWrites() {
+    node.command("CLIENT", "PAUSE", "" + Waits.NEVER_EXPIRES.toMillis(), "WRITE");
+  }
+
+  private Object rawGroupRead(String arguments) {
+    try (RedisConnection connection = factory.getConnection()) {
+      return connection.execute("XREADGROUP", SafeEncoder.encodeMany(arguments.split(" ")));
+    }
   }
 
   @Test
@@ -132,10 +201,10 @@ class StreamListenerIT {
   @CsvSource({
     "xreadgroup, GROUP g c BLOCK 0 STREAMS s >, true",
     "XREADGROUP, BLOCK 0 GROUP g NOACK STREAMS s >, true",
-    "XREADGROUP, GROUP g STREAMS BLOCK 0 noack STREAMS s >, false",
+    "XREADGROUP, GROUP g STREAMS BLOCK 0 noack STREAMS s >, true",
     "BLPOP, list 0, false"
   })
-  void aRawXreadgroupIsRetriedButNoackAndBlpopAreNot(String name, String arguments, boolean retried)
+  void aRawXreadgroupIsRetriedButBlpopIsNot(String name, String arguments, boolean retried)
       throws Exception {
     client.settings().socketTimeout(Waits.DEFAULT);
     byte[][] raw = SafeEncoder.encodeMany(arguments.split(" "));

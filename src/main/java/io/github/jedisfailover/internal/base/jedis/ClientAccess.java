@@ -1,9 +1,12 @@
 package io.github.jedisfailover.internal.base.jedis;
 
+import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.UnifiedJedis;
 
 /**
@@ -26,4 +29,10 @@ public interface ClientAccess {
 
   /** Waits for a usable master as a write does, and checks it with a new connection. */
   AdmittedMaster awaitMaster();
+
+  /** Returns the configured nodes. The list may be empty with Sentinels. */
+  List<NodeAddress> nodes();
+
+  /** Returns the protocol of all connections. */
+  RedisProtocol protocol();
 }

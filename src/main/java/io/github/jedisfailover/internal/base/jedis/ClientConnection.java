@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.base.jedis;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
@@ -72,6 +73,21 @@ final class ClientConnection extends Connection {
     return borrowed;
   }
 
+  /**
+   * Prepares for {@code MULTI}. A connection that is already borrowed may have watched keys or
+   * another database, so the transaction stays on it.
+   */
+  void beginTransaction() {
+    if (borrowed == null && unsent == null && providerOf(client) instanceof ClientAccess access) {
+      borrowed =
+          new TransactionConnection(
+              Objects.requireNonNull(SpringCalls.MULTI.marked(client::multi)));
+      protocol = access.protocol();
+    } else {
+      borrowed();
+    }
+  }
+
   /** Uses reflection, because no accessor exists in all supported Jedis releases. */
   static ConnectionProvider providerOf(UnifiedJedis client) {
     try {
@@ -92,11 +108,10 @@ final class ClientConnection extends Connection {
   }
 
   private <T> @Nullable T onClient(CommandObject<T> command) {
-    ProtocolCommand name = command.getArguments().getCommand();
-    boolean groupRead =
-        name instanceof Command ? name == Command.XREADGROUP : "XREADGROUP".equals(name(name));
-    return groupRead
-        ? SpringCalls.marked(() -> client.executeCommand(command))
+    byte[] name = command.getArguments().getCommand().getRaw();
+    boolean streamCommand = name.length > 0 && Character.toUpperCase(name[0]) == 'X';
+    return streamCommand
+        ? SpringCalls.STREAM.marked(() -> client.executeCommand(command))
         : client.executeCommand(command);
   }
 
@@ -129,7 +144,13 @@ final class ClientConnection extends Connection {
   protected @Nullable Object readProtocolWithCheckingBroken() {
     pendingReplies--;
     if (unsent == null) {
-      return borrowed().getOne();
+      try {
+        return borrowed().getOne();
+      } finally {
+        if (borrowed instanceof TransactionConnection && !borrowed.isConnected()) {
+          close(); // Later commands go to the client again.
+        }
+      }
     }
     CommandArguments command = unsent;
     unsent = null;

@@ -12,8 +12,8 @@ import redis.clients.jedis.commands.ProtocolCommand;
 
 /**
  * Adapts a failover client to the type {@code Jedis}, for libraries that accept no other, such as
- * Spring Data up to 4.0. The client runs single commands and subscriptions. A pipeline, a
- * transaction or {@code WATCH} holds one connection to the master until this object is closed. Not
+ * Spring Data up to 4.0. The client runs single commands, transactions and subscriptions. A
+ * pipeline or {@code WATCH} holds one connection to the master until this object is closed. Not
  * thread-safe.
  */
 @NullMarked
@@ -39,7 +39,7 @@ public final class JedisOverClient extends Jedis {
 
   @Override
   public Transaction multi() {
-    ((ClientConnection) connection).borrowed();
+    ((ClientConnection) connection).beginTransaction();
     return super.multi();
   }
 

@@ -4,25 +4,34 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Marks a call as coming from Spring's connection factory, so that the client retries an
- * interrupted {@code XREADGROUP}. Spring cancels a stream subscription at its first exception.
+ * Marks the calls of Spring's connection factory that the client treats differently.
  *
  * <p>The mark is on the thread, because Spring Data calls the application's own client, which may
  * be of any type and must keep its policy for direct calls.
  */
 @NullMarked
-public final class SpringCalls {
-  private static final ThreadLocal<Boolean> MARK = new ThreadLocal<>();
+public enum SpringCalls {
+  /**
+   * The client retries a consumer's interrupted reads and acknowledgements, because Spring cancels
+   * a stream subscription at its first exception.
+   */
+  STREAM,
 
-  private SpringCalls() {}
+  /**
+   * The client opens a transaction that holds no connection before {@code exec()}, because Spring
+   * keeps it open during a whole database transaction.
+   */
+  MULTI;
+
+  private static final ThreadLocal<SpringCalls> MARK = new ThreadLocal<>();
 
   /** A call to the client. */
   public interface Call<T, E extends Exception> {
     @Nullable T run() throws E;
   }
 
-  public static <T, E extends Exception> @Nullable T marked(Call<T, E> call) throws E {
-    MARK.set(true);
+  public <T, E extends Exception> @Nullable T marked(Call<T, E> call) throws E {
+    MARK.set(this);
     try {
       return call.run();
     } finally {
@@ -30,7 +39,7 @@ public final class SpringCalls {
     }
   }
 
-  public static boolean isMarked() {
-    return MARK.get() != null;
+  public boolean isMarked() {
+    return MARK.get() == this;
   }
 }

@@ -79,21 +79,6 @@ public final class SideEffects {
     };
   }
 
-  /**
-   * Returns whether this is an {@code XREADGROUP} without {@code NOACK}, whose entries stay pending
-   * if its reply is lost.
-   */
-  public static boolean leavesEntriesPending(CommandArguments command) {
-    if (!CommandNames.name(command).equals("XREADGROUP")) {
-      return false;
-    }
-    int i = 1;
-    while (i < command.size() && !CommandNames.upper(command, i).matches("NOACK|STREAMS")) {
-      i += CommandNames.upper(command, i).equals("GROUP") ? 3 : 1;
-    }
-    return i < command.size() && CommandNames.upper(command, i).equals("STREAMS");
-  }
-
   private static SideEffect set() {
     return SideEffect.LAST_WRITE_WINS;
   }

@@ -2,15 +2,22 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.jedis.TransactionConnection;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.PipelineReplay;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
+import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.PooledConnectionProvider;
 import redis.clients.jedis.util.Pool;
@@ -23,7 +30,9 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
     implements ClientAccess {
   private final RoutedConnections connections;
   private final Connection commands;
+  private final RedisProtocol protocol;
   private final PipelineReplay next;
+  private final Supplier<AbstractTransaction> deferred;
   private final Runnable onClose;
 
   /**
@@ -31,22 +40,30 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
    *
    * @param executor of single commands
    * @param next runs what a pipeline has sent to a master that was demoted
+   * @param deferred opens a transaction that holds no connection
    * @param onClose closes the client
    */
   public MasterConnectionProvider(
       RoutedConnections connections,
       CommandExecutor executor,
       PipelineReplay next,
+      Supplier<AbstractTransaction> deferred,
+      RedisProtocol protocol,
       Runnable onClose) {
     super(new MasterLoans(connections::getConnection), MasterLoans.config());
     this.connections = connections;
+    this.protocol = protocol;
     this.commands = new RoutingConnection(executor);
     this.next = next;
+    this.deferred = deferred;
     this.onClose = onClose;
   }
 
   @Override
   public Connection getConnection() {
+    if (SpringCalls.MULTI.isMarked()) {
+      return new TransactionConnection(deferred.get());
+    }
     NodeConnection lent = connections.getConnection();
     NodePool master = NodePool.lenderOf(lent);
     lent.followedBy((sent, replies) -> next.run(master, sent, replies));
@@ -82,6 +99,16 @@ public final class MasterConnectionProvider extends PooledConnectionProvider
   @Override
   public TopologyView topology() {
     return connections.context().topology();
+  }
+
+  @Override
+  public List<NodeAddress> nodes() {
+    return connections.context().config().nodes();
+  }
+
+  @Override
+  public RedisProtocol protocol() {
+    return protocol;
   }
 
   @Override

@@ -3,12 +3,15 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.executors.CommandExecutor;
 import redis.clients.jedis.providers.ConnectionProvider;
 import redis.clients.jedis.util.IOUtils;
@@ -23,15 +26,20 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   private final CommandExecutor executor;
   private final ConnectionProvider connections;
   private final Connection commands;
+  private final RedisProtocol protocol;
 
   /**
    * @param executor is closed together with this provider
    */
   public RoutedCommands(
-      CallContext context, CommandExecutor executor, ConnectionProvider connections) {
+      CallContext context,
+      CommandExecutor executor,
+      ConnectionProvider connections,
+      RedisProtocol protocol) {
     this.context = context;
     this.executor = executor;
     this.connections = connections;
+    this.protocol = protocol;
     this.commands = new RoutingConnection(executor);
   }
 
@@ -69,6 +77,16 @@ public final class RoutedCommands implements ConnectionProvider, ClientAccess {
   @Override
   public TopologyView topology() {
     return context.topology();
+  }
+
+  @Override
+  public List<NodeAddress> nodes() {
+    return context.config().nodes();
+  }
+
+  @Override
+  public RedisProtocol protocol() {
+    return protocol;
   }
 
   @Override

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.client.execution.batch;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
@@ -10,9 +12,12 @@ import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.List;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
 
 /** Opens transactions, and repeats those that were given as a function. Thread-safe. */
@@ -49,17 +54,66 @@ public final class Transactions {
 
   /** On a connection of the current master. */
   public AbstractTransaction open(CommandObjects commands, boolean multi) {
-    return open(commands, multi, connections.getConnection());
+    return open(commands, multi, connections::getConnection);
   }
 
-  /** On this connection, which is closed with it. */
+  /**
+   * @param master borrows a connection for a call that began at the given time
+   */
   public AbstractTransaction open(
-      CommandObjects commands, boolean multi, NodeConnection connection) {
-    PinnedTransaction opened = on(connection, commands);
+      CommandObjects commands, boolean multi, LongFunction<NodeConnection> master) {
+    if (multi && SpringCalls.MULTI.isMarked()) {
+      return deferred(commands, master);
+    }
+    PinnedTransaction opened = on(master.apply(context.clock().nanos()), commands);
     if (multi) {
       opened.multi();
     }
     return opened;
+  }
+
+  /** Opens a {@link DeferredTransaction} for a caller that builds its own commands. */
+  public AbstractTransaction deferred() {
+    return deferred(null, connections::getConnection);
+  }
+
+  private AbstractTransaction deferred(
+      CommandObjects commands, LongFunction<NodeConnection> master) {
+    // Spring only logs a failure of exec(). A failure here still rolls the database back.
+    master.apply(context.clock().nanos()).close();
+    return new DeferredTransaction(commands, queued -> execute(queued, master));
+  }
+
+  /** Runs the commands as one transaction, and retries while certainly nothing was applied. */
+  private List<Object> execute(List<CommandObject<?>> queued, LongFunction<NodeConnection> master) {
+    long start = context.clock().nanos();
+    try (RetryState state = retryState(start)) {
+      while (true) {
+        TopologySnapshot.Version seen = context.routes().table().version();
+        PinnedTransaction transaction;
+        try {
+          transaction = on(master.apply(start), null);
+        } catch (PoolExhaustedException e) {
+          // A short pool.maxWait must not drop the writes after the database has committed.
+          pauseOrGiveUp(seen, state, e);
+          continue;
+        }
+        try (transaction) {
+          transaction.multi();
+          queued.forEach(transaction::executeCommand);
+          return transaction.exec();
+        } catch (NotAppliedException e) {
+          if (!transaction.hasThrown(e)) {
+            throw e; // The durability check has refused it, which a retry does not change.
+          }
+          pauseOrGiveUp(seen, state, e);
+        }
+      }
+    }
+  }
+
+  private RetryState retryState(long start) {
+    return new RetryState(context, retry, context.deadline(start), () -> CallWatch.TRANSACTION);
   }
 
   private PinnedTransaction on(NodeConnection connection, CommandObjects commands) {
@@ -76,8 +130,7 @@ public final class Transactions {
       Function<? super AbstractTransaction, ? extends Supplier<T>> body,
       String... watched) {
     long start = context.clock().nanos();
-    try (RetryState state =
-        new RetryState(context, retry, context.deadline(start), () -> CallWatch.TRANSACTION)) {
+    try (RetryState state = retryState(start)) {
       return repeat(state, start, commands, body, watched);
     }
   }

@@ -19,6 +19,7 @@ import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.lag.WriteOutcome;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.CommandNames;
+import io.github.jedisfailover.internal.client.routing.ConsumerCommand;
 import io.github.jedisfailover.internal.client.routing.Cursors;
 import io.github.jedisfailover.internal.client.routing.SideEffects;
 import java.util.Optional;
@@ -235,10 +236,24 @@ final class RepeatedCall<T> {
     if (context.retry().repeats().contains(SideEffects.of(command.getArguments()))) {
       return true;
     }
+    ConsumerCommand kind = ConsumerCommand.of(command.getArguments());
     boolean retries =
-        SideEffects.leavesEntriesPending(command.getArguments()) && SpringCalls.isMarked();
+        SpringCalls.STREAM.isMarked() && kind.allowsRetry(FailureClassifier.isTimeout(last));
     if (retries && !warned && !context.closed().getAsBoolean()) {
       warned = true;
+      warnOfRetry(kind, lane);
+    }
+    return retries;
+  }
+
+  private void warnOfRetry(ConsumerCommand kind, Lane lane) {
+    if (kind == ConsumerCommand.BLOCKING_NOACK_READ) {
+      log.warn(
+          "[{}] retrying XREADGROUP with NOACK because its connection to {} was closed."
+              + " Entries may be lost. To avoid that, acknowledge entries explicitly",
+          context.config().clientName(),
+          lane.pool().address());
+    } else if (kind == ConsumerCommand.PENDING_READ) {
       log.warn(
           "[{}] retrying XREADGROUP because its reply from {} was lost. Entries may"
               + " be pending without having reached the consumer. Recover them with"
@@ -246,7 +261,6 @@ final class RepeatedCall<T> {
           context.config().clientName(),
           lane.pool().address());
     }
-    return retries;
   }
 
   private String category() {

@@ -1,0 +1,94 @@
+package io.github.jedisfailover.integration.spring;
+
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
+import org.springframework.data.redis.connection.jedis.JedisConnection;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** Throws Spring's exceptions from the methods where Spring Data lets those of Jedis through. */
+@NullMarked
+class TranslatingConnection extends JedisConnection {
+  /** Spring Data has this constructor since 4.1. */
+  TranslatingConnection(UnifiedJedis client) {
+    super(client);
+  }
+
+  @SuppressWarnings("removal") // Only Spring Data up to 4.0 gets here.
+  TranslatingConnection(Jedis jedis) {
+    super(jedis);
+  }
+
+  @Override
+  public void watch(byte[]... keys) {
+    translated(() -> super.watch(keys));
+  }
+
+  @Override
+  public void unwatch() {
+    translated(super::unwatch);
+  }
+
+  @Override
+  public void multi() {
+    translated(super::multi);
+  }
+
+  @Override
+  public void select(int database) {
+    translated(() -> super.select(database));
+  }
+
+  @Override
+  public void openPipeline() {
+    translated(super::openPipeline);
+  }
+
+  @Override
+  public List<@Nullable Object> closePipeline() {
+    try {
+      return super.closePipeline();
+    } catch (JedisException e) {
+      throw convertJedisAccessException(e);
+    }
+  }
+
+  /** Closing sends the rest of an open pipeline. */
+  @Override
+  public void close() {
+    translated(super::close);
+  }
+
+  private void translated(Runnable call) {
+    try {
+      call.run();
+    } catch (JedisException e) {
+      throw convertJedisAccessException(e);
+    }
+  }
+
+  /** Jedis' own transactions report a demotion as an error that Spring takes for a wrong call. */
+  @Override
+  protected DataAccessException convertJedisAccessException(Exception failure) {
+    return super.convertJedisAccessException(
+        wasAbortedByDemotion(failure)
+            ? new NotAppliedException(
+                "The transaction was not applied, because its node is no longer the master",
+                failure)
+            : failure);
+  }
+
+  private static boolean wasAbortedByDemotion(Exception failure) {
+    return failure instanceof JedisDataException
+        && String.valueOf(failure.getMessage()).startsWith("EXECABORT")
+        && Stream.concat(Stream.of(failure), Arrays.stream(failure.getSuppressed()))
+            .anyMatch(error -> String.valueOf(error.getMessage()).contains("READONLY You"));
+  }
+}

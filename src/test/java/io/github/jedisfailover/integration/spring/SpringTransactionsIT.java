@@ -1,0 +1,360 @@
+package io.github.jedisfailover.integration.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.exceptions.NotReplicatedException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Waits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.dao.InvalidDataAccessApiUsageException;
+import org.springframework.data.redis.RedisConnectionFailureException;
+import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.UnifiedJedis;
+import redis.clients.jedis.util.SafeEncoder;
+
+/**
+ * Covers when Spring's transactions hold a connection, when they are retried, and what they throw.
+ */
+class SpringTransactionsIT {
+  private static final byte[] KEY = {'n'};
+  private static final String FOREVER = "" + Waits.NEVER_EXPIRES.toMillis();
+
+  private final FaultStage stage = new FaultStage();
+  private final Database database = new Database();
+  private RedisFailoverClient client;
+  private FailoverConnectionFactory factory;
+  private StringRedisTemplate template;
+
+  private static final class Database extends AbstractPlatformTransactionManager {
+    private static final long serialVersionUID = 1;
+    private final AtomicInteger rollbacks = new AtomicInteger();
+
+    void transaction(Runnable body) {
+      new TransactionTemplate(this).executeWithoutResult(status -> body.run());
+    }
+
+    @Override
+    protected Object doGetTransaction() {
+      return this;
+    }
+
+    @Override
+    protected void doBegin(Object transaction, TransactionDefinition definition) {}
+
+    @Override
+    protected void doCommit(DefaultTransactionStatus status) {}
+
+    @Override
+    protected void doRollback(DefaultTransactionStatus status) {
+      rollbacks.incrementAndGet();
+    }
+  }
+
+  private void connect(ClientType type, Map<String, ?> settings) {
+    client = stage.client(builder -> builder.settings(settings));
+    use(type.of(client));
+  }
+
+  private void use(UnifiedJedis redis) {
+    factory = new FailoverConnectionFactory(redis);
+    factory.start();
+    template = new StringRedisTemplate(factory);
+    template.setEnableTransactionSupport(true);
+  }
+
+  @AfterEach
+  void stop() {
+    client.close();
+    stage.close();
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void openTransactionsLeaveThePoolToOtherCalls(ClientType type) {
+    connect(type, Map.of("pool.maxTotal", 1, "readFrom", "master", "callTimeout", Waits.DEFAULT));
+    List<RedisConnection> open = Stream.generate(this::queuedIncrement).limit(10).toList();
+    database.transaction(
+        () -> {
+          template.opsForValue().increment("n");
+          assertThat(template.opsForValue().get("n")).isNull();
+        });
+    open.forEach(RedisConnection::exec);
+    assertThat(client.get("n")).isEqualTo("11");
+    open.forEach(RedisConnection::close);
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aTransactionThatSpansACrashIsAppliedOnce(ClientType type) {
+    connect(type, Map.of());
+    database.transaction(
+        () -> {
+          template.opsForValue().increment("n");
+          stage.master.kill();
+          stage.switchToOne();
+        });
+    assertThat(stage.one.command("GET", "n")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void execIsRetriedAfterADemotedMasterHasRefusedIt(ClientType type) throws Exception {
+    connect(type, Map.of());
+    try (RedisConnection connection = queuedIncrement()) {
+      demoteUnnoticed();
+      stage.source.hints.clear();
+      Future<List<Object>> replies = stage.callers.submit(connection::exec);
+      await().until(() -> stage.source.hints.contains(stage.master.address()));
+      stage.switchToOne();
+      assertThat(Waits.resultOf(replies)).containsExactly(1L);
+      assertThat(connection.stringCommands().incr(KEY)).isEqualTo(2);
+    }
+  }
+
+  @Test
+  void anExecWithoutAReplyIsNotRetried() {
+    connect(ClientType.CLIENT, Map.of());
+    stage.master.command("CONFIG", "SET", "lua-time-limit", "1");
+    try (RedisConnection connection = queuedIncrement()) {
+      connection.execute(
+          "EVAL", SafeEncoder.encodeMany("while not redis.call('GET', 'promoted') do end", "0"));
+      Future<?> reply = stage.callers.submit(connection::exec);
+      await().until(() -> stage.master.output().contains("script detected"));
+      stage.one.promote();
+      stage.one.command("SET", "promoted", "1");
+      stage.master.kill();
+      stage.switchToOne();
+      assertThatThrownBy(() -> Waits.resultOf(reply))
+          .cause()
+          .isInstanceOf(RedisConnectionFailureException.class)
+          .hasCauseInstanceOf(OutcomeUnknownException.class);
+      assertThat(stage.one.command("GET", "n")).isNull();
+    }
+  }
+
+  @Test
+  void execOutlastsTheMaximumWaitOfThePool() throws Exception {
+    connect(ClientType.CLIENT, Map.of("pool.maxTotal", 1, "pool.maxWait", "10ms"));
+    try (RedisConnection connection =
+        await().ignoreExceptions().until(this::queuedIncrement, RedisConnection::isQueueing)) {
+      Future<List<Object>> replies;
+      try (AbstractTransaction own = await().ignoreExceptions().until(client::multi, any -> true)) {
+        replies = stage.callers.submit(connection::exec);
+        await().until(() -> replies.isDone() || client.dump().contains(CallWatch.BORROW + ": "));
+        own.incr("n");
+        own.exec();
+      }
+      assertThat(Waits.resultOf(replies)).containsExactly(2L);
+    }
+  }
+
+  @Test
+  void execGivesUpAtTheCallTimeout() {
+    connect(ClientType.CLIENT, Map.of());
+    try (RedisConnection connection = queuedIncrement()) {
+      demoteUnnoticed();
+      client.settings().callTimeout(Duration.ofMillis(200));
+      assertFails(connection::exec, NotAppliedException.class, MasterUnavailableException.class);
+      assertThat(connection.isQueueing()).isFalse();
+    }
+  }
+
+  @Test
+  void anInterruptedThreadStillCommits() {
+    connect(ClientType.CLIENT, Map.of());
+    database.transaction(
+        () -> {
+          template.opsForValue().increment("n");
+          Thread.currentThread().interrupt();
+        });
+    assertThat(Thread.interrupted()).isTrue();
+    assertThat(client.get("n")).isEqualTo("1");
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLIENT", "JEDIS_OWN"})
+  void aWatchingTransactionStaysOnItsConnection(ClientType type) {
+    connect(type, Map.of());
+    try (RedisConnection connection = factory.getConnection()) {
+      connection.watch(KEY);
+      queueIncrement(connection);
+      client.set("n", "5");
+      assertThat(connection.exec()).isNull();
+
+      connection.watch(KEY);
+      queueIncrement(connection);
+      stage.syncReplicas();
+      demoteUnnoticed();
+      assertFails(connection::exec, NotAppliedException.class);
+      assertThat(stage.one.command("GET", "n")).isEqualTo("5");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RESP2", "RESP3"})
+  void repliesErrorsAndDiscardWorkAsWithJedis(String protocol) {
+    connect(ClientType.CLIENT, Map.of("protocol", protocol));
+    client.zadd("z", 1.5, "n");
+    byte[] sorted = {'z'};
+    for (ClientType type : ClientType.values()) {
+      use(type.of(client));
+      client.del("n");
+      try (RedisConnection connection = queuedIncrement()) {
+        assertThatThrownBy(connection::openPipeline)
+            .isInstanceOf(InvalidDataAccessApiUsageException.class);
+        assertThatThrownBy(() -> connection.execute("exec")).hasMessageContaining("Call exec()");
+        connection.discard();
+        connection.multi();
+        assertThat(connection.exec()).isEmpty();
+
+        queueIncrement(connection);
+        connection.execute("NO-SUCH-COMMAND");
+        assertThatThrownBy(connection::exec).hasMessageContaining("EXECABORT");
+
+        queueIncrement(connection);
+        connection.stringCommands().incr(sorted);
+        assertThatThrownBy(connection::exec).hasMessageContaining("WRONGTYPE");
+
+        Object members = connection.zSetCommands().zRangeWithScores(sorted, 0, -1);
+        queueIncrement(connection);
+        connection.stringCommands().get(new byte[] {'x'});
+        connection.zSetCommands().zRangeWithScores(sorted, 0, -1);
+        assertThat(connection.exec()).containsExactly(2L, null, members);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"sharedConnections, off", "sharedConnections, on", "cache.enabled, true"})
+  void readsSeeTheTransactionWhileTheReplicasLag(String setting, String value) {
+    connect(ClientType.CLIENT, Map.of(setting, value));
+    for (ClientType type : ClientType.values()) {
+      use(type.of(client));
+      database.transaction(
+          () -> {
+            template.opsForValue().set(type.name(), "new");
+            stage.syncReplicas();
+            long before = readsWithoutTheMaster();
+            await()
+                .pollInSameThread()
+                .until(
+                    () ->
+                        template.opsForValue().get(type.name()) == null
+                            && readsWithoutTheMaster() > before);
+            List.of(stage.one, stage.two)
+                .forEach(node -> node.command("CLIENT", "PAUSE", FOREVER, "WRITE"));
+          });
+      assertThat(template.opsForValue().get(type.name())).as("%s", type).isEqualTo("new");
+      List.of(stage.one, stage.two).forEach(node -> node.command("CLIENT", "UNPAUSE"));
+    }
+  }
+
+  private long readsWithoutTheMaster() {
+    return client.getCache() == null
+        ? stage.one.calls("get") + stage.two.calls("get")
+        : client.getCache().getStats().getHitCount();
+  }
+
+  @Test
+  void aDurableViewWaitsForReplicasAndNeverRunsTwice() {
+    try (ReplicatedRedis redis = ReplicatedRedis.builder().monitors(1).copies(1).start()) {
+      client =
+          redis
+              .clientBuilder()
+              .settings(
+                  Map.of(
+                      "callTimeout",
+                      Waits.DEFAULT,
+                      "socketTimeout",
+                      Waits.DEFAULT,
+                      "copyTimeout",
+                      "30s"))
+              .build();
+      use(client.durable());
+      try (RedisConnection connection = queuedIncrement()) {
+        assertThat(connection.exec()).containsExactly(1L);
+        queueIncrement(connection);
+        RedisNode master = redis.master();
+        client.settings().change("copyTimeout", "100ms");
+        redis.replicas().forEach(node -> node.command("CLIENT", "PAUSE", FOREVER, "WRITE"));
+        assertFails(connection::exec, NotReplicatedException.class);
+        assertThat(master.command("GET", "n")).isEqualTo("2");
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CLIENT", "JEDIS_OWN"})
+  void withoutAMasterTheDatabaseRollsBackAndAllExceptionsAreSprings(ClientType type) {
+    connect(type, Map.of());
+    try (RedisConnection watching = factory.getConnection();
+        RedisConnection pipelined = factory.getConnection()) {
+      watching.watch(KEY);
+      pipelined.openPipeline();
+      pipelined.stringCommands().incr(KEY);
+      stage.master.kill();
+      stage.source.say(List.of());
+      client.settings().callTimeout(Duration.ofMillis(100));
+      assertThatThrownBy(watching::unwatch).isInstanceOf(RedisConnectionFailureException.class);
+      assertThatThrownBy(pipelined::closePipeline)
+          .isInstanceOf(RedisConnectionFailureException.class);
+    }
+    assertFails(
+        () -> database.transaction(() -> template.delete("n")), MasterUnavailableException.class);
+    assertThat(database.rollbacks).hasValue(1);
+    assertFails(() -> template.watch("n"), MasterUnavailableException.class);
+    assertFails(
+        () -> template.executePipelined((RedisConnection c) -> c.stringCommands().incr(KEY)),
+        MasterUnavailableException.class);
+  }
+
+  private static void assertFails(ThrowingCallable call, Class<?>... causes) {
+    assertThatThrownBy(call)
+        .isInstanceOf(RedisConnectionFailureException.class)
+        .cause()
+        .isInstanceOfAny(causes);
+  }
+
+  private void demoteUnnoticed() {
+    stage.one.promote();
+    stage.master.replicaOf(stage.one);
+  }
+
+  private RedisConnection queuedIncrement() {
+    RedisConnection connection = factory.getConnection();
+    queueIncrement(connection);
+    return connection;
+  }
+
+  private static void queueIncrement(RedisConnection connection) {
+    connection.multi();
+    connection.stringCommands().incr(KEY);
+  }
+}
