@@ -1,0 +1,191 @@
+package io.github.jedisfailover.integration.spring;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.Callers;
+import io.github.jedisfailover.config.ElectionMode;
+import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.testing.Readiness;
+import io.github.jedisfailover.testing.RedisGroup;
+import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.Waits;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Future;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.data.redis.cache.RedisCacheManager;
+import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
+import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.util.StringUtils;
+import redis.clients.jedis.UnifiedJedis;
+
+/** Runs the manual's recipes for an existing application. */
+class SpringRecipesIT {
+  private static final String LIKE_LETTUCE =
+      """
+      jedis-failover:
+        read-from: master
+        socket-timeout: 60s
+        call-timeout: 60s
+        shared-connections: on
+      """;
+
+  private final RedisServers servers = RedisServers.open();
+  private final RedisGroup group = servers.group(2);
+
+  @EnableAutoConfiguration
+  static class Application {}
+
+  static class Recipes {
+    @Bean
+    RedisCacheManager cacheManager(RedisFailoverClient client) {
+      return RedisCacheManager.create(
+          new FailoverConnectionFactory(client.reading(ReadFrom.MASTER_PREFERRED)));
+    }
+
+    @Bean(defaultCandidate = false)
+    RedisFailoverClient reportsClient(RedisFailoverClient main) {
+      return RedisFailoverClient.builder()
+          .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
+          .election(ElectionMode.NODES)
+          .mayLead(false)
+          .clientName("reports")
+          .settings(Map.of("database", 1))
+          .build();
+    }
+
+    @Bean(defaultCandidate = false)
+    StringRedisTemplate reports(@Qualifier("reportsClient") RedisFailoverClient client) {
+      return new StringRedisTemplate(new FailoverConnectionFactory(client));
+    }
+
+    @Bean
+    Service service(
+        RedisFailoverClient client,
+        StringRedisTemplate usual,
+        @Qualifier("reports") StringRedisTemplate reports) {
+      return new Service(client, ClientType.JEDIS_OWN.of(client), usual, reports);
+    }
+  }
+
+  record Service(
+      RedisFailoverClient client,
+      UnifiedJedis store,
+      StringRedisTemplate usual,
+      StringRedisTemplate reports) {}
+
+  @AfterEach
+  void stop() {
+    servers.close();
+  }
+
+  private SpringApplicationBuilder application() {
+    return new SpringApplicationBuilder(Application.class)
+        .web(WebApplicationType.NONE)
+        .registerShutdownHook(false)
+        .properties(
+            "spring.main.banner-mode=off",
+            "jedis-failover.election=nodes",
+            "jedis-failover.start-timeout=60s",
+            "jedis-failover.nodes=" + StringUtils.arrayToCommaDelimitedString(group.addresses()));
+  }
+
+  @Test
+  void anOwnCacheManagerASecondDatabaseAndAPassedClientSurviveACrash() {
+    try (var context =
+        application()
+            .sources(Recipes.class)
+            .run("--jedis-failover.call-timeout=60s", "--jedis-failover.socket-timeout=60s")) {
+      Service service = context.getBean(Service.class);
+      var second = context.getBean("reportsClient", RedisFailoverClient.class);
+      second.settings().callTimeout(Waits.DEFAULT).socketTimeout(Waits.DEFAULT);
+      Cache cache = context.getBean(CacheManager.class).getCache("prices");
+      cache.put("before", "1");
+      service.reports().opsForValue().set("before", "1");
+      Readiness.await(group, service.client(), second);
+      group.awaitReplicated();
+      RedisNode crashed = group.master();
+      crashed.kill();
+      RedisNode promoted = group.awaitMasterOtherThan(crashed);
+
+      cache.put("after", "2");
+      service.reports().opsForValue().set("after", "2");
+      service.usual().opsForValue().set("usual", "2");
+      service.store().set("document", "2");
+      assertThat(cache.get("before", String.class)).isEqualTo("1");
+      assertThat(promoted.command("EXISTS", "prices::after", "usual", "document")).isEqualTo(3L);
+      assertThat(promoted.info("keyspace").get("db1")).startsWith("keys=2,");
+    }
+  }
+
+  @Test
+  void readingThePasswordWarnsOnceAndTheStartupDoesNotReadIt() {
+    try (var context = application().run();
+        LogLines log = LogLines.from(Level.WARN)) {
+      var factory = context.getBean(JedisConnectionFactory.class);
+      factory.getPassword(); // It would not warn if the startup had called it.
+      factory.getPassword();
+      assertThat(log.with("#passing-the-client"))
+          .singleElement()
+          .asString()
+          .startsWith(getClass().getName());
+    }
+  }
+
+  @Test
+  void theSettingsForLettucesBehaviourCoverLagAndAStall(@TempDir Path directory) throws Exception {
+    Path file = Files.writeString(directory.resolve("application.yml"), LIKE_LETTUCE);
+    try (var context = application().run("--spring.config.location=" + file.toUri())) {
+      assertThat(context.getBean(RedisFailoverClient.class).dump())
+          .containsPattern("(?i)sharedConnections\\W+on");
+      StringRedisTemplate template = context.getBean(StringRedisTemplate.class);
+      seesTheTokensOfAnotherInstance(template);
+      completesWritesAfterAStall(template);
+    }
+  }
+
+  private void seesTheTokensOfAnotherInstance(StringRedisTemplate template) {
+    RedisNode master = group.master();
+    master.command("SET", "logged-out", "user");
+    group.awaitReplicated();
+    assertThat(template.hasKey("logged-out")).isTrue();
+    List<RedisNode> replicas = group.replicas();
+    replicas.forEach(
+        node -> node.command("CLIENT", "PAUSE", "" + Waits.NEVER_EXPIRES.toMillis(), "WRITE"));
+    master.command("RENAME", "logged-out", "logged-in");
+    assertThat(template.opsForValue().multiGet(List.of("logged-out", "logged-in")))
+        .containsExactly(null, "user");
+    replicas.forEach(node -> node.command("CLIENT", "UNPAUSE"));
+  }
+
+  private void completesWritesAfterAStall(StringRedisTemplate template) throws Exception {
+    template.opsForValue().set("n", "0");
+    group.master().command("CLIENT", "PAUSE", "4000", "ALL");
+    try (Callers callers = new Callers()) {
+      for (Future<Long> write :
+          Stream.generate(() -> callers.submit(() -> template.opsForValue().increment("n")))
+              .limit(20)
+              .toList()) {
+        Waits.resultOf(write);
+      }
+    }
+    assertThat(template.opsForValue().get("n")).isEqualTo("20");
+  }
+}
