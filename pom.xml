@@ -32,6 +32,7 @@
     <!-- Optional: an application brings its own, the core runs without any of them. Boot's management
          also gives the versions of Micrometer, OpenTelemetry and Testcontainers. -->
     <spring-boot.version>4.1.2</spring-boot.version>
+    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <picocli.version>4.7.7</picocli.version>
 
     <junit.version>6.1.3</junit.version>
@@ -41,7 +42,6 @@
     <embedded-redis.version>1.4.4</embedded-redis.version>
     <jmh.version>1.37</jmh.version>
     <!-- Clients of others, in tests only: they must find the master through our monitors. -->
-    <lettuce.version>7.9.0.RELEASE</lettuce.version>
     <redisson.version>4.8.0</redisson.version>
     <netty.version>4.2.13.Final</netty.version>
     <reactor.version>3.8.5</reactor.version>
@@ -96,7 +96,7 @@
         <artifactId>slf4j-api</artifactId>
         <version>${slf4j.version}</version>
       </dependency>
-      <!-- Lettuce, Redisson and AssertJ ask different versions of these; all are in test scope. -->
+      <!-- Lettuce, Redisson and AssertJ ask different versions of these; none reaches an application. -->
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
@@ -183,6 +183,13 @@
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-testcontainers</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Reactive access with Spring. -->
+    <dependency>
+      <groupId>io.lettuce</groupId>
+      <artifactId>lettuce-core</artifactId>
+      <version>${lettuce.version}</version>
       <optional>true</optional>
     </dependency>
     <!-- The store of the client-side cache. -->
@@ -295,12 +302,6 @@
     <dependency>
       <groupId>ch.qos.logback</groupId>
       <artifactId>logback-classic</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.lettuce</groupId>
-      <artifactId>lettuce-core</artifactId>
-      <version>${lettuce.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -1263,6 +1264,13 @@
         <what.happens>Building. The first time Maven fetches 70 MB of libraries ...${line.separator}</what.happens>
       </properties>
       <dependencies>
+        <!-- Only the Spring integration needs Lettuce, and the demo does not compile it. -->
+        <dependency>
+          <groupId>io.lettuce</groupId>
+          <artifactId>lettuce-core</artifactId>
+          <version>${lettuce.version}</version>
+          <scope>test</scope>
+        </dependency>
         <dependency>
           <groupId>org.awaitility</groupId>
           <artifactId>awaitility</artifactId>
@@ -1291,6 +1299,9 @@
                     <root>${project.basedir}/src/main/java</root>
                     <root>${project.basedir}/samples/failover-demo/src/main/java</root>
                   </compileSourceRoots>
+                  <excludes>
+                    <exclude>**/integration/spring/**</exclude>
+                  </excludes>
                   <outputDirectory>${project.build.directory}/demo</outputDirectory>
                 </configuration>
               </execution>

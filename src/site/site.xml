@@ -27,6 +27,7 @@
       <item name="Getting started" href="getting-started.html"/>
       <item name="Concepts and guarantees" href="guarantees.html"/>
       <item name="Spring Boot" href="spring-boot.html"/>
+      <item name="Reactive Spring" href="reactive.html"/>
       <item name="Migration" href="migration.html"/>
     </menu>
     <menu name="Use">

@@ -6,11 +6,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.core.Ordered;
 import org.springframework.data.redis.cache.RedisCacheManager.RedisCacheManagerBuilder;
+import org.springframework.data.redis.cache.RedisCacheWriter;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -63,12 +65,16 @@ final class CacheManagerCustomizer<T> implements FactoryBean<T> {
     return (T) Proxy.newProxyInstance(LOADER, INTERFACES, handler);
   }
 
-  /** Registers the class lookups and the proxy for a native image. */
+  /**
+   * Registers the class lookups and the proxies of the customizer and its writer for a native
+   * image.
+   */
   static final class Hints implements RuntimeHintsRegistrar {
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
       Stream.of(INTERFACES).forEach(hints.reflection()::registerType);
-      hints.proxies().registerJdkProxy(INTERFACES);
+      hints.proxies().registerJdkProxy(INTERFACES).registerJdkProxy(RedisCacheWriter.class);
+      hints.reflection().registerType(RedisCacheWriter.class, MemberCategory.INVOKE_PUBLIC_METHODS);
     }
   }
 }

@@ -123,7 +123,10 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
                     ? new SystemEnvironmentPropertySource(source.getName(), only)
                     : new MapPropertySource(source.getName(), only)));
     return Stream.concat(
-            Stream.of(PropertyNames.property("enabled"), CacheableFallback.PROPERTY),
+            Stream.of(
+                PropertyNames.property("enabled"),
+                CacheableFallback.PROPERTY,
+                ReactiveSetting.PROPERTY),
             NamedSettings.table().stream().map(this::propertyOf))
         .map(ConfigurationPropertyName::of)
         .allMatch(property -> alone.getConfigurationProperty(property) == null);

@@ -2,25 +2,30 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.cache.RedisCacheManager.RedisCacheManagerBuilder;
 import org.springframework.data.redis.cache.RedisCacheWriter;
+import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /**
  * Makes Boot's cache manager read from the master unless {@code jedis-failover.read-from} is set.
  * LRU and LFU eviction count only the reads that the master serves, so reading from replicas would
- * make it evict the most used keys.
+ * make it evict the most used keys. With {@code jedis-failover.reactive}, it also supports
+ * asynchronous methods.
  */
-@AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
+@AutoConfiguration(after = {JedisFailoverAutoConfiguration.class, ReactiveAutoConfiguration.class})
 @ConditionalOnClass(value = RedisCacheManager.class, name = JedisVersion.MARKER)
 @ConditionalOnBean(JedisFailoverProperties.class)
 @ImportRuntimeHints(CacheManagerCustomizer.Hints.class)
@@ -36,19 +41,30 @@ public final class JedisFailoverCacheAutoConfiguration {
   }
 
   @Bean
-  static CacheManagerCustomizer<?> jedisFailoverCacheReads(ListableBeanFactory beans) {
-    return new CacheManagerCustomizer<>(builder -> readFromMaster(builder, beans));
+  @ConditionalOnBooleanProperty(CacheableFallback.PROPERTY)
+  @ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+  static CacheInterceptorReplacement jedisFailoverFallbackInterceptor(BeanFactory beans) {
+    return new CacheInterceptorReplacement(beans);
   }
 
-  private static void readFromMaster(RedisCacheManagerBuilder builder, ListableBeanFactory beans) {
+  @Bean
+  static CacheManagerCustomizer<?> jedisFailoverCacheReads(ListableBeanFactory beans) {
+    return new CacheManagerCustomizer<>(builder -> chooseWriter(builder, beans));
+  }
+
+  private static void chooseWriter(RedisCacheManagerBuilder builder, ListableBeanFactory beans) {
     JedisFailoverProperties properties = beans.getBean(JedisFailoverProperties.class);
     RedisConnectionFactory connections =
         beans.getBeanProvider(RedisConnectionFactory.class).getIfUnique();
-    if (!properties.values().all().containsKey("readFrom")
-        && connections instanceof FailoverConnectionFactory ours) {
-      ours.forCache()
-          .map(RedisCacheWriter::nonLockingRedisCacheWriter)
-          .ifPresent(builder::cacheWriter);
+    if (connections instanceof FailoverConnectionFactory ours) {
+      RedisConnectionFactory blocking =
+          properties.values().all().containsKey("readFrom") ? ours : ours.forCache().orElse(ours);
+      CacheWorkers workers = beans.getBeanProvider(CacheWorkers.class).getIfAvailable();
+      builder.cacheWriter(
+          workers == null
+              ? CacheWriters.blockingOnly(RedisCacheWriter.nonLockingRedisCacheWriter(blocking))
+              : CacheWriters.combining(
+                  blocking, beans.getBean(ReactiveRedisConnectionFactory.class), workers));
     }
   }
 }

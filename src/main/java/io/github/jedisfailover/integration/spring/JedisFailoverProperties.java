@@ -47,6 +47,7 @@ final class JedisFailoverProperties {
     Bindable<String> text = Bindable.of(String.class);
     binder.bind(PropertyNames.property("enabled"), text, known);
     binder.bind(CacheableFallback.PROPERTY, text, known);
+    binder.bind(ReactiveSetting.PROPERTY, text, known);
     // In YAML, a section without entries, such as "pool:", is an empty property.
     NamedSettings.names().stream()
         .filter(name -> name.contains("."))

@@ -23,7 +23,11 @@ final class LettuceSettings {
   /** Boot would accept these properties silently, although they have no effect. */
   static void warnOfThoseIn(Environment environment) {
     List<String> names = namesIn(environment);
-    if (!names.isEmpty()) {
+    if (ReactiveSetting.isEnabled(environment) && !names.isEmpty()) {
+      log.warn(
+          "The properties {} have no effect. Reactive commands share one connection to the master, and blocking calls use the pool of spring.data.redis.jedis.pool or jedis-failover.pool.",
+          names);
+    } else if (!names.isEmpty()) {
       log.warn(
           "The properties {} have no effect because this client uses Jedis, not Lettuce. Configure"
               + " its pool with spring.data.redis.jedis.pool or jedis-failover.pool.",

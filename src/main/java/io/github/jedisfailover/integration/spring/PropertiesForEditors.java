@@ -75,6 +75,12 @@ final class PropertiesForEditors {
             false));
     properties.add(
         property(
+            ReactiveSetting.PROPERTY,
+            "java.lang.Boolean",
+            "Whether to add a reactive connection factory, with which Lettuce follows the master.",
+            false));
+    properties.add(
+        property(
             "management.health.jedis-failover.enabled",
             "java.lang.Boolean",
             "Whether to enable the health check of the nodes and monitors.",

@@ -40,6 +40,7 @@ class SpringSettingsTest {
             .collect(Collectors.toCollection(TreeSet::new));
     expected.add("jedis-failover.enabled");
     expected.add(CacheableFallback.PROPERTY);
+    expected.add(ReactiveSetting.PROPERTY);
     expected.add("management.health.jedis-failover.enabled");
 
     assertThat(properties.keySet()).containsExactlyInAnyOrderElementsOf(expected);

@@ -21,7 +21,8 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class SettingsFile {
   private static final String SECTION = "jedisfailover";
-  private static final List<String> SPRING_ONLY = List.of("enabled", "cacheablefallback");
+  private static final List<String> SPRING_ONLY =
+      List.of("enabled", "cacheablefallback", "reactive");
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
 
   private SettingsFile() {}
