@@ -27,13 +27,14 @@
       <item name="Getting started" href="getting-started.html"/>
       <item name="Concepts and guarantees" href="guarantees.html"/>
       <item name="Spring Boot" href="spring-boot.html"/>
-      <item name="Reactive Spring" href="reactive.html"/>
+      <item name="Existing Spring applications" href="spring-checklist.html"/>
       <item name="Migration" href="migration.html"/>
     </menu>
     <menu name="Use">
       <item name="Calls, retries and pools" href="calls.html"/>
       <item name="Reads and caching" href="reading.html"/>
       <item name="Durable writes" href="durability.html"/>
+      <item name="Reactive Spring" href="reactive.html"/>
       <item name="Other clients" href="other-clients.html"/>
       <item name="Testing" href="testing.html"/>
     </menu>

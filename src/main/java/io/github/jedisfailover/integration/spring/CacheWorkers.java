@@ -27,15 +27,11 @@ final class CacheWorkers implements DisposableBean {
    */
   private final Scheduler workers =
       Schedulers.newBoundedElastic(
-          200, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "jedis-failover-cache", 60, true);
+          200, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "ha-reactive-cache", 60, true);
 
   private final Scheduler deferred =
       Schedulers.newBoundedElastic(
-          1,
-          Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE,
-          "jedis-failover-cache-deferred",
-          60,
-          true);
+          1, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "ha-reactive-cache-deferred", 60, true);
 
   /**
    * Returns an equivalent of a method's result that completes on a worker.

@@ -59,6 +59,7 @@ final class LettuceConnections implements LettuceConnectionProvider, DisposableB
         null, failure -> log.debug("Lettuce will connect at the first reactive command", failure));
   }
 
+  @SuppressWarnings("deprecation") // Lettuce 6 has no alternative, and Spring calls it too.
   private RedisReactiveCommands<?, ?> share(StatefulRedisConnection<?, ?> open) {
     shared = open;
     return open.reactive();

@@ -31,8 +31,8 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
   private final ClientAccess client;
-  private final Scheduler connector = blockingThread("jedis-failover-reactive-connector");
-  private final Scheduler watcher = blockingThread("jedis-failover-reactive-watcher");
+  private final Scheduler connector = blockingThread("ha-reactive-connector");
+  private final Scheduler watcher = blockingThread("ha-reactive-watcher");
   private final Set<MasterChannel> channels = ConcurrentHashMap.newKeySet();
   private final Consumer<Token> onNewToken =
       token -> channels.forEach(channel -> channel.renew(token));

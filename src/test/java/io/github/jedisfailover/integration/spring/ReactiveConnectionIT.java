@@ -11,6 +11,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.testsupport.RotatingLogin;
 import io.github.jedisfailover.testsupport.TlsAccess;
@@ -134,6 +135,37 @@ class ReactiveConnectionIT {
                             replicas.stream().anyMatch(replica -> "master".equals(replica.role())));
                 replicas.forEach(replica -> replica.command("CONFIG", "SET", "masterauth", ""));
                 assertThat(Waits.resultOf(write)).isEqualTo(2);
+              });
+    }
+  }
+
+  @Test
+  @NeedsRedis7("CONFIG SET port")
+  void aNewChannelRejectsAnotherProcessAtTheMastersAddress() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      RedisNode master = group.master();
+      RedisNode other = servers.start();
+      ReactiveApplication.with("election=nodes", "nodes=" + ReactiveApplication.list(group.nodes()))
+          .run(
+              context -> {
+                increment(context).block();
+                context
+                    .getBean(RedisFailoverClient.class)
+                    .settings()
+                    .callTimeout(Duration.ofSeconds(1));
+                try (Jedis stranger = new Jedis(RedisServers.LOOPBACK, other.port())) {
+                  // The open connections stay, as when a proxy or a name starts to lead elsewhere.
+                  master.command(
+                      "CONFIG", "SET", "port", "" + servers.ports().any(RedisServers.LOOPBACK));
+                  stranger.configSet("port", "" + master.port());
+                  template(context)
+                      .opsForList()
+                      .leftPop("jobs", Duration.ofSeconds(1))
+                      .onErrorComplete()
+                      .block();
+                  assertThat(stranger.info("commandstats")).doesNotContain("blpop");
+                }
               });
     }
   }
@@ -324,6 +356,6 @@ class ReactiveConnectionIT {
             () ->
                 assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !before.contains(thread))
-                    .noneMatch(thread -> thread.getName().matches("(lettuce|jedis-failover).*")));
+                    .noneMatch(thread -> thread.getName().matches("(lettuce|ha-reactive).*")));
   }
 }
