@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.internal.base.runtime.OptionalModules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -9,10 +10,10 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 
@@ -21,12 +22,16 @@ import org.springframework.core.env.Environment;
  * now ask for. This is no auto-configuration, because the artifacts could lack that too.
  */
 @NullMarked
-final class AotClientCheck
-    implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+final class AotClientCheck implements SpringApplicationRunListener {
   static final String FACTORY = "org.springframework.data.redis.connection.RedisConnectionFactory";
 
+  static {
+    // The interface is one of Boot, because other parts of Spring may not be readable until now.
+    OptionalModules.makeReadable();
+  }
+
   @Override
-  public void initialize(ConfigurableApplicationContext context) {
+  public void contextPrepared(ConfigurableApplicationContext context) {
     if (AotDetector.useGeneratedArtifacts()) {
       context.addBeanFactoryPostProcessor(beans -> check(context.getEnvironment(), beans));
     }
