@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 import org.springframework.util.StringUtils;
 
-/** Runs an application with a cache and Actuator from the result of Spring's AOT processing. */
+/**
+ * Runs an application with a cache, reactive access and Actuator from the result of Spring's AOT
+ * processing.
+ */
 class AotIT {
   private static final String AOT = "-Dspring.aot.enabled=true";
   private static final String MAIN = "aot.Application";
@@ -56,35 +60,28 @@ class AotIT {
           jedis-failover.nodes=127.0.0.1:%d
           jedis-failover.election=nodes
           jedis-failover.cacheable-fallback=true
+          jedis-failover.reactive=true
           management.endpoint.health.show-details=always
           server.address=127.0.0.1
           server.port=0
           """
               .formatted(servers.ports().any(RedisServers.LOOPBACK)));
       process(build);
+      assertThat(nativeHints())
+          .contains("RedisConnectionDetails$Standalone", "getStandalone", "RedisStreamCommands");
 
       String nodes = StringUtils.collectionToCommaDelimitedString(group.nodes());
       try (BootProcess application = build.start(AOT, MAIN, "--jedis-failover.nodes=" + nodes)) {
         String port = application.awaitLine("PORT");
         await().untilAsserted(() -> assertThat(health(port)).contains("\"status\":\"UP\""));
         RedisNode old = group.master();
-        await()
-            .until(
-                () -> { // The cache may skip a write on a busy machine.
-                  String key = UUID.randomUUID().toString();
-                  application.send(key);
-                  application.awaitLine(key);
-                  return old.command("GET", "prices::tea") != null;
-                });
+        awaitCached(application, old);
         group.awaitReplicated();
 
         old.kill();
         RedisNode master = group.awaitMasterOtherThan(old);
-        application.send("after");
 
-        String price = application.awaitLine("after");
-        assertThat(master.command("GET", "prices::tea")).asString().contains(price);
-        assertThat(master.command("SCARD", "after")).isEqualTo(1L);
+        awaitCached(application, master);
         assertThat(application.log()).contains("AOT-processed").doesNotContain("fixed address");
       }
     }
@@ -112,6 +109,30 @@ class AotIT {
       application.closeInput();
       assertThat(application.awaitExit(1)).contains("AOT artifacts contain no client");
     }
+  }
+
+  /** Repeats the request, because the fallback may skip the cache on a busy machine. */
+  private static void awaitCached(BootProcess application, RedisNode master) {
+    await()
+        .untilAsserted(
+            () -> {
+              String key = UUID.randomUUID().toString();
+              application.send(key);
+              String price = application.awaitLine(key);
+              assertThat(master.command("SCARD", key)).as("writes of both templates").isEqualTo(2L);
+              assertThat(master.command("GET", "prices::tea")).asString().contains(price);
+            });
+  }
+
+  private String nativeHints() throws IOException {
+    StringBuilder hints = new StringBuilder();
+    try (Stream<Path> files =
+        Files.list(directory.resolve("resources/META-INF/native-image/tests/application"))) {
+      for (Path file : files.toList()) {
+        hints.append(Files.readString(file));
+      }
+    }
+    return hints.toString();
   }
 
   /** Does the work of the Maven goal {@code spring-boot:process-aot}. */
