@@ -43,10 +43,24 @@ class Listeners {
         Consumer.from(group, "one"),
         StreamOffset.create("jobs", ReadOffset.lastConsumed()),
         entry -> {
+          if (entry.getValue().get("text").startsWith("stall")) {
+            pauseWrites(redis);
+          }
           redis.opsForStream().acknowledge(group, entry);
           received.add("entry " + entry.getValue().get("text"));
         });
+    redis.opsForStream().createGroup("jobs", group + "-auto");
+    container.receiveAutoAck(
+        Consumer.from(group + "-auto", "one"),
+        StreamOffset.create("jobs", ReadOffset.lastConsumed()),
+        entry -> received.add("auto " + entry.getValue().get("text")));
     return container;
+  }
+
+  /** The pause is longer than Jedis' default socket timeout. */
+  private static void pauseWrites(StringRedisTemplate redis) {
+    byte[][] arguments = {"PAUSE".getBytes(), "2500".getBytes(), "WRITE".getBytes()};
+    redis.execute(connection -> connection.execute("CLIENT", arguments), true);
   }
 
   @EventListener

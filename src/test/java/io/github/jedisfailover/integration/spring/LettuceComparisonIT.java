@@ -38,11 +38,13 @@ class LettuceComparisonIT {
   private static final String OURS = "FailoverConnectionFactory";
 
   /**
-   * Lettuce's default timeout is 60 s too. A busy machine may need more than this library's
-   * defaults.
+   * The shops with indexed sessions get Lettuce's default. The others keep this library's defaults.
    */
-  private static final String TIMEOUTS =
-      " --jedis-failover.call-timeout=60s --jedis-failover.start-timeout=60s";
+  private static final String LONG_TIMEOUTS =
+      " --jedis-failover.call-timeout=60s --jedis-failover.socket-timeout=60s";
+
+  /** Several applications start at once, on a machine that may be busy. */
+  private static final String SLOW_START = " --jedis-failover.start-timeout=60s";
 
   private final RedisServers servers = RedisServers.open();
   private final List<ShopJvm> jvms = new ArrayList<>();
@@ -98,7 +100,7 @@ class LettuceComparisonIT {
               + sentinel.address();
       start(LETTUCE, false, lettuce);
       start(LETTUCE, true, lettuce);
-      start(OURS, true, lettuce + " --jedis-failover.enabled=true");
+      start(OURS, true, lettuce + " --jedis-failover.enabled=true" + LONG_TIMEOUTS);
       survives(
           group,
           master -> {
@@ -128,7 +130,7 @@ class LettuceComparisonIT {
         "--jedis-failover.election=nodes --jedis-failover.sentinels= --jedis-failover.down-after= --jedis-failover.nodes="
             + nodes;
     start(OURS, false, election);
-    start(OURS, true, election);
+    start(OURS, true, election + LONG_TIMEOUTS);
     jvms.forEach(
         ShopJvm::awaitDone); // An instance leads the election, and not the operator's client.
     try (RedisFailoverClient operator =
@@ -156,7 +158,7 @@ class LettuceComparisonIT {
       jvm.send(
           String.join(
               " --",
-              OURS.equals(factory) ? arguments + TIMEOUTS : arguments,
+              OURS.equals(factory) ? arguments + SLOW_START : arguments,
               "server.address=127.0.0.1",
               "server.port=" + port,
               "server.tomcat.basedir=" + servers.scratch("tomcat-" + port),
@@ -177,6 +179,8 @@ class LettuceComparisonIT {
     group.nodes().forEach(node -> node.command("CONFIG", "SET", "notify-keyspace-events", "Egx"));
     awaitReady.run();
     worksAfter("the start", group);
+
+    ShopUser.stallsTheListeners(shops.get(0)); // This shop has its client's default timeouts.
 
     List<RedisNode> replicas = group.replicas();
     replicas.forEach(

@@ -24,14 +24,26 @@ final class ShopUser {
   record Shop(String factory, boolean indexed, List<Integer> ports) {}
 
   private final Shop shop;
-  private final String name = UUID.randomUUID().toString();
+  private final String name;
   private String cookie = "";
   private int visits;
   private String offer;
   private String order;
 
   ShopUser(Shop shop) {
+    this(shop, "");
+  }
+
+  private ShopUser(Shop shop, String prefix) {
     this.shop = shop;
+    name = prefix + UUID.randomUUID();
+  }
+
+  /** Adds an entry at which the listeners pause the master's writes before they acknowledge it. */
+  static void stallsTheListeners(Shop shop) {
+    ShopUser user = new ShopUser(shop, "stall");
+    user.get(shop.ports().get(0), "append");
+    await().untilAsserted(() -> user.allReceived("entry " + user.name));
   }
 
   /** Waits until both instances have recovered. */
@@ -91,7 +103,7 @@ final class ShopUser {
         .untilAsserted(
             () -> {
               get(shop.ports().get(1), "publish");
-              allReceived("entry " + name, "message " + name);
+              allReceived("entry " + name, "auto " + name, "message " + name);
             });
   }
 
