@@ -284,7 +284,8 @@ class SpringTransactionsIT {
 
   @Test
   void aDurableViewWaitsForReplicasAndNeverRunsTwice() {
-    try (ReplicatedRedis redis = ReplicatedRedis.builder().monitors(1).copies(1).start()) {
+    try (ReplicatedRedis redis =
+        ReplicatedRedis.builder().monitors(1).copies(1).downAfter(Waits.DEFAULT).start()) {
       client =
           redis
               .clientBuilder()
