@@ -328,7 +328,7 @@ public final class NodePool {
     return loans.waiting();
   }
 
-  boolean admits(String runId) {
+  public boolean admits(String runId) {
     return gate.admits(runId);
   }
 

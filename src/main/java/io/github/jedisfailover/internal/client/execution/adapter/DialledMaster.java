@@ -1,9 +1,11 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.execution.adapter;
 
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -21,11 +23,11 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * @param runId empty if the user may not run {@code INFO}
  */
 @NullMarked
-public record DialledMaster(NodePool pool, InetSocketAddress socketAddress, String runId)
+record DialledMaster(NodePool pool, InetSocketAddress socketAddress, String runId)
     implements AdmittedMaster {
 
   /** Opens a connection and closes it again. It fails as borrowing from the pool does. */
-  public static AdmittedMaster of(NodePool pool) {
+  static AdmittedMaster of(NodePool pool) {
     NodeConnection connection = pool.dialler().dial();
     try {
       if (pool.isDemoted()) {
@@ -42,7 +44,8 @@ public record DialledMaster(NodePool pool, InetSocketAddress socketAddress, Stri
     try {
       return connection.server().process("");
     } catch (JedisConnectionException e) {
-      throw pool.explained(e);
+      throw new LeaseFailedException(
+          LeaseFailedException.Reason.CONNECT, "Cannot connect to " + pool.address(), e);
     }
   }
 
