@@ -30,7 +30,7 @@ import javax.tools.ToolProvider;
 record PageJava(Path classes, Map<Block, String> errors) {
   private static final Pattern WHOLE =
       Pattern.compile("(?m)^(?:public |final |abstract )*(?:class|interface|record|enum) (\\w+)");
-  private static final Pattern MEMBERS = Pattern.compile("^(?:@|static |private |public )");
+  private static final Pattern MEMBERS = Pattern.compile("^\\n*(?:@|static |private |public )");
   private static final Pattern OWN_IMPORTS = Pattern.compile("\\A(?:import .*\n)+");
   private static final String SNIPPET = "Snippet";
 
