@@ -9,7 +9,7 @@ x-redis: &redis
     start_period: 1m
 
 # A replica gets the master's address and not its name. Redis blocks while it looks up a name, which can take
-# 10 s for a stopped container and prevents the failover. If redis-0 is down, the application assigns a master.
+# 10 s for a stopped container and prevents the failover. Without an address, the replica waits for a role.
 x-replica: &replica
   <<: *redis
   command:
