@@ -123,7 +123,10 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
    */
   @Override
   public int getDatabase() {
-    return settings().map(own -> own.config().getDatabase()).orElseGet(super::getDatabase);
+    if (client instanceof RedisFailoverClient own) {
+      return own.database(); // An application's test may mock this method.
+    }
+    return settings().map(other -> other.config().getDatabase()).orElseGet(super::getDatabase);
   }
 
   /**

@@ -30,11 +30,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.dao.InvalidDataAccessApiUsageException;
 import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.RedisConnection;
+import org.springframework.data.redis.connection.jedis.JedisConnection;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.util.ClassUtils;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.SafeEncoder;
@@ -45,6 +47,10 @@ import redis.clients.jedis.util.SafeEncoder;
 class SpringTransactionsIT {
   private static final byte[] KEY = {'n'};
   private static final String FOREVER = "" + Waits.NEVER_EXPIRES.toMillis();
+
+  /** Up to Spring Data 4.0, the commands after a transaction run on its connection. */
+  private static final boolean KEEPS_CONNECTION =
+      !ClassUtils.hasConstructor(JedisConnection.class, UnifiedJedis.class);
 
   private final FaultStage stage = new FaultStage();
   private final Database database = new Database();
@@ -105,7 +111,12 @@ class SpringTransactionsIT {
           template.opsForValue().increment("n");
           assertThat(template.opsForValue().get("n")).isNull();
         });
-    open.forEach(RedisConnection::exec);
+    for (RedisConnection connection : open) {
+      connection.exec();
+      if (KEEPS_CONNECTION) {
+        connection.close();
+      }
+    }
     assertThat(client.get("n")).isEqualTo("11");
     open.forEach(RedisConnection::close);
   }
@@ -136,6 +147,21 @@ class SpringTransactionsIT {
       assertThat(Waits.resultOf(replies)).containsExactly(1L);
       assertThat(connection.stringCommands().incr(KEY)).isEqualTo(2);
     }
+  }
+
+  /** {@code WAIT} and {@code SELECT} apply only to their own connection. */
+  @ParameterizedTest
+  @EnumSource
+  void theConnectionOfExecIsKeptOnlyWhereSpringDataKeepsIt(ClientType type) {
+    connect(type, Map.of("pool.maxTotal", 1, "readFrom", "master"));
+    try (RedisConnection connection = factory.getConnection()) {
+      connection.multi();
+      connection.execute("SELECT", SafeEncoder.encode("3"));
+      connection.stringCommands().incr(KEY);
+      connection.exec();
+      assertThat(connection.stringCommands().incr(KEY)).isEqualTo(KEEPS_CONNECTION ? 2 : 1);
+    }
+    assertThat(client.incr("n")).isEqualTo(KEEPS_CONNECTION ? 1 : 2);
   }
 
   @Test
@@ -299,14 +325,19 @@ class SpringTransactionsIT {
                       "30s"))
               .build();
       use(client.durable());
-      try (RedisConnection connection = queuedIncrement()) {
-        assertThat(connection.exec()).containsExactly(1L);
-        queueIncrement(connection);
+      try (RedisConnection finished = queuedIncrement();
+          RedisConnection connection = queuedIncrement()) {
+        assertThat(finished.exec()).containsExactly(1L);
         RedisNode master = redis.master();
         client.settings().change("copyTimeout", "100ms");
         redis.replicas().forEach(node -> node.command("CLIENT", "PAUSE", FOREVER, "WRITE"));
         assertFails(connection::exec, NotReplicatedException.class);
         assertThat(master.command("GET", "n")).isEqualTo("2");
+        assertFails(
+            () -> finished.stringCommands().incr(KEY),
+            NotReplicatedException.class,
+            NotAppliedException.class,
+            MasterUnavailableException.class);
       }
     }
   }

@@ -143,14 +143,17 @@ final class ClientConnection extends Connection {
   @Override
   protected @Nullable Object readProtocolWithCheckingBroken() {
     pendingReplies--;
-    if (unsent == null) {
+    if (borrowed instanceof TransactionConnection transaction) {
       try {
-        return borrowed().getOne();
+        return ExecConnection.passTo(used -> borrowed = used, transaction::getOne);
       } finally {
         if (borrowed instanceof TransactionConnection && !borrowed.isConnected()) {
-          close(); // Later commands go to the client again.
+          close(); // Without a successful EXEC, later commands go to the client again.
         }
       }
+    }
+    if (unsent == null) {
+      return borrowed().getOne();
     }
     CommandArguments command = unsent;
     unsent = null;

@@ -13,8 +13,8 @@ import redis.clients.jedis.commands.ProtocolCommand;
 /**
  * Adapts a failover client to the type {@code Jedis}, for libraries that accept no other, such as
  * Spring Data up to 4.0. The client runs single commands, transactions and subscriptions. A
- * pipeline or {@code WATCH} holds one connection to the master until this object is closed. Not
- * thread-safe.
+ * pipeline, {@code WATCH} or {@code EXEC} holds one connection to the master until this object is
+ * closed. Not thread-safe.
  */
 @NullMarked
 public final class JedisOverClient extends Jedis {

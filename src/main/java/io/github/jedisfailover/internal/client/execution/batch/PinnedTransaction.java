@@ -430,6 +430,12 @@ final class PinnedTransaction extends AbstractTransaction {
     return "OK"; // what the server would say; it has not heard of the transaction
   }
 
+  /** Ends an executed transaction, and leaves it to the caller to close the connection. */
+  NodeConnection detach() {
+    closed = true;
+    return connection;
+  }
+
   /** Gives the connection back; what was not executed is discarded. */
   @Override
   public void close() {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.batch;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import io.github.jedisfailover.internal.base.jedis.ExecConnection;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
@@ -13,12 +14,14 @@ import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.routing.CommandClassifier;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
+import redis.clients.jedis.Connection;
 
 /** Opens transactions, and repeats those that were given as a function. Thread-safe. */
 public final class Transactions {
@@ -86,6 +89,7 @@ public final class Transactions {
 
   /** Runs the commands as one transaction, and retries while certainly nothing was applied. */
   private List<Object> execute(List<CommandObject<?>> queued, LongFunction<NodeConnection> master) {
+    Consumer<Connection> receiver = ExecConnection.takeReceiver();
     long start = context.clock().nanos();
     try (RetryState state = retryState(start)) {
       while (true) {
@@ -101,7 +105,11 @@ public final class Transactions {
         try (transaction) {
           transaction.multi();
           queued.forEach(transaction::executeCommand);
-          return transaction.exec();
+          List<Object> replies = transaction.exec();
+          if (receiver != null) {
+            receiver.accept(connections.forBorrower(transaction.detach()));
+          }
+          return replies;
         } catch (NotAppliedException e) {
           if (!transaction.hasThrown(e)) {
             throw e; // The durability check has refused it, which a retry does not change.
