@@ -418,6 +418,7 @@
           <java>
             <includes>
               <include>src/*/java/**/*.java</include>
+              <include>src/applications/**/*.java</include>
               <include>samples/**/*.java</include>
             </includes>
             <excludes>
@@ -952,6 +953,10 @@
             <ruleset>src/lint/rules.xml</ruleset>
           </rulesets>
           <includeTests>true</includeTests>
+          <compileSourceRoots>
+            <root>${project.build.sourceDirectory}</root>
+            <root>${project.basedir}/src/applications</root>
+          </compileSourceRoots>
           <excludes>${lint.older}</excludes>
           <printFailingErrors>true</printFailingErrors>
           <linkXRef>false</linkXRef>
