@@ -22,17 +22,18 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 import org.springframework.util.StringUtils;
 
 /**
- * Runs an application with a cache, reactive access and Actuator from the result of Spring's AOT
- * processing.
+ * Runs an application with a cache, Actuator and optional reactive access from the result of
+ * Spring's AOT processing.
  */
 class AotIT {
   private static final String AOT = "-Dspring.aot.enabled=true";
   private static final String MAIN = "aot.Application";
+  private static final String OPTIONS =
+      "jedis-failover.cacheable-fallback=true\njedis-failover.reactive=true\n";
 
   @TempDir Path directory;
 
@@ -42,8 +43,12 @@ class AotIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {BootBuild.BOOT_3, BootBuild.BOOT_4})
-  void theApplicationSurvivesAFailover(String boot) throws Exception {
+  @CsvSource({
+    BootBuild.BOOT_3 + ", true",
+    BootBuild.BOOT_4 + ", true",
+    BootBuild.BOOT_4 + ", false"
+  })
+  void theApplicationSurvivesAFailover(String boot, boolean hasOptions) throws Exception {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       BootBuild build =
@@ -59,13 +64,12 @@ class AotIT {
           """
           jedis-failover.nodes=127.0.0.1:%d
           jedis-failover.election=nodes
-          jedis-failover.cacheable-fallback=true
-          jedis-failover.reactive=true
           management.endpoint.health.show-details=always
           server.address=127.0.0.1
           server.port=0
           """
-              .formatted(servers.ports().any(RedisServers.LOOPBACK)));
+                  .formatted(servers.ports().any(RedisServers.LOOPBACK))
+              + (hasOptions ? OPTIONS : ""));
       process(build);
       assertThat(nativeHints())
           .contains("RedisConnectionDetails$Standalone", "getStandalone", "RedisStreamCommands");
@@ -75,13 +79,13 @@ class AotIT {
         String port = application.awaitLine("PORT");
         await().untilAsserted(() -> assertThat(health(port)).contains("\"status\":\"UP\""));
         RedisNode old = group.master();
-        awaitCached(application, old);
+        awaitCached(application, old, hasOptions);
         group.awaitReplicated();
 
         old.kill();
         RedisNode master = group.awaitMasterOtherThan(old);
 
-        awaitCached(application, master);
+        awaitCached(application, master, hasOptions);
         assertThat(application.log()).contains("AOT-processed").doesNotContain("fixed address");
       }
     }
@@ -112,14 +116,16 @@ class AotIT {
   }
 
   /** Repeats the request, because the fallback may skip the cache on a busy machine. */
-  private static void awaitCached(BootProcess application, RedisNode master) {
+  private static void awaitCached(BootProcess application, RedisNode master, boolean reactive) {
     await()
         .untilAsserted(
             () -> {
               String key = UUID.randomUUID().toString();
               application.send(key);
               String price = application.awaitLine(key);
-              assertThat(master.command("SCARD", key)).as("writes of both templates").isEqualTo(2L);
+              assertThat(master.command("SCARD", key))
+                  .as("one write per template")
+                  .isEqualTo(reactive ? 2L : 1L);
               assertThat(master.command("GET", "prices::tea")).asString().contains(price);
             });
   }
