@@ -1,8 +1,11 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.RedisFailover;
+import io.github.jedisfailover.internal.base.jedis.ClientAccess;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -15,8 +18,10 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.core.env.Environment;
+import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.util.StringUtils;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.UnifiedJedis;
 
 /**
  * Warns about other Redis clients that follow no failover, and about an address of Boot that the
@@ -30,9 +35,13 @@ final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingle
 
   private final ListableBeanFactory beans;
   private final Environment environment;
-  private final Map<String, RedisFailoverClient> clients = new ConcurrentHashMap<>();
-  private final Map<String, List<HostAndPort>> others = new ConcurrentHashMap<>();
+  private final Map<String, ClientAccess> clients = new ConcurrentHashMap<>();
+  private final Set<Other> others = ConcurrentHashMap.newKeySet();
+  private final Set<String> reported = ConcurrentHashMap.newKeySet();
   private volatile boolean started;
+
+  /** A bean of another Redis client, which is a connection factory or else a Redisson client. */
+  private record Other(String name, List<HostAndPort> addresses, boolean isFactory) {}
 
   BypassWarnings(ListableBeanFactory beans, Environment environment) {
     this.beans = beans;
@@ -50,9 +59,13 @@ final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingle
   @Override
   public void afterSingletonsInstantiated() {
     started = true;
-    guarded(() -> warnOfBypasses(others));
-    if (!clients.isEmpty()) {
-      guarded(this::warnOfIgnoredAddress);
+    check();
+  }
+
+  private void check() {
+    if (started) {
+      guarded(this::warnOfBypasses);
+      clients.forEach((name, client) -> guarded(() -> warnOfIgnoredAddress(name, client)));
     }
   }
 
@@ -66,66 +79,107 @@ final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingle
   }
 
   private void register(String name, Object bean) {
-    if (bean instanceof RedisFailoverClient client) {
-      if (clients.put(name, client) == null && clients.size() == 1 && started) {
-        warnOfIgnoredAddress();
-      }
+    Object unwrapped = bean instanceof RedisFailover pair ? pair.failoverClient() : bean;
+    if (unwrapped instanceof UnifiedJedis jedis) {
+      ClientAccess.of(jedis).ifPresent(client -> registerClient(name, client));
       return;
     }
     List<HostAndPort> addresses = FixedAddresses.of(bean);
-    if (!addresses.isEmpty() && others.put(name, addresses) == null && started) {
-      warnOfBypasses(Map.of(name, addresses));
+    if (!addresses.isEmpty()
+        && others.add(new Other(name, addresses, bean instanceof RedisConnectionFactory))) {
+      check();
     }
   }
 
-  private void warnOfBypasses(Map<String, List<HostAndPort>> addressesByBean) {
-    String found =
-        addressesByBean.entrySet().stream()
-            .filter(bean -> bean.getValue().stream().anyMatch(this::bypasses))
-            .map(bean -> "'" + bean.getKey() + "' " + bean.getValue())
-            .sorted()
-            .collect(Collectors.joining(", "));
+  /** The views of one client share its topology, and count as one bean. */
+  private void registerClient(String name, ClientAccess client) {
+    if (clients.values().stream().noneMatch(known -> known.topology().equals(client.topology()))
+        && clients.put(name, client) == null) {
+      check();
+    }
+  }
+
+  private void warnOfBypasses() {
+    List<Other> found =
+        others.stream()
+            .filter(bean -> bean.addresses().stream().anyMatch(this::bypasses))
+            .filter(bean -> reported.add(bean.name()))
+            .sorted(Comparator.comparing(Other::name))
+            .toList();
     if (!found.isEmpty()) {
       log.warn(
-          "These beans connect to a fixed address and will not follow a failover: {}. Remove a"
-              + " connection factory of your own and inject RedisConnectionFactory, with"
-              + " jedis-failover.reactive=true for reactive code. Connect Redisson through the"
-              + " Sentinel port (see spring-checklist.md#other-redis-clients in the manual).",
-          found);
+          "These beans connect to a fixed address and will not follow a failover: {}. {} (see"
+              + " spring-checklist.md#other-redis-clients in the manual).",
+          found.stream()
+              .map(bean -> "'" + bean.name() + "' " + bean.addresses())
+              .collect(Collectors.joining(", ")),
+          found.stream().map(this::remedy).distinct().collect(Collectors.joining(". ")));
     }
+  }
+
+  private String remedy(Other bean) {
+    if (!bean.isFactory()) {
+      return "Connect Redisson through the Sentinel port";
+    }
+    return properties().isPresent()
+        ? "Remove your own connection factory and inject RedisConnectionFactory, with"
+            + " jedis-failover.reactive=true for reactive code"
+        : "Replace the connection factory with a FailoverConnectionFactory bean for your client";
+  }
+
+  /** Returns an empty value if the auto-configuration is inactive. */
+  private Optional<JedisFailoverProperties> properties() {
+    return Optional.ofNullable(
+        beans.getBeanProvider(JedisFailoverProperties.class).getIfAvailable());
   }
 
   private boolean bypasses(HostAndPort address) {
-    for (RedisFailoverClient client : clients.values()) {
+    for (ClientAccess client : clients.values()) {
       if (KnownNodes.of(client).contains(address)) {
         // A single server has no failover to miss.
-        return client.settings().nodes().size() != 1
-            || client.topology().current().nodes().size() > 1;
+        return client.nodes().size() != 1 || client.topology().current().nodes().size() > 1;
       }
     }
     // The client may be lazy, or a service connection may have replaced the configured nodes.
     return DEFAULTS.contains(address)
-        || KnownNodes.in(beans.getBean(JedisFailoverProperties.class).values().all())
-            .contains(address);
+        ? !clients.isEmpty() || properties().isPresent()
+        : properties()
+            .filter(given -> KnownNodes.in(given.values().all()).contains(address))
+            .isPresent();
   }
 
-  private void warnOfIgnoredAddress() {
+  private void warnOfIgnoredAddress(String name, ClientAccess client) {
     SpringDataDetails details = SpringDataDetails.in(beans);
     HostAndPort address = details.address();
+    KnownNodes nodes = KnownNodes.of(client);
     if (address != null
-        && (details.source() != SpringDataDetails.Source.PROPERTIES || hasAddressProperty())
-        && clients.values().stream().noneMatch(client -> KnownNodes.of(client).contains(address))) {
+        && !nodes.contains(address)
+        && isMeantForClients(details.source(), address)
+        && reported.add(name)) {
       log.warn(
-          "Jedis Failover ignores the address {} of {}, and uses the nodes {}. To use that server,"
-              + " set jedis-failover.nodes or define a JedisFailoverConnectionDetails bean (see"
+          "The client '{}' ignores the address {} of {}, and uses the nodes {}. If the application"
+              + " builds this client, pass the address to its builder. {} (see"
               + " spring-checklist.md#service-connections in the manual).",
+          name,
           address,
           details.source().description(),
-          clients.values().stream()
-              .flatMap(client -> KnownNodes.of(client).addresses().stream())
-              .distinct()
-              .toList());
+          nodes.addresses(),
+          details.source() == SpringDataDetails.Source.SERVICE_CONNECTION
+              ? "The auto-configured client uses that server unless it takes part in replication or"
+                  + " a JedisFailoverConnectionDetails bean exists"
+              : "To redirect the auto-configured client in a test, use @ServiceConnection");
     }
+  }
+
+  /** A test expects every client to use its container. Other addresses may serve only one bean. */
+  private boolean isMeantForClients(SpringDataDetails.Source source, HostAndPort address) {
+    if (source == SpringDataDetails.Source.SERVICE_CONNECTION) {
+      return true;
+    }
+    return (source == SpringDataDetails.Source.APPLICATION || hasAddressProperty())
+        && clients.values().stream().noneMatch(client -> KnownNodes.of(client).contains(address))
+        && (properties().isPresent()
+            || others.stream().noneMatch(bean -> bean.addresses().contains(address)));
   }
 
   private boolean hasAddressProperty() {

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.integration.spring;
 
-import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -21,12 +20,12 @@ import redis.clients.jedis.JedisClientConfig;
 @NullMarked
 record KnownNodes(List<HostAndPort> addresses) {
   /** Returns the configured and the discovered nodes of a running client. */
-  static KnownNodes of(RedisFailoverClient client) {
+  static KnownNodes of(ClientAccess client) {
     return of(
         Stream.concat(
-            client.settings().nodes().stream(),
+            client.nodes().stream(),
             client.topology().current().nodes().stream().map(NodeView::address)),
-        ClientAccess.of(client).orElseThrow().clientConfig());
+        client.clientConfig());
   }
 
   /** Returns the nodes that the settings name. */

@@ -5,6 +5,9 @@ import io.github.jedisfailover.RedisFailover;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.context.annotation.Condition;
+import org.springframework.context.annotation.ConditionContext;
+import org.springframework.core.type.AnnotatedTypeMetadata;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.Pool;
 
@@ -12,6 +15,15 @@ import redis.clients.jedis.util.Pool;
 @NullMarked
 final class OwnBeans {
   private OwnBeans() {}
+
+  /** Matches if a bean may be a client of this library. */
+  static final class OnClient implements Condition {
+    @Override
+    public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+      ListableBeanFactory beans = context.getBeanFactory();
+      return beans != null && hasClient(beans);
+    }
+  }
 
   /** The answer is meaningful only while the auto-configuration has defined no client. */
   static boolean hasClient(ListableBeanFactory beans) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.jedis.JedisVersion;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -11,11 +12,13 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.core.env.Environment;
 
 /**
  * Stops the startup if {@code jedis-failover.*} properties are set but do not activate {@link
- * JedisFailoverAutoConfiguration}. Boot would otherwise connect its own client to localhost.
+ * JedisFailoverAutoConfiguration}. Boot would otherwise connect its own client to localhost. Also
+ * registers the warnings for an application that builds its client itself.
  */
 @AutoConfiguration(after = JedisFailoverAutoConfiguration.class)
 @ConditionalOnEnabled
@@ -30,6 +33,14 @@ final class UnusedSettingsAutoConfiguration {
   @Bean
   static BeanFactoryPostProcessor jedisFailoverUnusedSettings(Environment environment) {
     return beans -> check(environment, beans);
+  }
+
+  @Bean
+  @ConditionalOnClass(name = "org.springframework.data.redis.connection.RedisConnectionFactory")
+  @Conditional(OwnBeans.OnClient.class)
+  static BypassWarnings jedisFailoverOwnClientWarnings(
+      ListableBeanFactory beans, Environment environment) {
+    return new BypassWarnings(beans, environment);
   }
 
   private static void check(Environment environment, ConfigurableListableBeanFactory beans) {

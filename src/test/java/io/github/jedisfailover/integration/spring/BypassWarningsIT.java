@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -19,6 +20,7 @@ import org.redisson.config.Config;
 import org.redisson.config.ReadMode;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
@@ -28,6 +30,7 @@ import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfigu
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.util.StringUtils;
+import redis.clients.jedis.RedisClient;
 
 /** Checks which other Redis clients the warning names. None of them opens a connection. */
 class BypassWarningsIT {
@@ -142,6 +145,36 @@ class BypassWarningsIT {
               assertThat(warnings.with("'lazy'")).hasSize(1);
               assertThat(context.getBeanFactory().containsSingleton("redisFailover")).isFalse();
             });
+  }
+
+  @Test
+  void bootsFactoryIsNamedBesideAnOwnClientWithoutProperties() {
+    ApplicationContextRunner boot =
+        new ApplicationContextRunner()
+            .withConfiguration(
+                AutoConfigurations.of(
+                    JedisFailoverAutoConfiguration.class,
+                    UnusedSettingsAutoConfiguration.class,
+                    DataRedisAutoConfiguration.class));
+    ApplicationContextRunner own =
+        boot.withBean(
+            RedisFailoverClient.class,
+            () ->
+                RedisFailoverClient.builder()
+                    .nodes(group.addresses())
+                    .settings(Map.of("staticNodes", true))
+                    .build());
+
+    start(boot.withBean(RedisClient.class, () -> RedisClient.create(HOST, port)), Map.of());
+    start(own.withPropertyValues("spring.data.redis.port=" + servers.start().port()), Map.of());
+    start(own.withBean(FailoverConnectionFactory.class), Map.of());
+    assertThat(warnings.with("spring-checklist")).isEmpty();
+
+    start(own.withPropertyValues("spring.data.redis.port=" + port), Map.of());
+    assertThat(warnings.with(WARNING))
+        .singleElement()
+        .asString()
+        .contains("'redisConnectionFactory'", "FailoverConnectionFactory");
   }
 
   private static RedissonClient redisson(Consumer<Config> servers) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
+import io.github.jedisfailover.RedisFailover;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.RedisNode;
@@ -12,6 +13,7 @@ import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.container.ContainerImageMetadata;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
@@ -29,6 +32,7 @@ import org.springframework.boot.ssl.pem.PemSslStoreDetails;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.RedisClient;
 
 /**
  * Checks whether connection details or properties choose the servers. The beans are marked as Boot
@@ -52,7 +56,7 @@ class ServicePrecedenceIT {
       BOOT.withPropertyValues(
           "jedis-failover.nodes=" + configured, "jedis-failover.static-nodes=true");
 
-  private record Details(RedisNode node, String getPassword, SslBundle getSslBundle)
+  record Details(RedisNode node, String getPassword, SslBundle getSslBundle)
       implements DataRedisConnectionDetails {
     Details(RedisNode node) {
       this(node, null, null);
@@ -83,7 +87,7 @@ class ServicePrecedenceIT {
         "nodes=%1$s election=nodes may-lead=false durability=fenced read-from=replica zone=a zones=%1$s=a",
         "nodes=%1$s election=nodes sentinel-port.listen=%1$s sentinel-port.peers=%1$s listener.require-pass=p",
         "nodes=%1$s static-nodes=true tls=true tls-verify=ca trust-store=/missing key-store=/missing key-file=/missing",
-        "nodes=%1$s monitors=%1$s listen=auto quorum=1 state-directory=/missing voter-tls.trust-store=/missing",
+        "nodes=%1$s monitors=%1$s listen=auto quorum=1 down-after=5s state-directory=/missing voter-tls.trust-store=/missing",
         "sentinels=%1$s sentinel-user=s sentinel-password=p sentinel-tls=true master-name=orders",
         "enabled=true spring.data.redis.sentinel.nodes=%1$s spring.data.redis.sentinel.master=orders",
         "nodes=%1$s election=nodes spring.data.redis.url=rediss://app:secret@%1$s"
@@ -111,6 +115,55 @@ class ServicePrecedenceIT {
       assertThat(warnings.with("replaces the configured")).hasSize(1);
       assertThat(warnings.with(IGNORED)).isEmpty();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void anOwnClientThatKeepsItsAddressesIsNamed(boolean hasProperties) {
+    assertWritesTo(
+        configured,
+        (hasProperties ? application : BOOT)
+            .with(new Details(container)::asService)
+            .withBean("own", RedisFailoverClient.class, () -> ownClient().failoverClient())
+            .withBean(FailoverConnectionFactory.class));
+    assertThat(warnings.with(IGNORED)).singleElement().asString().contains("'own'", "its builder");
+  }
+
+  @Test
+  void ownClientsOfOtherTypesAreNamedWhenTheyAreCreated() {
+    BOOT.with(new Details(container)::asService)
+        .withInitializer(
+            context ->
+                context.addBeanFactoryPostProcessor(
+                    new LazyInitializationBeanFactoryPostProcessor()))
+        .withBean("pair", RedisFailover.class, this::ownClient)
+        .withBean(
+            "jedis", RedisClient.class, () -> ownClient().failoverClient().as(RedisClient.class))
+        .run(context -> List.of("pair", "jedis").forEach(context::getBean));
+    assertThat(warnings.with(IGNORED))
+        .satisfiesExactly(
+            line -> assertThat(line).contains("'pair'"),
+            line -> assertThat(line).contains("'jedis'"));
+  }
+
+  @Test
+  void onlyTheClientOfASecondGroupIsNamed() {
+    application
+        .with(new Details(container)::asService)
+        .withBean(
+            "second",
+            RedisFailoverClient.class,
+            () -> ownClient().failoverClient(),
+            definition -> definition.setAutowireCandidate(false))
+        .run(context -> assertThat(context).hasBean("redisFailoverClient"));
+    assertThat(warnings.with(IGNORED)).singleElement().asString().contains("'second'");
+  }
+
+  private RedisFailover ownClient() {
+    return RedisFailover.builder()
+        .nodes(configured.address())
+        .settings(Map.of("staticNodes", true))
+        .build();
   }
 
   @Test
@@ -240,7 +293,8 @@ class ServicePrecedenceIT {
     assertThat(warnings.with(IGNORED))
         .singleElement()
         .asString()
-        .contains(container + " of the spring.data.redis");
+        .contains(container + " of the spring.data.redis", "use @ServiceConnection")
+        .doesNotContain("jedis-failover.nodes");
   }
 
   @Test
