@@ -1,23 +1,26 @@
 package io.github.jedisfailover.integration.spring;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.docs.PageCommands;
+import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +30,7 @@ import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +38,7 @@ import org.springframework.data.redis.cache.RedisCacheManager;
 import org.springframework.data.redis.connection.jedis.JedisConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.util.StringUtils;
+import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Runs the manual's recipes for an existing application. */
@@ -53,6 +58,7 @@ class SpringRecipesIT {
   @EnableAutoConfiguration
   static class Application {}
 
+  @SuppressWarnings("deprecation") // Spring Data has only Jedis' older form of the TLS settings.
   static class Recipes {
     @Bean
     RedisCacheManager cacheManager(RedisFailoverClient client) {
@@ -62,12 +68,24 @@ class SpringRecipesIT {
 
     @Bean(defaultCandidate = false)
     RedisFailoverClient reportsClient(RedisFailoverClient main) {
+      var factory = new FailoverConnectionFactory(main);
+      var login = factory.getStandaloneConfiguration();
+      var tls = factory.getClientConfiguration();
       return RedisFailoverClient.builder()
           .nodes(main.settings().nodes().toArray(NodeAddress[]::new))
+          .masterName(main.health().masterName())
           .election(ElectionMode.NODES)
           .mayLead(false)
           .clientName("reports")
-          .settings(Map.of("database", 1))
+          .clientConfig(
+              DefaultJedisClientConfig.builder()
+                  .database(1)
+                  .user(login.getUsername())
+                  .password(login.getPassword().map(String::new).orElse(null))
+                  .ssl(tls.isUseSsl())
+                  .sslSocketFactory(tls.getSslSocketFactory().orElse(null))
+                  .sslParameters(tls.getSslParameters().orElse(null))
+                  .build())
           .build();
     }
 
@@ -133,6 +151,58 @@ class SpringRecipesIT {
       assertThat(promoted.command("EXISTS", "prices::after", "usual", "document")).isEqualTo(3L);
       assertThat(promoted.info("keyspace").get("db1")).startsWith("keys=2,");
     }
+  }
+
+  @Test
+  void theBeansAreThoseOfTheManual() throws Exception {
+    String source =
+        Files.readString(
+            Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
+    assertThat(PageCommands.blocks())
+        .filteredOn(block -> block.page().endsWith("spring-checklist.md"))
+        .map(block -> block.text().replaceAll("//.*", ""))
+        .filteredOn(text -> text.startsWith("@Bean"))
+        .hasSize(2)
+        .allSatisfy(text -> assertThat(source).containsIgnoringWhitespaces(text));
+  }
+
+  @Test
+  void theSecondDatabaseUsesTheMainClientsCredentials() {
+    try (RedisServers secured = RedisServers.open(Access.password("secret"))) {
+      usesTheSecondDatabase(
+          secured.group(2), "jedis-failover.password=secret", "jedis-failover.master-name=orders");
+    }
+  }
+
+  @Test
+  void theSecondDatabaseUsesTheMainClientsTls(@TempDir Path directory) {
+    assumeTrue(TlsAccess.missing().isEmpty(), TlsAccess.missing());
+    TlsAccess tls = TlsAccess.create(directory, "dns:localhost,ip:127.0.0.1");
+    try (RedisServers secured = RedisServers.open(tls)) {
+      usesTheSecondDatabase(
+          secured.group(2),
+          "jedis-failover.tls=true",
+          "jedis-failover.trust-store=" + tls.certificate());
+    }
+  }
+
+  /** Runs the same application with the group, and with an unsecured service connection. */
+  private void usesTheSecondDatabase(RedisGroup secured, String... properties) {
+    ApplicationContextRunner runner =
+        new ApplicationContextRunner()
+            .withUserConfiguration(Recipes.class, Application.class)
+            .withPropertyValues(properties)
+            .withPropertyValues(
+                "jedis-failover.election=nodes",
+                "jedis-failover.start-timeout=60s",
+                "jedis-failover.nodes="
+                    + StringUtils.arrayToCommaDelimitedString(secured.addresses()));
+    RedisNode container = servers.start();
+    for (var each : List.of(runner, new ServicePrecedenceIT.Details(container).asService(runner))) {
+      each.run(context -> context.getBean(Service.class).reports().opsForValue().set("key", "1"));
+    }
+    assertThat(secured.master().info("keyspace")).containsOnlyKeys("db1");
+    assertThat(container.info("keyspace")).containsOnlyKeys("db1");
   }
 
   @Test
