@@ -3,7 +3,6 @@ package io.github.jedisfailover.integration.spring;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
@@ -19,12 +18,15 @@ import org.springframework.core.PriorityOrdered;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Replaces Spring's cache interceptor for {@link CacheableFallback} and {@link CacheWorkers}.
- * Neither a cache nor an error handler can distinguish the puts of {@code @Cacheable} from a
+ * Replaces Spring's cache interceptor for {@link CacheableFallback} and {@link CachedCall}. Neither
+ * a cache nor an error handler can distinguish the puts of {@code @Cacheable} from a
  * {@code @CachePut}, or delay a method's result.
  */
 @NullMarked
 final class CacheInterceptorReplacement implements BeanPostProcessor, PriorityOrdered {
+  /** Passes the call to {@code getCaches}, which Spring runs at the start of {@code execute}. */
+  private static final ThreadLocal<@Nullable CachedCall> CALL = new ThreadLocal<>();
+
   private final BeanFactory beans;
   private final SingletonSupplier<Optional<CacheableFallback>> fallback;
   private final SingletonSupplier<Optional<CacheWorkers>> workers;
@@ -65,19 +67,19 @@ final class CacheInterceptorReplacement implements BeanPostProcessor, PriorityOr
     @Override
     protected @Nullable Object execute(
         CacheOperationInvoker invoker, Object target, Method method, @Nullable Object[] arguments) {
-      CacheWorkers threads = workers.obtain().orElse(null);
-      if (threads == null) {
-        return super.execute(invoker, target, method, arguments);
-      }
-      CompletableFuture<Boolean> observed = new CompletableFuture<>();
+      CachedCall outer = CALL.get();
+      CachedCall call =
+          workers.obtain().isPresent() && CachedCall.isAsynchronous(method)
+              ? new CachedCall(getErrorHandler())
+              : null;
+      CALL.set(call);
       try {
-        return super.execute(
-            () -> threads.deliver(invoker.invoke(), method.getReturnType(), observed),
-            target,
-            method,
-            arguments);
+        return call == null
+            ? super.execute(invoker, target, method, arguments)
+            : call.afterWrites(
+                super.execute(() -> call.invoke(invoker), target, method, arguments));
       } finally {
-        observed.complete(true);
+        CALL.set(outer);
       }
     }
 
@@ -85,9 +87,11 @@ final class CacheInterceptorReplacement implements BeanPostProcessor, PriorityOr
     protected Collection<? extends Cache> getCaches(
         CacheOperationInvocationContext<CacheOperation> context, CacheResolver resolver) {
       Collection<? extends Cache> caches = super.getCaches(context, resolver);
-      return context.getOperation() instanceof CacheableOperation && fallback.obtain().isPresent()
-          ? caches.stream().map(fallback.obtain().get()::withFallback).toList()
-          : caches;
+      if (context.getOperation() instanceof CacheableOperation && fallback.obtain().isPresent()) {
+        caches = caches.stream().map(fallback.obtain().get()::withFallback).toList();
+      }
+      CachedCall call = CALL.get();
+      return call == null ? caches : caches.stream().map(call::track).toList();
     }
   }
 }

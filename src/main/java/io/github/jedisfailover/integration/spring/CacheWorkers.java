@@ -1,79 +1,175 @@
 package io.github.jedisfailover.integration.spring;
 
+import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.DisposableBean;
-import reactor.core.Disposable;
-import reactor.core.publisher.Flux;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.dao.TransientDataAccessResourceException;
+import org.springframework.data.redis.RedisSystemException;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
 
 /**
- * Moves the results of asynchronous cached methods off the event loops. Spring puts and evicts on
- * the thread that delivers such a result, and those calls block until Redis has replied.
+ * Runs the cache writes whose callers must not block. Writes to one key keep their order, and
+ * cannot be cancelled. A null key stands for the whole cache. Thread-safe.
  */
 @NullMarked
 final class CacheWorkers implements DisposableBean {
-  private static final Logger log = LoggerFactory.getLogger(CacheWorkers.class);
+  static final int CAPACITY = 100_000;
 
   /**
    * Threads start on demand. The application's code continues on them, so the limit is that of a
    * servlet container.
    */
   private final Scheduler workers =
-      Schedulers.newBoundedElastic(
-          200, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "ha-reactive-cache", 60, true);
-
-  private final Scheduler deferred =
-      Schedulers.newBoundedElastic(
-          1, Schedulers.DEFAULT_BOUNDED_ELASTIC_QUEUESIZE, "ha-reactive-cache-deferred", 60, true);
+      Schedulers.newBoundedElastic(200, CAPACITY, "ha-reactive-cache", 60, true);
 
   /**
-   * Returns an equivalent of a method's result that completes on a worker.
-   *
-   * @param type the declared return type
-   * @param observed completes when Spring has added its callbacks, which a completed future would
-   *     run on the caller's thread
+   * The last pending write by cache and key. These futures complete normally even if the write
+   * fails.
    */
-  @Nullable Object deliver(@Nullable Object result, Class<?> type, CompletableFuture<?> observed) {
-    if (result instanceof Mono<?> mono && type.isAssignableFrom(Mono.class)) {
-      return mono.hide().publishOn(workers);
-    }
-    if (result instanceof Flux<?> flux && type.isAssignableFrom(Flux.class)) {
-      return flux.hide().publishOn(workers).hide();
-    }
-    if (result instanceof CompletableFuture<?> future
-        && type.isAssignableFrom(CompletableFuture.class)) {
-      return deliver(observed.thenCompose(ready -> future));
-    }
-    return result;
+  private final Map<String, Map<@Nullable ByteBuffer, CompletableFuture<?>>> pending =
+      new HashMap<>();
+
+  private final Lock lock = new ReentrantLock();
+  private final Semaphore capacity = new Semaphore(CAPACITY);
+  private final Duration timeout;
+
+  /**
+   * @param timeout limits each wait for a write, unless it is zero
+   */
+  CacheWorkers(Duration timeout) {
+    this.timeout = timeout;
   }
 
-  CompletableFuture<?> deliver(CompletableFuture<?> result) {
-    return Mono.fromFuture(result).publishOn(workers).toFuture();
+  /** Queues a write, and returns its outcome. */
+  CompletableFuture<?> submit(String cache, @Nullable ByteBuffer key, Runnable write) {
+    lock.lock();
+    try {
+      if (!capacity.tryAcquire()) {
+        return CompletableFuture.failedFuture(
+            new TransientDataAccessResourceException(
+                "The cache write was rejected, because "
+                    + CAPACITY
+                    + " writes are waiting for Redis"));
+      }
+      CompletableFuture<?> written =
+          predecessors(cache, key)
+              .thenCompose(ready -> Mono.fromRunnable(write).subscribeOn(workers).toFuture());
+      CompletableFuture<?> finished = written.handle((result, failure) -> true);
+      Map<@Nullable ByteBuffer, CompletableFuture<?>> writes =
+          pending.computeIfAbsent(cache, name -> new HashMap<>());
+      if (key == null) {
+        writes.clear();
+      }
+      writes.put(key, finished);
+      return forCaller(
+          finished.thenRun(() -> remove(cache, key, finished)).thenCompose(removed -> written));
+    } finally {
+      lock.unlock();
+    }
   }
 
-  CompletableFuture<?> run(Runnable write) {
-    return Mono.fromRunnable(write).subscribeOn(workers).toFuture();
+  /** Completes when the writes to a key that are pending now have succeeded or failed. */
+  CompletableFuture<?> settled(String cache, @Nullable ByteBuffer key) {
+    return forCaller(predecessors(cache, key));
   }
 
-  /** Runs writes for which the caller cannot wait, in the order of their submission. */
-  Disposable runLater(Runnable write) {
-    return Mono.fromRunnable(write)
-        .subscribeOn(deferred)
-        .subscribe(
-            null, failure -> log.warn("A cache write from a reactive callback failed", failure));
+  boolean isPending(String cache, @Nullable ByteBuffer key) {
+    return !predecessors(cache, key).isDone();
+  }
+
+  /**
+   * The blocking form of {@link #settled}. It needs no timer, whose thread could be the caller's.
+   */
+  void awaitSettled(String cache, @Nullable ByteBuffer key) {
+    try {
+      predecessors(cache, key)
+          .copy()
+          .get(timeout.isZero() ? Long.MAX_VALUE : timeout.toMillis(), TimeUnit.MILLISECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new RedisSystemException("The wait for a cache write was interrupted", e);
+    } catch (ExecutionException | TimeoutException e) {
+      throw new QueryTimeoutException(timeoutMessage(), e);
+    }
+  }
+
+  private CompletableFuture<?> predecessors(String cache, @Nullable ByteBuffer key) {
+    lock.lock();
+    try {
+      Map<@Nullable ByteBuffer, CompletableFuture<?>> writes = pending.get(cache);
+      if (writes == null) {
+        return CompletableFuture.allOf();
+      }
+      if (key == null) {
+        return CompletableFuture.allOf(writes.values().toArray(CompletableFuture<?>[]::new));
+      }
+      return Objects.requireNonNullElseGet(
+          writes.get(writes.containsKey(key) ? key : null), CompletableFuture::allOf);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  private void remove(String cache, @Nullable ByteBuffer key, CompletableFuture<?> write) {
+    lock.lock();
+    try {
+      capacity.release();
+      pending.computeIfPresent(
+          cache, (name, writes) -> writes.remove(key, write) && writes.isEmpty() ? null : writes);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /**
+   * The caller continues in a separate task, so that its code cannot delay the key's next write.
+   */
+  private CompletableFuture<?> forCaller(CompletableFuture<?> write) {
+    if (write.isDone()) {
+      return write;
+    }
+    Mono<?> outcome = Mono.fromFuture(write, true).publishOn(workers);
+    return timeout.isZero()
+        ? outcome.toFuture()
+        : outcome
+            .timeout(timeout, Mono.error(() -> new QueryTimeoutException(timeoutMessage())))
+            .toFuture();
+  }
+
+  private String timeoutMessage() {
+    return "A cache write is still waiting for Redis after " + timeout.toMillis() + " ms";
+  }
+
+  private CompletableFuture<?> allWrites() {
+    lock.lock();
+    try {
+      return CompletableFuture.allOf(
+          pending.keySet().stream()
+              .map(cache -> predecessors(cache, null))
+              .toArray(CompletableFuture<?>[]::new));
+    } finally {
+      lock.unlock();
+    }
   }
 
   @Override
   public void destroy() {
+    Mono.fromFuture(allWrites()).timeout(Duration.ofSeconds(2)).onErrorComplete().toFuture().join();
     workers.dispose();
-    deferred.disposeGracefully().timeout(Duration.ofSeconds(2)).onErrorComplete().toFuture().join();
-    deferred.dispose();
   }
 }

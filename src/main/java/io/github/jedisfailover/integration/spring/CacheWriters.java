@@ -1,8 +1,10 @@
 package io.github.jedisfailover.integration.spring;
 
 import java.lang.reflect.Method;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +19,7 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisSentinelConnection;
 import org.springframework.util.ReflectionUtils;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Creates the writer of Boot's cache manager. It is a proxy, because Spring Data 4 has renamed the
@@ -24,13 +27,19 @@ import org.springframework.util.ReflectionUtils;
  */
 @NullMarked
 final class CacheWriters {
+  private static final Set<String> CLEARS = Set.of("clean", "clear", "invalidate");
+
   private CacheWriters() {}
 
   /**
    * Returns a writer whose asynchronous lookups fail with the remedy, which Spring's own message
    * lacks.
    */
-  static RedisCacheWriter blockingOnly(RedisCacheWriter blocking) {
+  static RedisCacheWriter blockingOnly(RedisCacheWriter blocking, boolean hasOwnReactiveFactory) {
+    String remedy =
+        hasOwnReactiveFactory
+            ? "Remove your own ReactiveRedisConnectionFactory bean, because it overrides "
+            : "Set ";
     return Proxies.of(
         RedisCacheWriter.class,
         (self, method, arguments) ->
@@ -38,10 +47,12 @@ final class CacheWriters {
               case "supportsAsyncRetrieve" -> true;
               case "retrieve", "store" ->
                   throw new UnsupportedOperationException(
-                      "A @Cacheable method that returns a Mono, a Flux or a CompletableFuture needs reactive access to Redis. Set "
+                      "A @Cacheable method that returns a Mono, a Flux or a CompletableFuture needs reactive access to Redis. "
+                          + remedy
                           + ReactiveSetting.PROPERTY
                           + "=true");
-              case "withStatisticsCollector" -> blockingOnly(counting(blocking, arguments));
+              case "withStatisticsCollector" ->
+                  blockingOnly(counting(blocking, arguments), hasOwnReactiveFactory);
               default -> ReflectionUtils.invokeMethod(method, blocking, arguments);
             });
   }
@@ -68,12 +79,17 @@ final class CacheWriters {
             switch (method.getName()) {
               case "supportsAsyncRetrieve" -> true;
               case "retrieve" ->
-                  workers.deliver(
-                      (CompletableFuture<?>)
-                          Objects.requireNonNull(
-                              ReflectionUtils.invokeMethod(method, reactive, arguments)));
+                  workers
+                      .settled((String) arguments[0], key(method, arguments))
+                      .thenCompose(
+                          settled ->
+                              (CompletableFuture<?>)
+                                  Objects.requireNonNull(
+                                      ReflectionUtils.invokeMethod(method, reactive, arguments)));
               case "store" ->
-                  workers.run(
+                  workers.submit(
+                      (String) arguments[0],
+                      key(method, arguments),
                       () ->
                           blocking.put(
                               (String) arguments[0],
@@ -82,21 +98,50 @@ final class CacheWriters {
                               (Duration) arguments[3]));
               case "withStatisticsCollector" ->
                   combining(counting(blocking, arguments), counting(reactive, arguments), workers);
-              default ->
-                  isWriteOnLettucesThread(method)
-                      ? workers.runLater(
-                          () -> ReflectionUtils.invokeMethod(method, blocking, arguments))
-                      : ReflectionUtils.invokeMethod(method, blocking, arguments);
+              case "put", "remove", "evict", "evictIfPresent", "clean", "clear", "invalidate" ->
+                  CacheWriteScope.defersWrites()
+                      ? defer(blocking, workers, method, arguments)
+                      : runInOrder(blocking, workers, method, arguments);
+              case "get", "putIfAbsent" -> runInOrder(blocking, workers, method, arguments);
+              default -> ReflectionUtils.invokeMethod(method, blocking, arguments);
             });
   }
 
+  private static @Nullable ByteBuffer key(Method method, Object... arguments) {
+    return CLEARS.contains(method.getName()) ? null : ByteBuffer.wrap((byte[]) arguments[1]);
+  }
+
   /**
-   * The application has called {@code Cache.put}, {@code evict} or {@code clear} from a reactive
-   * callback. Spring allows deferring those.
+   * Returns false, which Spring's caches also return if they do not know whether an entry existed.
    */
-  private static boolean isWriteOnLettucesThread(Method method) {
-    return method.getReturnType() == void.class
-        && Thread.currentThread().getName().startsWith("lettuce-");
+  private static boolean defer(
+      RedisCacheWriter writer, CacheWorkers workers, Method method, Object... arguments) {
+    boolean optional = FailFastScope.isActive();
+    Runnable write =
+        () -> {
+          try {
+            FailFastScope.<@Nullable Object>with(
+                optional, () -> ReflectionUtils.invokeMethod(method, writer, arguments));
+          } catch (RuntimeException failure) {
+            if (!optional || !FallbackCache.isOutage(failure)) {
+              throw failure;
+            }
+          }
+        };
+    CacheWriteScope.report(workers.submit((String) arguments[0], key(method, arguments), write));
+    return false;
+  }
+
+  private static @Nullable Object runInOrder(
+      RedisCacheWriter writer, CacheWorkers workers, Method method, Object... arguments) {
+    String cache = (String) arguments[0];
+    ByteBuffer key = key(method, arguments);
+    if (FailFastScope.isActive() && workers.isPending(cache, key)) {
+      throw new JedisConnectionException(
+          "An earlier write to the cache entry is waiting for Redis");
+    }
+    workers.awaitSettled(cache, key);
+    return ReflectionUtils.invokeMethod(method, writer, arguments);
   }
 
   private static RedisCacheWriter counting(RedisCacheWriter writer, Object... arguments) {

@@ -17,6 +17,10 @@ final class FailFastScope {
 
   private FailFastScope() {}
 
+  static boolean isActive() {
+    return ACTIVE.get();
+  }
+
   /** Runs a call inside the scope, or outside of it. */
   static <T extends @Nullable Object> T with(boolean active, Supplier<T> call) {
     boolean before = ACTIVE.get();

@@ -70,7 +70,7 @@ final class FallbackCache implements Cache {
   }
 
   /** A full disk or full memory counts too, because the server then rejects every put. */
-  private static boolean isOutage(@Nullable Throwable failure) {
+  static boolean isOutage(@Nullable Throwable failure) {
     return failure != null
         && (failure instanceof JedisConnectionException
             || failure instanceof JedisDataException

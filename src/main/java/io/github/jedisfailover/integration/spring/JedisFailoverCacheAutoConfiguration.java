@@ -62,7 +62,11 @@ public final class JedisFailoverCacheAutoConfiguration {
       CacheWorkers workers = beans.getBeanProvider(CacheWorkers.class).getIfAvailable();
       builder.cacheWriter(
           workers == null
-              ? CacheWriters.blockingOnly(RedisCacheWriter.nonLockingRedisCacheWriter(blocking))
+              ? CacheWriters.blockingOnly(
+                  RedisCacheWriter.nonLockingRedisCacheWriter(blocking),
+                  beans.getBeanNamesForType(ReactiveRedisConnectionFactory.class, true, false)
+                          .length
+                      > 0)
               : CacheWriters.combining(
                   blocking, beans.getBean(ReactiveRedisConnectionFactory.class), workers));
     }

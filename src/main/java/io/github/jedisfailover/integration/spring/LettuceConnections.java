@@ -9,6 +9,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import org.reactivestreams.Publisher;
 import org.slf4j.Logger;
@@ -34,6 +35,7 @@ final class LettuceConnections implements LettuceConnectionProvider, DisposableB
   private final LettuceConnectionProvider lettuce;
   private final Mono<?> master;
   private final Sinks.Empty<Void> stopped = Sinks.empty();
+  private final AtomicBoolean outageLogged = new AtomicBoolean();
   private volatile StatefulRedisConnection<?, ?> shared;
 
   /**
@@ -77,16 +79,18 @@ final class LettuceConnections implements LettuceConnectionProvider, DisposableB
     if (type.equals(StatefulRedisPubSubConnection.class)) {
       // Spring's listener container connects only once, and never recovers if that fails.
       connection =
-          connection.retryWhen(
-              Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(500))
-                  .doBeforeRetry(
-                      retry -> {
-                        if (retry.totalRetries() == 0) {
-                          log.warn(
-                              "A reactive subscription is waiting for a connection: {}",
-                              retry.failure().getMessage());
-                        }
-                      }));
+          connection
+              .doOnNext(open -> outageLogged.set(false))
+              .retryWhen(
+                  Retry.fixedDelay(Long.MAX_VALUE, Duration.ofMillis(500))
+                      .doBeforeRetry(
+                          retry -> {
+                            if (!outageLogged.getAndSet(true)) {
+                              log.warn(
+                                  "A reactive subscription is waiting for a connection: {}",
+                                  retry.failure().getMessage());
+                            }
+                          }));
     }
     return untilStopped(connection).toFuture();
   }

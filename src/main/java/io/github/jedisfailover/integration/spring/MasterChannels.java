@@ -82,7 +82,7 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   @Override
   public void afterChannelInitialized(Channel channel) {
     MasterChannel handler = new MasterChannel(channel, this);
-    channel.pipeline().addFirst(handler);
+    channel.pipeline().addFirst(handler, new UnblockedReplyFilter(handler::abort));
     channels.add(handler);
     channel.closeFuture().addListener(closed -> channels.remove(handler));
   }

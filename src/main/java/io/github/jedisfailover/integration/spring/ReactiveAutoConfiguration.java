@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.cache.Cache;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.DependsOn;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -47,8 +48,8 @@ final class ReactiveAutoConfiguration {
   @Bean
   @DependsOn("reactiveRedisConnectionFactory")
   @ConditionalOnClass(name = "reactor.core.publisher.Mono")
-  CacheWorkers jedisFailoverCacheWorkers() {
-    return new CacheWorkers();
+  CacheWorkers jedisFailoverCacheWorkers(Environment environment) {
+    return new CacheWorkers(ReactiveSetting.commandTimeout(environment));
   }
 
   @Bean
@@ -57,12 +58,15 @@ final class ReactiveAutoConfiguration {
   }
 
   /**
-   * Registers the class lookup and the proxies of {@link LettuceConnections} for a native image.
+   * Registers the class lookup and the proxies of {@link LettuceConnections} and {@link CachedCall}
+   * for a native image.
    */
   static final class Hints implements RuntimeHintsRegistrar {
     @Override
     public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
       hints.reflection().registerType(TypeReference.of("io.lettuce.core.RedisClient"));
+      hints.proxies().registerJdkProxy(Cache.class);
+      hints.reflection().registerType(Cache.class, MemberCategory.INVOKE_PUBLIC_METHODS);
       for (String name : List.of("StatefulRedisConnection", "reactive.RedisReactiveCommands")) {
         TypeReference type = TypeReference.of("io.lettuce.core.api." + name);
         hints.proxies().registerJdkProxy(type);

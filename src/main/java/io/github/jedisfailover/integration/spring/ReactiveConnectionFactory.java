@@ -20,7 +20,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
@@ -48,9 +47,7 @@ final class ReactiveConnectionFactory
       RedisFailoverClient client, Environment environment, BeanFactory beans) {
     LettuceClientConfiguration.LettuceClientConfigurationBuilder settings =
         LettuceClientConfiguration.builder();
-    Binder.get(environment)
-        .bind("spring.data.redis.timeout", Duration.class)
-        .ifBound(settings::commandTimeout);
+    settings.commandTimeout(ReactiveSetting.commandTimeout(environment));
     ClientResources boot = beans.getBeanProvider(ClientResources.class).getIfUnique();
     channels = new MasterChannels(client);
     resources = resources(channels, boot);

@@ -4,9 +4,11 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.internal.base.jedis.ClientAccess;
 import io.github.jedisfailover.internal.base.jedis.CurrentSocketFactory;
+import java.time.Duration;
 import java.util.Locale;
 import javax.net.ssl.SSLSocketFactory;
 import org.jspecify.annotations.NullMarked;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import redis.clients.jedis.JedisClientConfig;
@@ -58,6 +60,13 @@ final class ReactiveSetting {
       throw rejected(
           "cannot use a custom SSLSocketFactory. Configure TLS with an SSL bundle, jedis-failover.tls or Jedis' SslOptions");
     }
+  }
+
+  /** The default is Lettuce's. */
+  static Duration commandTimeout(Environment environment) {
+    return Binder.get(environment)
+        .bind("spring.data.redis.timeout", Duration.class)
+        .orElseGet(() -> Duration.ofMinutes(1));
   }
 
   private static WrongSettingException rejected(String rule) {

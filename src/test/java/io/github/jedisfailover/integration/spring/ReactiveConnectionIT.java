@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
 import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.testsupport.RotatingLogin;
@@ -32,7 +34,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.RedisConnectionFailureException;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.stream.StreamOffset;
 import org.springframework.data.redis.core.ReactiveStringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
+import org.springframework.data.redis.stream.StreamReceiver;
+import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.util.retry.Retry;
 import redis.clients.authentication.core.SimpleToken;
@@ -357,5 +363,118 @@ class ReactiveConnectionIT {
                 assertThat(Thread.getAllStackTraces().keySet())
                     .filteredOn(thread -> !before.contains(thread))
                     .noneMatch(thread -> thread.getName().matches("(lettuce|ha-reactive).*")));
+  }
+
+  @Test
+  void blockingCommandsContinueAfterASwitchover() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(2);
+      ApplicationContextRunner application =
+          ReactiveApplication.with(
+              "election=nodes", "nodes=" + ReactiveApplication.list(group.nodes()));
+      application.run(
+          context ->
+              application.run(
+                  other -> {
+                    for (BeanFactory initiator : List.of(context, other)) {
+                      ReactiveStringRedisTemplate redis = template(context);
+                      redis.delete("events").block();
+                      CompletableFuture<String> job =
+                          redis.opsForList().leftPop("jobs", Duration.ZERO).toFuture();
+                      CompletableFuture<?> event =
+                          StreamReceiver.create(redis.getConnectionFactory())
+                              .receive(StreamOffset.fromStart("events"))
+                              .next()
+                              .toFuture();
+                      await()
+                          .until(
+                              () ->
+                                  "2"
+                                      .equals(
+                                          group.master().info("clients").get("blocked_clients")));
+                      group.awaitReplicated();
+                      await()
+                          .ignoreExceptions()
+                          .untilAsserted(initiator.getBean(RedisFailoverClient.class)::switchover);
+                      group.master().command("RPUSH", "jobs", "next");
+                      group.master().command("XADD", "events", "*", "kind", "sale");
+                      assertThat(Waits.resultOf(job)).isEqualTo("next");
+                      assertThat(event).succeedsWithin(Waits.DEFAULT);
+                    }
+                  }));
+    }
+  }
+
+  @Test
+  void theTextOfTheUnblockedErrorIsOrdinaryData() {
+    String text = "-UNBLOCKED force unblock from blocking operation";
+    try (RedisServers servers = RedisServers.open()) {
+      ReactiveApplication.at(servers.start())
+          .run(
+              context -> {
+                ReactiveStringRedisTemplate redis = template(context);
+                redis.opsForList().rightPush("jobs", text).block();
+                assertThat(redis.opsForList().leftPop("jobs", Duration.ZERO).block(Waits.DEFAULT))
+                    .isEqualTo(text);
+                RedisScript<String> script = RedisScript.of("return {err=ARGV[1]}", String.class);
+                assertThatThrownBy(
+                        () ->
+                            redis
+                                .execute(script, List.of(), List.of(text.substring(1)))
+                                .blockLast(Waits.DEFAULT))
+                    .hasStackTraceContaining(text.substring(1));
+              });
+    }
+  }
+
+  @Test
+  void waitingSubscriptionsLogOneWarningPerOutage() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisNode server = servers.start();
+      ReactiveApplication.at(server)
+          .run(
+              context -> {
+                context
+                    .getBean(RedisFailoverClient.class)
+                    .settings()
+                    .callTimeout(Duration.ofMillis(500));
+                for (String channel : List.of("first", "second")) {
+                  try (LogLines log = LogLines.from(Level.WARN)) {
+                    server.kill();
+                    CompletableFuture<?> subscribed =
+                        Flux.range(0, 10)
+                            .flatMap(i -> template(context).listenToChannelLater(channel))
+                            .then()
+                            .toFuture();
+                    await().until(() -> !log.with("subscription is waiting").isEmpty());
+                    server.start();
+                    Waits.resultOf(subscribed);
+                    assertThat(log.with("subscription is waiting")).hasSize(1);
+                  }
+                }
+              });
+    }
+  }
+
+  @Test
+  void aBlockingPopIsNotResentToADemotedMasterThatTheSentinelsStillReport() {
+    try (RedisServers servers = RedisServers.open()) {
+      RedisGroup group = servers.group(0);
+      RedisNode master = group.master();
+      try (RealSentinels sentinels = RealSentinels.start(servers, group, "")) {
+        ReactiveApplication.with("sentinels=" + ReactiveApplication.list(sentinels.addresses()))
+            .run(
+                context -> {
+                  CompletableFuture<String> job =
+                      template(context).opsForList().leftPop("jobs", Duration.ZERO).toFuture();
+                  await().until(() -> master.calls("blpop") == 1);
+                  master.command("REPLICAOF", RedisServers.LOOPBACK, "" + servers.start().port());
+                  await().during(Duration.ofSeconds(1)).until(() -> !job.isDone());
+                  master.promote();
+                  master.command("RPUSH", "jobs", "next");
+                  assertThat(Waits.resultOf(job)).isEqualTo("next");
+                });
+      }
+    }
   }
 }
