@@ -105,7 +105,7 @@ public final class RoutedConnections implements ConnectionProvider {
   }
 
   AdmittedMaster awaitMaster() {
-    return atMaster((lane, rounds) -> DialledMaster.of(lane.pool()), context.clock().nanos());
+    return atMaster((lane, rounds) -> VerifiedMaster.of(lane.pool()), context.clock().nanos());
   }
 
   private <R> R atMaster(BiFunction<Lane, CandidateRounds, R> step, long start) {

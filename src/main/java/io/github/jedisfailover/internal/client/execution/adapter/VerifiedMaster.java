@@ -23,7 +23,7 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  * @param runId empty if the user may not run {@code INFO}
  */
 @NullMarked
-record DialledMaster(NodePool pool, InetSocketAddress socketAddress, String runId)
+record VerifiedMaster(NodePool pool, InetSocketAddress socketAddress, String runId)
     implements AdmittedMaster {
 
   /** Opens a connection and closes it again. It fails as borrowing from the pool does. */
@@ -33,7 +33,7 @@ record DialledMaster(NodePool pool, InetSocketAddress socketAddress, String runI
       if (pool.isDemoted()) {
         pool.requireMaster(connection);
       }
-      return new DialledMaster(
+      return new VerifiedMaster(
           pool, connection.socket().remoteAddress(), runIdOf(connection, pool));
     } finally {
       pool.dialler().end(connection);
