@@ -18,6 +18,7 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.dao.TransientDataAccessResourceException;
 import org.springframework.data.redis.RedisSystemException;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Scheduler;
 import reactor.core.scheduler.Schedulers;
@@ -30,10 +31,15 @@ import reactor.core.scheduler.Schedulers;
 final class CacheWorkers implements DisposableBean {
   static final int CAPACITY = 100_000;
 
+  private static final int MAX_CALLER_THREADS = 1_000;
+
   /**
-   * Threads start on demand. The application's code continues on them, so the limit is that of a
-   * servlet container.
+   * Runs the application's code after a write. That code may wait for another write, so it has its
+   * own threads.
    */
+  private final Scheduler callers = callerThreads();
+
+  /** Threads start on demand. */
   private final Scheduler workers =
       Schedulers.newBoundedElastic(200, CAPACITY, "ha-reactive-cache", 60, true);
 
@@ -53,6 +59,22 @@ final class CacheWorkers implements DisposableBean {
    */
   CacheWorkers(Duration timeout) {
     this.timeout = timeout;
+  }
+
+  /**
+   * No task is queued behind a blocked one. At the limit, the writer runs it, which slows the
+   * writes.
+   */
+  private static Scheduler callerThreads() {
+    ThreadPoolTaskExecutor threads = new ThreadPoolTaskExecutor();
+    threads.setThreadNamePrefix("ha-reactive-cache-caller-");
+    threads.setDaemon(true);
+    threads.setCorePoolSize(0);
+    threads.setMaxPoolSize(MAX_CALLER_THREADS);
+    threads.setQueueCapacity(0);
+    threads.setRejectedExecutionHandler((task, pool) -> task.run());
+    threads.initialize();
+    return Schedulers.fromExecutorService(threads.getThreadPoolExecutor());
   }
 
   /** Queues a write, and returns its outcome. */
@@ -143,7 +165,7 @@ final class CacheWorkers implements DisposableBean {
     if (write.isDone()) {
       return write;
     }
-    Mono<?> outcome = Mono.fromFuture(write, true).publishOn(workers);
+    Mono<?> outcome = Mono.fromFuture(write, true).publishOn(callers);
     return timeout.isZero()
         ? outcome.toFuture()
         : outcome
@@ -171,5 +193,6 @@ final class CacheWorkers implements DisposableBean {
   public void destroy() {
     Mono.fromFuture(allWrites()).timeout(Duration.ofSeconds(2)).onErrorComplete().toFuture().join();
     workers.dispose();
+    callers.dispose();
   }
 }

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -50,5 +51,45 @@ class CacheWorkersTest {
     } finally {
       workers.destroy();
     }
+  }
+
+  @Test
+  void callersThatWaitForAnotherWriteDoNotOccupyTheWriters() throws Exception {
+    CacheWorkers busy = new CacheWorkers(Duration.ZERO);
+    CompletableFuture<Boolean> available = new CompletableFuture<>();
+    CompletableFuture<Boolean> allContinue = new CompletableFuture<>();
+    CompletableFuture<?>[] calls = new CompletableFuture<?>[300];
+    AtomicInteger continued = new AtomicInteger();
+    try {
+      for (int i = 0; i < calls.length; i++) {
+        String cache = "cache" + i;
+        calls[i] =
+            busy.submit(cache, null, available::join)
+                .thenRun(
+                    () -> {
+                      if (continued.incrementAndGet() == calls.length) {
+                        allContinue.complete(true);
+                      }
+                      allContinue.join();
+                      busy.submit(cache, null, () -> {}).join();
+                    });
+      }
+      available.complete(true);
+      Waits.resultOf(CompletableFuture.allOf(calls));
+      assertThat(continued).hasValue(calls.length);
+    } finally {
+      allContinue.complete(true);
+      busy.destroy();
+    }
+  }
+
+  @Test
+  void noThreadDelaysTheExitOfTheJvm() {
+    Set<Thread> before = Thread.getAllStackTraces().keySet();
+    CacheWorkers closing = new CacheWorkers(Waits.DEFAULT);
+    closing.submit("cache", null, () -> {}).join();
+    closing.destroy();
+    assertThat(Thread.getAllStackTraces().keySet())
+        .allMatch(thread -> thread.isDaemon() || before.contains(thread));
   }
 }
