@@ -32,7 +32,8 @@ class OlderSpringDataIT {
         BootBuild.resolve(
             System.getProperty("boot.version", BootBuild.BOOT_3),
             directory,
-            "spring-boot-starter-data-redis");
+            "spring-boot-starter-data-redis",
+            "spring-boot-test");
     String classPath =
         Stream.concat(
                 Stream.of(

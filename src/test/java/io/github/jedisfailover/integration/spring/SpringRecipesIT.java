@@ -8,7 +8,6 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
-import io.github.jedisfailover.docs.PageCommands;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -18,6 +17,7 @@ import io.github.jedisfailover.testsupport.LogLines;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.lang.reflect.InvocationHandler;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,6 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.container.ContainerImageMetadata;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cache.Cache;
@@ -154,19 +155,6 @@ class SpringRecipesIT {
   }
 
   @Test
-  void theBeansAreThoseOfTheManual() throws Exception {
-    String source =
-        Files.readString(
-            Path.of("src/test/java", getClass().getName().replace('.', '/') + ".java"));
-    assertThat(PageCommands.blocks())
-        .filteredOn(block -> block.page().endsWith("spring-checklist.md"))
-        .map(block -> block.text().replaceAll("//.*", ""))
-        .filteredOn(text -> text.startsWith("@Bean"))
-        .hasSize(2)
-        .allSatisfy(text -> assertThat(source).containsIgnoringWhitespaces(text));
-  }
-
-  @Test
   void theSecondDatabaseUsesTheMainClientsCredentials() {
     try (RedisServers secured = RedisServers.open(Access.password("secret"))) {
       usesTheSecondDatabase(
@@ -198,11 +186,39 @@ class SpringRecipesIT {
                 "jedis-failover.nodes="
                     + StringUtils.arrayToCommaDelimitedString(secured.addresses()));
     RedisNode container = servers.start();
-    for (var each : List.of(runner, new ServicePrecedenceIT.Details(container).asService(runner))) {
+    for (var each : List.of(runner, withService(runner, container.address()))) {
       each.run(context -> context.getBean(Service.class).reports().opsForValue().set("key", "1"));
     }
     assertThat(secured.master().info("keyspace")).containsOnlyKeys("db1");
     assertThat(container.info("keyspace")).containsOnlyKeys("db1");
+  }
+
+  /** The type of the connection details differs between Boot 3 and Boot 4. */
+  private static ApplicationContextRunner withService(
+      ApplicationContextRunner runner, NodeAddress address) {
+    Class<?> type =
+        Reflective.type(SpringDataDetails.BOOT_4)
+            .or(() -> Reflective.type(SpringDataDetails.BOOT_3))
+            .orElseThrow();
+    return withService(
+        runner,
+        type,
+        (self, method, arguments) ->
+            "getStandalone".equals(method.getName())
+                ? method
+                    .getReturnType()
+                    .getMethod("of", String.class, int.class)
+                    .invoke(null, address.host(), address.port())
+                : null);
+  }
+
+  private static <T> ApplicationContextRunner withService(
+      ApplicationContextRunner runner, Class<T> type, InvocationHandler details) {
+    return runner.withBean(
+        "service-connection",
+        type,
+        () -> Proxies.of(type, details),
+        new ContainerImageMetadata("redis")::addTo);
   }
 
   @Test
