@@ -71,6 +71,11 @@ final class MasterLogRule {
      */
     void replaced(NodeAddress old, NodeAddress master, long epoch, String why, long waited);
 
+    /**
+     * Reports, as soon as it is known, that the switch at this time has replaced a failed master.
+     */
+    void failed(NodeAddress old, long millis);
+
     /** Reports a wait that was not known yet when the earlier lines were written. */
     void writesResumed(NodeAddress master, long waited);
   }
@@ -130,19 +135,14 @@ final class MasterLogRule {
     unexplained = null;
   }
 
-  /**
-   * Processes a new snapshot.
-   *
-   * @return the old master, if this snapshot replaced it because it had failed
-   */
-  Optional<NodeAddress> changed(TopologySnapshot now, long millis) {
+  /** Processes a new snapshot. */
+  void changed(TopologySnapshot now, long millis) {
     Optional<NodeView> known = now.master();
     boolean usable = known.filter(NodeView::reachable).isPresent();
     everReachable |= usable;
     NodeAddress next = known.map(NodeView::address).orElse(master);
-    Optional<NodeAddress> failed = Optional.empty();
     if (next != null && !next.equals(master)) {
-      failed = replace(next, now, millis);
+      replace(next, now, millis);
     } else if (change != null && unexplained != null && !isUnreachable(change.from(), now)) {
       explain(usable ? downReason.apply(change.from()) : "");
     }
@@ -158,7 +158,6 @@ final class MasterLogRule {
         reportChange(ended.waited);
       }
     }
-    return failed;
   }
 
   /** Returns the outage that the unreported change ended, if that change is a return. */
@@ -166,7 +165,7 @@ final class MasterLogRule {
     return change == null ? null : change.ended();
   }
 
-  private Optional<NodeAddress> replace(NodeAddress next, TopologySnapshot now, long millis) {
+  private void replace(NodeAddress next, TopologySnapshot now, long millis) {
     if (endedOutage() == null) {
       reportChange(NONE); // An earlier switch may still be unreported.
     }
@@ -178,12 +177,18 @@ final class MasterLogRule {
       if (begun) {
         output.found(next);
       }
-      return Optional.empty();
+      return;
     }
     String why = downReason.apply(old);
-    change = new Change(old, next, now.version().configEpoch(), why, millis, null);
+    noteSwitch(new Change(old, next, now.version().configEpoch(), why, millis, null));
     unexplained = why.isEmpty() && isUnreachable(old, now) ? new Unexplained(earlierReason) : null;
-    return why.isEmpty() ? Optional.empty() : Optional.of(old);
+  }
+
+  private void noteSwitch(Change next) {
+    change = next;
+    if (!next.why().isEmpty()) {
+      output.failed(next.from(), next.at());
+    }
   }
 
   private static boolean isUnreachable(NodeAddress node, TopologySnapshot now) {
@@ -196,7 +201,8 @@ final class MasterLogRule {
     Unexplained awaited = unexplained;
     unexplained = null;
     if (pending != null && awaited != null) {
-      change = new Change(pending.from(), pending.to(), pending.epoch(), why, pending.at(), null);
+      noteSwitch(
+          new Change(pending.from(), pending.to(), pending.epoch(), why, pending.at(), null));
       if (awaited.waited != NONE) {
         reportChange(awaited.waited);
       }

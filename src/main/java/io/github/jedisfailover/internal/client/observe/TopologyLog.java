@@ -78,7 +78,7 @@ public final class TopologyLog {
     update(
         millis -> {
           latest = after;
-          masters.changed(after, millis).ifPresent(old -> replicas.replaced(old, millis));
+          masters.changed(after, millis);
           replicas.changed(after, millis);
         });
   }
@@ -188,6 +188,11 @@ public final class TopologyLog {
             waited(waited),
             old);
       }
+    }
+
+    @Override
+    public void failed(NodeAddress old, long millis) {
+      replicas.replaced(old, millis);
     }
 
     @Override

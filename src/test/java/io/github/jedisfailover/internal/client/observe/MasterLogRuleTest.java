@@ -16,6 +16,7 @@ class MasterLogRuleTest {
   private static final NodeAddress B = new NodeAddress("b", 1);
 
   private final List<String> logged = new ArrayList<>();
+  private final List<NodeAddress> failed = new ArrayList<>();
   private String trouble = "";
   private long sinceAnswer = MasterLogRule.NONE;
   private final MasterLogRule rule =
@@ -45,6 +46,11 @@ class MasterLogRuleTest {
     @Override
     public void replaced(NodeAddress old, NodeAddress master, long epoch, String why, long waited) {
       logged.add(old + " -> " + master + " epoch " + epoch + ": " + why + " " + waited);
+    }
+
+    @Override
+    public void failed(NodeAddress old, long millis) {
+      failed.add(old);
     }
 
     @Override
@@ -82,7 +88,8 @@ class MasterLogRuleTest {
     assertThat(logged).isEmpty();
     rule.reportDue(1_500);
     assertThat(rule.hasPendingReport()).isFalse();
-    assertThat(rule.changed(of(1, B, true), 3_000)).contains(A);
+    rule.changed(of(1, B, true), 3_000);
+    assertThat(failed).contains(A);
     rule.reportDue(3_500);
     assertThat(logged).as("the first write is awaited").hasSize(1);
     rule.resumed(B, 2_600);
@@ -99,6 +106,7 @@ class MasterLogRuleTest {
     rule.reportDue(2_000);
     rule.resumed(B, 3);
     assertThat(logged).containsExactly("a:1 -> b:1 epoch 1:  -1");
+    assertThat(failed).isEmpty();
   }
 
   @Test
@@ -108,6 +116,7 @@ class MasterLogRuleTest {
     trouble = "does not answer";
     rule.reportDue(1_250);
     assertThat(logged).containsExactly("a:1 -> b:1 epoch 1: does not answer 180");
+    assertThat(failed).as("its return will be logged").containsExactly(A);
     assertThat(rule.hasPendingReport()).isFalse();
   }
 
