@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.NamedGroup;
@@ -20,8 +21,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Starts nodes from the {@code redis.conf} files of releases 56bcda74 and bc0b7ca8; see {@link
- * ElectionWord#FILES}.
+ * Starts nodes from the {@code redis.conf} files of releases 56bcda74, bc0b7ca8 and a1b9c219; see
+ * {@link ElectionWord#FILES}.
  */
 class ElectionStateIT {
   private static final List<String> RECORDED =
@@ -76,16 +77,7 @@ class ElectionStateIT {
       NamedGroup pods = new NamedGroup(servers);
       List<RedisNode> nodes = pods.group().nodes();
       RedisNode master = nodes.get(1);
-      Moved moved =
-          new Moved(servers)
-              .to("127.0.0.44:17001", nodes.get(0).address())
-              .to("127.0.0.42:17001", master.address())
-              .to("127.0.0.43:17001", nodes.get(2).address());
-      for (RedisNode node : nodes) {
-        String file = "host-names/" + pods.name(node).host() + ".conf";
-        stopAndConfigure(node, ElectionWord.FILES.resolve(file), moved);
-      }
-      nodes.forEach(RedisNode::start);
+      restartFrom("host-names", pods, servers);
       ElectionRecord stored = ElectionStage.record(master);
 
       try (VersionedClients clients = new VersionedClients(servers, pods, false)) {
@@ -104,6 +96,58 @@ class ElectionStateIT {
         }
       }
     }
+  }
+
+  @Test
+  void aClientKeepsTheStoredLabelsAndThePause() throws IOException {
+    try (RedisServers servers = RedisServers.open()) {
+      NamedGroup pods = new NamedGroup(servers);
+      List<RedisNode> nodes = pods.group().nodes();
+      restartFrom("labels-and-pause", pods, servers);
+      RedisNode master = nodes.get(1);
+      master.promote(); // Its arguments override the file, in which it is the master.
+      ElectionRecord stored = ElectionStage.record(master);
+
+      try (VersionedClients clients = new VersionedClients(servers, pods, false)) {
+        LoadProcess client = clients.start(Version.PRESENT);
+        pods.group().awaitInSync(master);
+        clients.awaitWrites();
+        await().untilAsserted(() -> assertThat(client.status()).contains("leader", "paused"));
+
+        for (RedisNode node : nodes) {
+          await()
+              .untilAsserted(
+                  () -> {
+                    ElectionRecord record = ElectionStage.record(node);
+                    assertThat(record.term()).isGreaterThan(stored.term());
+                    assertThat(record.groupId()).isEqualTo(stored.groupId());
+                    assertThat(record.members()).isEqualTo(stored.members());
+                    assertThat(record.labels()).hasSize(3).isEqualTo(stored.labels());
+                    assertThat(record.paused()).isTrue();
+                  });
+        }
+        assertThat(nodes)
+            .map(ElectionStage::setting)
+            .allMatch(setting -> setting.startsWith("ARM64-COW-BUG "))
+            .map(setting -> Register.parse(setting).label())
+            .containsExactly("7a2a7413", "634fb23e", "00e8ad30");
+      }
+    }
+  }
+
+  private static void restartFrom(String state, NamedGroup pods, RedisServers servers)
+      throws IOException {
+    List<RedisNode> nodes = pods.group().nodes();
+    Moved moved =
+        new Moved(servers)
+            .to("127.0.0.44:17001", nodes.get(0).address())
+            .to("127.0.0.42:17001", nodes.get(1).address())
+            .to("127.0.0.43:17001", nodes.get(2).address());
+    for (RedisNode node : nodes) {
+      String file = state + "/" + pods.name(node).host() + ".conf";
+      stopAndConfigure(node, ElectionWord.FILES.resolve(file), moved);
+    }
+    nodes.forEach(RedisNode::start);
   }
 
   private static void restartFrom(Path directory, List<RedisNode> nodes, Moved moved)

@@ -30,7 +30,8 @@ record ElectionWord(String header, String body) {
    * and {@code logfile}.
    *
    * <p>{@code host-names} is from bc0b7ca8; see {@link ReleasedHostNamesTest}. Its files also omit
-   * {@code latency-tracking-info-percentiles}, which Redis 6.2 rejects.
+   * {@code latency-tracking-info-percentiles}, which Redis 6.2 rejects. So do those of {@code
+   * labels-and-pause}, which is from a1b9c219; see {@link ReleasedLabelsTest}.
    */
   static final Path FILES = Path.of("src/test/resources/released/election");
 

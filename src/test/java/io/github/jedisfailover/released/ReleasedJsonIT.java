@@ -54,6 +54,9 @@ class ReleasedJsonIT {
                 call("status", "-n", master.toString());
                 return facts.hold("status.election.settings.downAfter");
               });
+      call("settle", "-n", master.toString());
+      call("pause", "-n", master.toString());
+      call("resume", "-n", master.toString());
     }
   }
 

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.health.contributor.HealthContributor;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.redis.connection.ReactiveRedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 /** The released Spring properties and bean names stay valid. */
@@ -29,6 +30,7 @@ class ReleasedSpringTest {
           RedisFailover.class,
           RedisFailoverClient.class,
           RedisConnectionFactory.class,
+          ReactiveRedisConnectionFactory.class,
           FailoverMetrics.class,
           HealthContributor.class);
 
@@ -48,12 +50,20 @@ class ReleasedSpringTest {
   }
 
   @Test
-  void beansAreKept() {
+  void beansAreKept() throws ClassNotFoundException {
     Facts facts = new Facts();
+    addBeans(facts);
+    addBeans(facts, "jedis-failover.reactive=true");
+    ReleasedList.of("spring-beans").check(facts);
+  }
+
+  private static void addBeans(Facts facts, String... properties) throws ClassNotFoundException {
     new ApplicationContextRunner()
         .withConfiguration(
             AutoConfigurations.of(
                 JedisFailoverAutoConfiguration.class,
+                Class.forName(
+                    "io.github.jedisfailover.integration.spring.ReactiveAutoConfiguration"),
                 JedisFailoverHealthAutoConfiguration.class,
                 JedisFailoverMetricsAutoConfiguration.class))
         .withBean(SimpleMeterRegistry.class)
@@ -61,6 +71,7 @@ class ReleasedSpringTest {
             "jedis-failover.nodes=127.0.0.1:1",
             "jedis-failover.static-nodes=true",
             "jedis-failover.start-timeout=0ms")
+        .withPropertyValues(properties)
         .run(
             context -> {
               for (Class<?> type : BEANS) {
@@ -69,6 +80,5 @@ class ReleasedSpringTest {
                 }
               }
             });
-    ReleasedList.of("spring-beans").check(facts);
   }
 }
