@@ -185,20 +185,27 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     long idle = idleNanos(loans);
     int ends = idle < JUST_NANOS ? connection.endsKnown() : live.ends();
-    if (connection.endsKnown() != ends || live.mayHaveClosed(idle)) {
-      if (!answers(connection)) {
-        live.distrust(connection.era());
-        return false;
-      }
-      connection.outlived(ends);
+    return connection.endsKnown() == ends && !live.mayHaveClosed(idle) || check(connection, ends);
+  }
+
+  /**
+   * Tests a doubtful connection. If it fails, all that are as old are discarded.
+   *
+   * @param ends {@link LiveConnections#ends()} before the check
+   */
+  boolean check(NodeConnection connection, int ends) {
+    if (!answers(connection)) {
+      live.checkFailed(connection);
+      return false;
     }
+    connection.outlived(ends);
     return true;
   }
 
   /** Whether nothing has happened since it was opened that speaks against it. */
   boolean isCurrent(NodeConnection connection) {
-    boolean shut = gate != null && gate.isShut();
-    return !shut && !connection.isBroken() && connection.era() == live.era();
+    boolean admitted = gate == null || gate.admits(connection.server().knownProcess());
+    return admitted && !connection.isBroken() && connection.era() == live.era();
   }
 
   /** Not by Jedis' own check, which logs a failure: a call would wait for the log. */
@@ -262,7 +269,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       log.debug("[{}] an idle connection does not answer", meter.name(), e);
       if (e instanceof JedisConnectionException
           && pooled.getState() == PooledObjectState.EVICTION) {
-        live.distrust(connection.era()); // or each of the others would cost a timeout too
+        live.checkFailed(connection);
       }
       return false;
     }

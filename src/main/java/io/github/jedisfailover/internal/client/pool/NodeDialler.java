@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.client.pool;
 
-import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.pool2.PooledObject;
@@ -14,11 +13,9 @@ import redis.clients.jedis.exceptions.JedisException;
 public final class NodeDialler {
   private final NodePool owner;
   private final NodeConnectionFactory factory;
-  private final LiveConnections live;
   private final AtomicInteger open = new AtomicInteger();
 
-  NodeDialler(NodePool owner, NodeConnectionFactory factory, LiveConnections live) {
-    this.live = live;
+  NodeDialler(NodePool owner, NodeConnectionFactory factory) {
     this.owner = owner;
     this.factory = factory;
   }
@@ -79,13 +76,5 @@ public final class NodeDialler {
   public void end(NodeConnection connection) {
     factory.destroyObject(new DefaultPooledObject<>(connection));
     open.decrementAndGet();
-  }
-
-  /**
-   * A connection failed in use. It may have been slow only, so its idle neighbours are not given
-   * up: each is asked once before it is lent again.
-   */
-  public void doubt() {
-    live.doubt();
   }
 }

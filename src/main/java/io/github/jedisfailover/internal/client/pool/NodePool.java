@@ -118,8 +118,8 @@ public final class NodePool {
     IdleConnectionTrimmer.closeLater(config);
     this.gate = gate;
     pool = new NodeConnectionPool(this, factory, config);
-    dialler = new NodeDialler(this, factory, live);
-    rawDialler = new NodeDialler(this, factory, live);
+    dialler = new NodeDialler(this, factory);
+    rawDialler = new NodeDialler(this, factory);
     this.clock = clock;
     this.timeouts = timeouts;
     longReads = new LongReads(live.evidence(), clock);
@@ -218,7 +218,6 @@ public final class NodePool {
       master = HelloRole.allowsMaster(lent.questions().replyWithin(0));
       evidence().sawRole(master, askedAt);
     } catch (JedisConnectionException e) {
-      distrustConnectionsAsOldAs(lent);
       throw explained(e);
     } catch (Error e) {
       lent.setBroken();
@@ -434,13 +433,27 @@ public final class NodePool {
   }
 
   /**
-   * A connection turned out to be closed by the node: its idle neighbours, opened before, may be
-   * dead too and are not lent any more.
+   * A connection has failed a check: its idle neighbours, opened before, may be dead too and are
+   * not lent any more.
    *
    * @param failed the connection, lent by this pool
    */
   public void distrustConnectionsAsOldAs(NodeConnection failed) {
-    live.distrust(failed.era());
+    live.checkFailed(failed);
+  }
+
+  /**
+   * Has the other connections checked before their next use, because one has failed in a call. They
+   * are not discarded, since a server at {@code maxclients} would accept no replacements.
+   *
+   * @return false if the failure is no evidence about the node
+   */
+  public boolean doubtConnectionsAfter(NodeConnection failed) {
+    if (failed.wasClosedByInterrupt()) {
+      return false;
+    }
+    live.doubt();
+    return true;
   }
 
   /**
@@ -449,7 +462,7 @@ public final class NodePool {
    */
   void seenReachable(boolean now) {
     if (reachable && !now) {
-      live.distrust(live.era());
+      live.doubt();
     }
     reachable = now;
   }
@@ -488,9 +501,7 @@ public final class NodePool {
   /** Returns whether a call at this node would connect, instead of using an open connection. */
   boolean needsNewConnection() {
     boolean full = pool.getMaxTotal() >= 0 && pool.getNumActive() >= pool.getMaxTotal();
-    return !reachable
-        || role == NodeRole.MASTER && gate.isShut()
-        || pool.getNumIdle() == 0 && !full;
+    return role == NodeRole.MASTER && gate.isShut() || pool.getNumIdle() == 0 && !full;
   }
 
   /** Returns whether the pool has no connection, apart from those that are being opened. */

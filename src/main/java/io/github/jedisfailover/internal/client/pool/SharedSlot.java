@@ -18,7 +18,8 @@ import redis.clients.jedis.exceptions.JedisException;
 /**
  * Keeps one shared connection to a node open while callers need it. No caller waits for it to open:
  * meanwhile callers borrow from the pool, which also reports why a node is unreachable. The
- * connection is replaced if it may be stale or has a new token. Thread-safe.
+ * connection is checked if it may be stale, and replaced if that fails or it has a new token.
+ * Thread-safe.
  */
 @NullMarked
 final class SharedSlot {
@@ -59,7 +60,7 @@ final class SharedSlot {
     this.multiplexing = multiplexing;
     this.clock = clock;
     this.replicated = replicated;
-    dialler = new NodeDialler(pool, factory, live);
+    dialler = new NodeDialler(pool, factory);
     openedAt = clock.nanos() - 2 * BACKOFF.longestNanos();
     crowdedAt = openedAt;
   }
@@ -79,14 +80,20 @@ final class SharedSlot {
       crowdedAt = now;
     }
     SharedConnection shared = current;
-    if (shared != null && !shared.isSealed()) {
-      NodeConnection connection = (NodeConnection) shared.connection();
-      if (factory.isCurrent(connection)
-          && !connection.hasNewToken()
-          && !live.mayHaveClosed(shared.idleNanos(now))) {
-        return shared;
+    if (shared != null) {
+      boolean usable = isUsable((NodeConnection) shared.connection());
+      if (!shared.isSealed()) {
+        if (!usable) {
+          shared.seal();
+        } else if (live.mayHaveClosed(shared.idleNanos(now))) {
+          shared.doubt();
+        } else {
+          return shared;
+        }
       }
-      shared.seal();
+      if (usable && shared.isDoubted()) {
+        return null; // Its thread checks it.
+      }
     }
     if (now - openedAt >= pause && !pool.isRetired() && opening.compareAndSet(false, true)) {
       pause = now - openedAt > 2 * pause ? BACKOFF.firstNanos() : BACKOFF.after(pause);
@@ -103,21 +110,14 @@ final class SharedSlot {
       try {
         connection = dialler.dial();
         connection.socket().widen();
-        shared =
-            new SharedConnection(
-                new SharedNodeSocket(connection, live),
-                pool.role() == NodeRole.MASTER ? pool.mostLent() : 0,
-                replicated,
-                clock,
-                this::sent);
-        current = shared;
+        shared = share(connection);
       } finally {
         opening.set(false);
       }
-      if (pool.isRetired()) {
-        shared.seal(); // The pool was retired before it could see this connection.
-      }
       multiplexing.serve(shared);
+      while (!pool.isRetired() && isUsable(connection) && factory.check(connection, live.ends())) {
+        multiplexing.serve(share(connection));
+      }
     } catch (JedisException | IOException e) {
       log.debug("no shared connection to {}", pool, e);
     } finally {
@@ -125,6 +125,26 @@ final class SharedSlot {
         dialler.end(connection);
       }
     }
+  }
+
+  private boolean isUsable(NodeConnection connection) {
+    return factory.isCurrent(connection) && !connection.hasNewToken();
+  }
+
+  /** Offers the connection to callers. */
+  private SharedConnection share(NodeConnection connection) throws IOException {
+    SharedConnection shared =
+        new SharedConnection(
+            new SharedNodeSocket(connection, live),
+            pool.role() == NodeRole.MASTER ? pool.mostLent() : 0,
+            replicated,
+            clock,
+            this::sent);
+    current = shared;
+    if (pool.isRetired()) {
+      shared.seal(); // The pool was retired before it could see this connection.
+    }
+    return shared;
   }
 
   private void sent(int calls, long queuedNanos) {

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.CursorLostException;
+import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CursorSteps;
@@ -112,7 +113,9 @@ final class Iteration extends Connection {
         if (!again || deadline.hasPassed()) {
           throw CursorSteps.lost(command, "was lost with the connection to " + address(), e);
         }
-        context.trouble().accept(home.lane().pool().address());
+        if (!CallerInterrupt.caused(e)) {
+          context.trouble().accept(home.lane().pool().address());
+        }
         TopologySnapshot.Version seen = context.topology().current().version();
         deadline.awaitTopology(seen, search.pause(attempt).toNanos());
       } finally {

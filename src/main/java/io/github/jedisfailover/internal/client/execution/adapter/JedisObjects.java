@@ -149,8 +149,7 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
       boolean failed = (refused || lent.isBroken()) && !lent.node.isRetired();
 
       lent.connection.cut();
-      if (failed) {
-        lent.dialler().doubt();
+      if (failed && lent.node.doubtConnectionsAfter(lent.connection)) {
         context.trouble().accept(lent.node.address());
       }
     }

@@ -83,7 +83,7 @@ final class BatchAttempt {
                     "the master replied, but the connection failed before the write was known to be durable",
                     e);
         if (connection.isBroken() && !(e.getCause() instanceof SocketTimeoutException)) {
-          lane.pool().distrustConnectionsAsOldAs(connection);
+          lane.pool().doubtConnectionsAfter(connection);
         }
       } catch (Error e) {
         connection.setBroken(); // replies may be under way to it

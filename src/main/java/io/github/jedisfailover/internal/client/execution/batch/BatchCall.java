@@ -230,7 +230,7 @@ final class BatchCall {
     rounds.failed(lane, failure, why);
     if (ledger.pending().length > 0) {
       String reason = intent == CommandIntent.ANY_NODE ? "read" : kind.label();
-      context.watch().metrics().retried(reason, CallWatch.PIPELINE);
+      rounds.countRetry(reason, CallWatch.PIPELINE);
     }
     return null;
   }

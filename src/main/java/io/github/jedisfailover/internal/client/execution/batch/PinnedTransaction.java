@@ -480,8 +480,7 @@ final class PinnedTransaction extends AbstractTransaction {
 
   private void noticeTrouble() {
     Lane master = context.routes().table().master();
-    if (master != null) {
-      master.pool().distrustConnectionsAsOldAs(connection);
+    if (master != null && master.pool().doubtConnectionsAfter(connection)) {
       context.trouble().accept(master.pool().address());
     }
   }

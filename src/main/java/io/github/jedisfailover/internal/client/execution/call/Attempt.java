@@ -209,7 +209,7 @@ public final class Attempt {
       throw e;
     } catch (RuntimeException e) {
       if (connection.isBroken() && !isTimeout(e)) {
-        lane.pool().distrustConnectionsAsOldAs(connection);
+        lane.pool().doubtConnectionsAfter(connection);
       }
       boolean mapped = write == null && connection.hasReplied() && !connection.isBroken();
       throw mapped ? new ReplyBuilderException(e) : e;

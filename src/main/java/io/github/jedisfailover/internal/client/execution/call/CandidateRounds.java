@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.ReadFrom.Order;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
+import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
@@ -51,6 +52,7 @@ public final class CandidateRounds {
   private long masterSince;
   private long shortestPause;
 
+  private JedisException interrupt; // Null unless an interrupt has closed the connection.
   private JedisException refusal; // null unless waiting for a node would be of no use
 
   private boolean toldStale;
@@ -189,6 +191,9 @@ public final class CandidateRounds {
    * @return {@code null} when the round is over
    */
   Lane candidate() {
+    if (interrupt != null) {
+      return null;
+    }
     RouteTable<Lane> current = context.routes().table();
     if (current != round) {
       begin(current);
@@ -276,6 +281,9 @@ public final class CandidateRounds {
    * @return whether there may be another one
    */
   public boolean failed(Lane lane, RuntimeException failure, NodeFault why) {
+    if (endsByInterrupt(lane, failure)) {
+      return true; // The wait for the next attempt throws.
+    }
     noteTrouble();
     // Passing over a replica early must not use up an attempt that Jedis would have completed.
     if (replicaMillis(lane) == 0 || !read.gaveUpOn(lane, failure)) {
@@ -288,8 +296,28 @@ public final class CandidateRounds {
     return !state.isExhausted();
   }
 
+  /** A cancelled call tries no other node, which would add load there and could block again. */
+  private boolean endsByInterrupt(Lane lane, RuntimeException failure) {
+    if (CallerInterrupt.caused(failure)) {
+      interrupt =
+          new JedisException(
+              "Interrupted while waiting for " + lane.pool().address(), new InterruptedException());
+    }
+    return interrupt != null;
+  }
+
+  /** Counts the retry that follows {@link #failed}. */
+  public void countRetry(String reason, String category) {
+    if (interrupt == null) {
+      context.watch().metrics().retried(reason, category);
+    }
+  }
+
   /** Not again in this round, after a failure that is no attempt of a call. */
   void leave(Lane lane, RuntimeException failure, NodeFault why) {
+    if (endsByInterrupt(lane, failure)) {
+      return;
+    }
     tried.add(lane);
     if ((lane.isReplica() || guard != null && why.hints) && FailureClassifier.isTimeout(failure)
         || context.failsFast() && why.hints) {
@@ -437,6 +465,9 @@ public final class CandidateRounds {
    * @param mostNanos longest wait, beside the deadline
    */
   void awaitNews(long mostNanos) {
+    if (interrupt != null) {
+      throw interrupt;
+    }
     String rejection = round.master() == null ? context.watch().rejectedLogin() : "";
     if (!rejection.isEmpty()) {
       refuse(rejection, null);

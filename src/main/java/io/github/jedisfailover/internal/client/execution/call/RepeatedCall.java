@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.SideEffect;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
@@ -165,10 +166,7 @@ final class RepeatedCall<T> {
     }
     maybeApplied |= fate == WriteOutcome.UNKNOWN;
     if (fate != WriteOutcome.KEPT) {
-      context
-          .watch()
-          .metrics()
-          .retried(fate == WriteOutcome.LOST ? "lost" : "opted-in", category());
+      rounds.countRetry(fate == WriteOutcome.LOST ? "lost" : "opted-in", category());
     }
     return fate;
   }
@@ -226,7 +224,7 @@ final class RepeatedCall<T> {
     if (!rounds.failed(lane, failure, why)) {
       throw givenUp();
     }
-    context.watch().metrics().retried(reason, category());
+    rounds.countRetry(reason, category());
   }
 
   /**
@@ -238,7 +236,9 @@ final class RepeatedCall<T> {
     }
     ConsumerCommand kind = ConsumerCommand.of(command.getArguments());
     boolean retries =
-        SpringCalls.STREAM.isMarked() && kind.allowsRetry(FailureClassifier.isTimeout(last));
+        SpringCalls.STREAM.isMarked()
+            && !CallerInterrupt.caused(last)
+            && kind.allowsRetry(FailureClassifier.isTimeout(last));
     if (retries && !warned && !context.closed().getAsBoolean()) {
       warned = true;
       warnOfRetry(kind, lane);

@@ -357,7 +357,7 @@ final class SharedAttempt<T> implements Exchange<T> {
     RuntimeException failure = shared.failure();
     Throwable cause = failure.getCause() instanceof IOException system ? system : failure;
     if (!(cause instanceof SocketTimeoutException)) {
-      lane.pool().distrustConnectionsAsOldAs(connection());
+      lane.pool().doubtConnectionsAfter(connection());
     }
     JedisConnectionException thrown = new JedisConnectionException(failure.getMessage(), cause);
     return shared.wasUnread(call) ? new UnreadRequestException(thrown) : thrown;

@@ -289,7 +289,8 @@ public final class DurableWrite implements WriteCheck {
     if (isReplicated()) {
       Acknowledgement pending = Objects.requireNonNull(acknowledgement, "WAIT was not sent");
       pending.await(writes.needsLateTrace(), this::isLeased);
-      if (pending.failure() instanceof JedisConnectionException) {
+      if (pending.failure() instanceof JedisConnectionException
+          && !connection.wasClosedByInterrupt()) {
         context.trouble().accept(master().address());
       }
     }

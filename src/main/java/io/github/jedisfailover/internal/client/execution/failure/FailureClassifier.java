@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.failure;
 import io.github.jedisfailover.exceptions.CursorLostException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
@@ -181,7 +182,8 @@ public final class FailureClassifier {
     }
     if (!(failure instanceof JedisConnectionException)
         || isSettled(failure)
-        || failure instanceof CallDeadlineException) {
+        || failure instanceof CallDeadlineException
+        || CallerInterrupt.caused(failure)) {
       return NodeFault.OWN;
     }
     return isLate(failure) ? NodeFault.SLOW : NodeFault.GONE;

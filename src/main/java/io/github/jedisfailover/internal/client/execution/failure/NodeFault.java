@@ -11,7 +11,7 @@ public enum NodeFault {
   SLOW(true, true),
   /** The client's pool is exhausted, which says nothing about the node. */
   FULL(false, false),
-  /** The command or the caller's code failed. The node replied, or was not contacted. */
+  /** The command or the caller's code failed, or the caller was interrupted. */
   OWN(false, false);
 
   /** Whether the failure counts for the circuit breaker of a replica. */

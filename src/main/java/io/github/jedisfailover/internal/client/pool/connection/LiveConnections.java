@@ -121,7 +121,17 @@ public final class LiveConnections {
     return era;
   }
 
-  /** The node closed a connection on us: the idle ones are not trusted any more. */
+  /**
+   * Discards the connections that are as old as one whose check has failed. Otherwise each of them
+   * could cost a timeout too.
+   */
+  public void checkFailed(NodeConnection checked) {
+    if (!checked.wasClosedByInterrupt()) {
+      distrust(checked.era());
+    }
+  }
+
+  /** Discards the connections of this era without a check. */
   public void distrust(int seenEra) {
     if (seenEra == era) {
       era = seenEra + 1; // two threads at once do the same step: no harm

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
+import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.base.jedis.CommandHooks;
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.text.ServerError;
@@ -55,6 +56,7 @@ public final class NodeConnection extends Connection {
   private DirtyState leftovers = new DirtyState(); // only touched by the borrower
   private volatile boolean spent;
   private volatile boolean newToken;
+  private volatile boolean closedByInterrupt;
 
   public NodeConnection(NodeSocket socket, int era, int ends) {
     super(socket);
@@ -86,6 +88,18 @@ public final class NodeConnection extends Connection {
   @Override
   public boolean isBroken() {
     return super.isBroken() || socket.hasTimedOut();
+  }
+
+  /** Returns whether a {@link CallerInterrupt} has broken the connection. */
+  public boolean wasClosedByInterrupt() {
+    return closedByInterrupt;
+  }
+
+  private JedisConnectionException recorded(JedisConnectionException failure) {
+    if (CallerInterrupt.caused(failure)) {
+      closedByInterrupt = true;
+    }
+    return failure;
   }
 
   public ServerIdentity server() {
@@ -311,7 +325,7 @@ public final class NodeConnection extends Connection {
       }
       throw e;
     } catch (JedisConnectionException e) {
-      throw request.unanswered(e);
+      throw request.unanswered(recorded(e));
     } finally {
       InterruptFlag.restore(interrupted);
     }
@@ -462,6 +476,9 @@ public final class NodeConnection extends Connection {
     boolean interrupted = InterruptFlag.putAside();
     try {
       super.flush();
+    } catch (JedisConnectionException e) {
+      setBroken();
+      throw recorded(e);
     } catch (RuntimeException | Error e) {
       setBroken(); // what is left would go out with the next command
       throw e;
@@ -477,7 +494,11 @@ public final class NodeConnection extends Connection {
 
   private void write(CommandArguments command) {
     request.sent();
-    super.sendCommand(command);
+    try {
+      super.sendCommand(command);
+    } catch (JedisConnectionException e) {
+      throw recorded(e);
+    }
   }
 
   public void send(CommandArguments command) {

@@ -96,6 +96,12 @@ public final class ServerIdentity {
     return runId;
   }
 
+  /** Returns the result of {@link #process} without a query; empty if there was none. */
+  public String knownProcess() {
+    String known = runId;
+    return known == null ? "" : known;
+  }
+
   private String noteProcess(String text) {
     NodeInfo server = NodeInfo.parse(text);
     uptimeSeconds = server.uptimeSeconds().orElse(0);

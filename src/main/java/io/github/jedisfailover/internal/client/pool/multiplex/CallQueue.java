@@ -42,6 +42,7 @@ final class CallQueue {
   private volatile @Nullable SharedCall lastSent;
   private volatile @Nullable SharedCall late; // Further writes wait for this call's reply.
   private volatile boolean sealed;
+  private volatile boolean doubted;
   private boolean writesFirst; // Only used by the thread that takes calls.
 
   /**
@@ -159,6 +160,18 @@ final class CallQueue {
     sealed = true;
     divert(reads);
     divert(writes);
+  }
+
+  /** Seals the queue so that its socket can be checked. */
+  void doubt() {
+    if (!sealed) {
+      doubted = true;
+      seal();
+    }
+  }
+
+  boolean isDoubted() {
+    return doubted;
   }
 
   private void divert(Queue<SharedCall> queue) {

@@ -165,7 +165,7 @@ final class Multiplexer implements Transport {
     long trusted = queue.hasNextWrite() ? JUST_NANOS : LATELY_NANOS;
     if (socket.connection().isBroken()
         || now - replies.heardAt() > trusted && socket.mayHaveEnded()) {
-      queue.seal(); // Writes to a closed socket or an exited server would have unknown outcomes.
+      queue.doubt(); // Writes to a closed socket or an exited server would have unknown outcomes.
     }
     boolean alone = queue.oldestSent() == null;
     SharedCall first = queue.take();
@@ -333,6 +333,15 @@ final class Multiplexer implements Transport {
         LockSupport.unpark(connectionThread);
       }
     }
+  }
+
+  /** Keeps the reader's role for good, so that no late caller changes the socket's timeout. */
+  @Override
+  public void releaseSocket() {
+    while (!reading.compareAndSet(false, true)) {
+      LockSupport.parkNanos(this, GATHER_NANOS);
+    }
+    limitReads(0);
   }
 
   @Override

@@ -38,7 +38,7 @@ final class SerialBatchRunner implements Transport {
   public void work() {
     while (queue.hasNext()) {
       if (socket.mayHaveEnded()) {
-        queue.seal();
+        queue.doubt();
       }
       List<SharedCall> calls = new ArrayList<>();
       for (SharedCall call = queue.take(); call != null; call = queue.take()) {

@@ -73,10 +73,12 @@ public final class SharedConnection {
 
   /**
    * Runs until the connection is broken, sealed and drained, or unused for a minute, or until the
-   * thread is interrupted.
+   * thread is interrupted. It then closes the socket, unless that is {@link #isDoubted doubted} and
+   * all replies have arrived.
    */
   public void serve() {
     RuntimeException end = new JedisException("The shared connection was closed");
+    boolean reusable = false;
     try {
       while (!queue.isOver() && !connectionThread.isInterrupted()) {
         LockSupport.parkNanos(this, CHECK_NANOS);
@@ -85,11 +87,17 @@ public final class SharedConnection {
           queue.seal();
         }
       }
+      if (queue.isDoubted() && queue.failure() == null && !connectionThread.isInterrupted()) {
+        transport.releaseSocket();
+        reusable = queue.failure() == null;
+      }
     } catch (JedisException e) {
       end = e;
     } finally {
       queue.fail(end);
-      socket.cut();
+      if (!reusable) {
+        socket.cut();
+      }
     }
   }
 
@@ -188,6 +196,17 @@ public final class SharedConnection {
   public void seal() {
     queue.seal();
     LockSupport.unpark(connectionThread);
+  }
+
+  /** Works like {@link #seal}, but leaves the socket open for a check. */
+  public void doubt() {
+    queue.doubt();
+    LockSupport.unpark(connectionThread);
+  }
+
+  /** Returns whether it was sealed because the server may have closed the socket. */
+  public boolean isDoubted() {
+    return queue.isDoubted();
   }
 
   public boolean isSealed() {

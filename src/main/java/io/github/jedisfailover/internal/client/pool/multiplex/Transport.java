@@ -62,4 +62,7 @@ sealed interface Transport permits Multiplexer, SerialBatchRunner {
 
   /** Returns when the last reply arrived. */
   long heardAt();
+
+  /** Stops using the socket after the last reply, and restores its settings. */
+  default void releaseSocket() {}
 }
