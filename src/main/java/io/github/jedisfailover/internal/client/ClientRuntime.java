@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.View;
 import io.github.jedisfailover.internal.client.execution.Views;
@@ -39,6 +40,7 @@ import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -199,6 +201,7 @@ public final class ClientRuntime implements AutoCloseable {
     AuthXManager tokens = config.clientConfig().getAuthXManager();
     ClientRuntime made = null;
     boolean started = false;
+    RehearsalGate.startBegins();
     try {
       TokenManagerUsers.begin(tokens);
       made = new ClientRuntime(config, choice, listeners, metrics, observer);
@@ -206,6 +209,7 @@ public final class ClientRuntime implements AutoCloseable {
       started = true;
       return made;
     } finally {
+      RehearsalGate.startEnds();
       if (!started && made != null) {
         made.close();
       } else if (!started) {
@@ -215,7 +219,6 @@ public final class ClientRuntime implements AutoCloseable {
   }
 
   private void start(SourceChoice choice) {
-    long began = clock.millis() - protocol.spentMillis();
     context.writes().refuseIfImpossible();
     warnIfUnshared(config);
     warnIfUncached(config);
@@ -228,10 +231,11 @@ public final class ClientRuntime implements AutoCloseable {
             .map(monitor -> SentinelPort.open(settings::config, monitor, (BuiltInSource) source))
             .orElse(null);
     source.start(this::offer);
-    new Startup(config, protocol.connections(), source, hub, threads, clock)
-        .await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
+    Duration remaining =
+        new Startup(config, protocol.connections(), source, hub, threads, clock)
+            .await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
     if (cache != null) {
-      cache.start(config.startTimeout().minusMillis(clock.millis() - began));
+      cache.start(remaining);
     }
     log.info(
         "[{}] started: group {}, master {}, reads from {}",

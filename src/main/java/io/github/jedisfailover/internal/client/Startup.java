@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.startup.RunningTime;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -38,12 +39,18 @@ final class Startup {
   private static final int LOGIN_MILLIS = 1_000;
   private static final long LOGIN_RETRY_MILLIS = 250;
 
+  /** A JVM that lacks CPU waits for at most this multiple of {@code startTimeout}. */
+  private static final int MAX_TIMEOUTS = 6;
+
+  /** Shorter delays also occur in a JVM that has enough CPU. */
+  private static final long STARVED_MILLIS = 1_000;
+
   private final FailoverConfig config;
   private final JedisClientConfig connections;
   private final TopologySource source;
   private final TopologyHub hub;
   private final DaemonThreads threads;
-  private final MonotonicClock clock;
+  private final RunningTime time;
 
   Startup(
       FailoverConfig config,
@@ -57,23 +64,26 @@ final class Startup {
     this.source = source;
     this.hub = hub;
     this.threads = threads;
-    this.clock = clock;
+    this.time = new RunningTime(clock);
   }
 
   /**
-   * Returns at once if {@code startTimeout} is zero.
+   * Returns at once if {@code startTimeout} is zero. Time in which the JVM cannot run does not
+   * count, because it says nothing about the servers.
    *
    * @param spentMillis how much of {@code startTimeout} has been used already
    * @param onLogin runs if the master has accepted the login
+   * @return the rest of {@code startTimeout}
    */
-  void await(long spentMillis, CallWatch calls, Runnable onLogin) {
+  Duration await(long spentMillis, CallWatch calls, Runnable onLogin) {
     boolean fixedPassword = LoginFailures.hasFixedPassword(connections);
+    long deadline = config.startTimeout().toMillis() - spentMillis;
     if (!config.startTimeout().isZero()) {
-      long deadline = clock.millis() + config.startTimeout().toMillis() - spentMillis;
-      NodeAddress master = master(deadline - clock.millis());
+      NodeAddress master = master(deadline);
       if (fixedPassword || connections.getDatabase() != 0) {
         while (!logIn(master, deadline, onLogin)) {
-          master = master(deadline - clock.millis());
+          time.countInFull();
+          master = master(deadline);
         }
       }
     } else if (fixedPassword) {
@@ -81,6 +91,8 @@ final class Startup {
       calls.checkLoginWith(() -> servers.diagnosis().rejectedLogin());
       threads.startSoon("startup", () -> checkUntilMasterIsKnown(servers, calls));
     }
+    time.countInFull();
+    return Duration.ofMillis(deadline - time.millis());
   }
 
   /**
@@ -99,7 +111,8 @@ final class Startup {
       talks.ask(master, Connection::isConnected);
       onLogin.run();
     } catch (JedisException e) {
-      long pause = Math.min(LOGIN_RETRY_MILLIS, deadline - clock.millis());
+      time.countInFull();
+      long pause = Math.min(LOGIN_RETRY_MILLIS, deadline - time.millis());
       if (LoginFailures.isRejectedPassword(e, connections)
           && pause > 0
           && DaemonThreads.pause(pause)) {
@@ -131,35 +144,59 @@ final class Startup {
     return new StartupChecks(config, source, LoginFailures::isLastingAtStartup);
   }
 
-  private NodeAddress master(long limitMillis) {
-    long start = clock.millis();
+  private NodeAddress master(long deadline) {
     boolean diagnosing = false;
     try (StartupChecks servers = checks()) {
       TopologySnapshot now = hub.current();
       while (now.master().isEmpty()) {
-        long spent = clock.millis() - start;
-        StartupDiagnosis diagnosis = servers.diagnosis();
+        boolean expired =
+            time.millis() >= deadline
+                || time.elapsedMillis() >= MAX_TIMEOUTS * config.startTimeout().toMillis();
         String refusal = source instanceof BuiltInSource builtIn ? builtIn.refusal() : "";
-        boolean mayPass = spent < limitMillis && refusal.contains(ServerError.WRONGPASS.name());
-        if (!refusal.isEmpty() && !mayPass) {
+        if (!refusal.isEmpty() && (expired || !refusal.contains(ServerError.WRONGPASS.name()))) {
           throw failed(refusal + ".", null);
         }
-        if (spent >= limitMillis || diagnosis.isPermanent()) {
-          throw failed(
-              diagnosis.message(config.startTimeout().toMillis())
-                  + (diagnosis.hasUsableNode() ? obstacles() : ""),
-              diagnosis.cause());
+        if (expired || diagnosing && servers.diagnosis().isPermanent()) {
+          StartupDiagnosis diagnosis = servers.diagnosis();
+          throw failed(explain(diagnosis, deadline), diagnosis.cause());
         }
-        if (!diagnosing && spent >= Math.min(USUAL_MILLIS, limitMillis / 2)) {
+        if (!diagnosing && time.millis() >= Math.min(USUAL_MILLIS, deadline / 2)) {
           diagnosing = true;
           threads.soon(() -> servers.start(threads)); // If no thread is left, the wait continues.
         }
-        long pause = Math.min(POLL_MILLIS, limitMillis - spent);
-        hub.awaitNewerThan(now.version(), Duration.ofMillis(pause));
+        awaitMaster(Math.min(POLL_MILLIS, deadline - time.millis()));
         now = hub.current();
       }
       return now.master().orElseThrow().address();
     }
+  }
+
+  private void awaitMaster(long millis) {
+    long end = time.elapsedMillis() + millis;
+    TopologySnapshot known = hub.current();
+    while (time.elapsedMillis() < end && known.master().isEmpty()) {
+      hub.awaitNewerThan(known.version(), Duration.ofMillis(RunningTime.STEP_MILLIS));
+      time.step();
+      known = hub.current();
+    }
+  }
+
+  private String explain(StartupDiagnosis diagnosis, long deadline) {
+    String servers =
+        diagnosis.message(config.startTimeout().toMillis())
+            + (diagnosis.hasUsableNode() ? obstacles() : "");
+    if (diagnosis.isPermanent() || time.lostMillis() < Math.max(STARVED_MILLIS, time.millis())) {
+      return servers;
+    }
+    String starvation =
+        "This JVM could not run for "
+            + time.lostMillis()
+            + " of "
+            + time.elapsedMillis()
+            + " ms (CPU starvation or GC pauses). Give it more CPU, or raise 'startTimeout'.";
+    // A missing reply is no evidence against a server if the JVM had no time to read it.
+    boolean hasEvidence = diagnosis.cause() != null || time.millis() >= deadline;
+    return (hasEvidence ? servers : "the start timed out.") + " " + starvation;
   }
 
   /** With node election, healthy nodes may lack the state that a leader needs. */

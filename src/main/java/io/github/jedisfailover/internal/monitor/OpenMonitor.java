@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.monitor.core.CoreWarmUp;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -85,7 +86,7 @@ public final class OpenMonitor implements AutoCloseable {
 
   private static void playFailovers(
       DaemonThreads threads, MonotonicClock clock, Runnable failover) {
-    boolean goesOn = DaemonThreads.pause(STARTED_MILLIS);
+    boolean goesOn = RehearsalGate.await(STARTED_MILLIS, clock);
     long end = clock.millis() + REHEARSED_MILLIS;
     for (int i = 0; goesOn && i < REHEARSALS; i++) {
       failover.run();
