@@ -49,6 +49,7 @@ public final class Fault {
 
   /** Each injection point calls this method. */
   public static void at(String point) {
+    Exhaustion.at(point);
     Fault fault = armed;
     if (fault != null
         && fault.point.equals(point)

@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -90,9 +91,13 @@ final class MasterChannels implements NettyCustomizer, AutoCloseable {
   private void watch(RedisFailoverClient owner) {
     try {
       while (!owner.isClosed() && !watcher.isDisposed()) {
-        TopologySnapshot.Version seen = client.topology().current().version();
-        channels.stream().filter(MasterChannel::isOutdated).forEach(MasterChannel::abort);
-        client.topology().awaitNewerThan(seen, CHECK_INTERVAL);
+        try {
+          TopologySnapshot.Version seen = client.topology().current().version();
+          channels.stream().filter(MasterChannel::isOutdated).forEach(MasterChannel::abort);
+          client.topology().awaitNewerThan(seen, CHECK_INTERVAL);
+        } catch (OutOfMemoryError e) {
+          LockSupport.parkNanos(CHECK_INTERVAL.toNanos()); // The next round repeats the check.
+        }
       }
     } catch (JedisException interrupted) {
       // Only close() interrupts this thread.

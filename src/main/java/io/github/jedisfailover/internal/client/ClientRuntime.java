@@ -41,6 +41,7 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -146,7 +147,26 @@ public final class ClientRuntime implements AutoCloseable {
     settings.takenBy(this::changed);
     observation.of(
         new Parts(
-            settings::config, hub, source, pools, probes, observation.calls(), cache, closed::get));
+            settings::config,
+            hub,
+            source,
+            pools,
+            probes,
+            observation.calls(),
+            cache,
+            closed::get,
+            this::threadProblems));
+  }
+
+  private List<String> threadProblems() {
+    List<String> problems = new ArrayList<>(threads.problems());
+    if (source instanceof BuiltInSource ours) {
+      problems.addAll(ours.threadProblems());
+    }
+    if (sentinelPort != null) {
+      problems.addAll(sentinelPort.threadProblems());
+    }
+    return problems;
   }
 
   private TopologySource opened(SourceChoice choice) {

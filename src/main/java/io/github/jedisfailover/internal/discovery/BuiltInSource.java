@@ -15,6 +15,11 @@ public interface BuiltInSource extends TopologySource {
   /** The latest reports of the monitors or nodes. Thread-safe, and does no I/O. */
   Opinions opinions();
 
+  /** Describes the source's threads that keep failing. */
+  default List<String> threadProblems() {
+    return List.of();
+  }
+
   /**
    * Explains to an operator why a master cannot be used or was replaced. Thread-safe, and does no
    * I/O.

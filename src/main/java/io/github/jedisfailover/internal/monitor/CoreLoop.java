@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.monitor.MonitorLoop.Delivery;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
@@ -28,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
   private static final Log log = Log.of(CoreLoop.class);
   private static final int CAPACITY = 10_000;
+  private static final CoreInput PERSIST_FAILED = new CoreInput.PersistFailed();
 
   /** For those that ask without waiting for this thread. */
   private static final long GLIMPSE_MILLIS = 500;
@@ -115,7 +117,7 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
   private void complete(CompletableFuture<CoreView> result) {
     try {
       result.complete(ownView());
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | Error e) {
       result.completeExceptionally(e);
       throw e;
     }
@@ -144,18 +146,40 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
 
   @Override
   public void step(CoreInput input) {
-    List<CoreAction> actions = core.step(input, clock.millis());
+    List<CoreAction> actions = decide(input);
     boolean failed = false;
-    for (CoreAction action : actions) {
-      if (action instanceof CoreAction.Persist persist) {
-        failed |= !stored(persist);
-      } else if (!failed || !action.needsDisk()) {
-        // the barrier: what follows a failed write and depends on it is never carried out
-        loop.guarded(() -> sink.carryOut(action));
+    int next = 0;
+    // The core issues an action only once, so a lack of memory must delay it like a GC pause.
+    while (next < actions.size()) {
+      CoreAction action = actions.get(next);
+      try {
+        if (action instanceof CoreAction.Persist persist) {
+          failed |= !stored(persist);
+        } else if (!failed || !action.needsDisk()) {
+          // the barrier: what follows a failed write and depends on it is never carried out
+          loop.guarded(() -> sink.carryOut(action));
+        }
+        next++;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
       }
     }
     if (failed && !(input instanceof CoreInput.PersistFailed)) {
-      step(new CoreInput.PersistFailed());
+      step(PERSIST_FAILED);
+    }
+  }
+
+  /** Many inputs come only once, and are retried. An operator's command must not run twice. */
+  private List<CoreAction> decide(CoreInput input) {
+    while (true) {
+      try {
+        return core.step(input, clock.millis());
+      } catch (OutOfMemoryError e) {
+        if (input instanceof CoreInput.Operator) {
+          throw e;
+        }
+        SupervisedThread.awaitMemory(e);
+      }
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
@@ -30,9 +31,20 @@ final class LinkSet implements AutoCloseable {
     if (closed || links.containsKey(target)) {
       return;
     }
-    links.put(target, connect(target));
+    keep(target, connect(target));
     if (closed) {
       close(); // lost a race with closing
+    }
+  }
+
+  private void keep(Target target, Link link) {
+    while (true) {
+      try {
+        links.put(target, link);
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
     }
   }
 

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import java.util.Set;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
@@ -11,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The input queue and timer of a voting monitor or of a participant in node election. Any thread
@@ -47,7 +49,7 @@ public final class MonitorLoop<I> implements AutoCloseable {
 
     void step(I input);
 
-    /** Called after {@link #wake} or {@link #step} has thrown. */
+    /** Called after {@link #wake} or {@link #step} has thrown, and again if it throws itself. */
     default void recover() {}
   }
 
@@ -59,6 +61,10 @@ public final class MonitorLoop<I> implements AutoCloseable {
   private final Set<I> coalesced = ConcurrentHashMap.newKeySet();
   private final AtomicLong dropped = new AtomicLong();
   private volatile boolean closed;
+
+  // Only the loop's thread uses these fields. They outlast a restart of that thread's body.
+  private @Nullable Consumer<Machine<I>> taken;
+  private boolean needsRecovery;
 
   /**
    * @param backlog the length of the queue from which droppable inputs are dropped
@@ -78,17 +84,26 @@ public final class MonitorLoop<I> implements AutoCloseable {
     if (closed || coalesces && !coalesced.add(input)) {
       return;
     }
-    Runnable release = coalesces ? () -> coalesced.remove(input) : () -> {};
-    Consumer<Machine<I>> work =
-        machine -> {
-          release.run();
-          machine.step(input);
-        };
-    if (!(delivery == Delivery.REQUIRED
-        ? submit(work)
-        : queue.size() < backlog && queue.offer(work))) {
-      release.run();
-      dropped.incrementAndGet();
+    boolean queued = false;
+    try {
+      Consumer<Machine<I>> work =
+          machine -> {
+            if (coalesces) {
+              coalesced.remove(input);
+            }
+            machine.step(input);
+          };
+      queued =
+          delivery == Delivery.REQUIRED
+              ? submit(work)
+              : queue.size() < backlog && queue.offer(work);
+      if (!queued) {
+        dropped.incrementAndGet();
+      }
+    } finally {
+      if (coalesces && !queued) {
+        coalesced.remove(input);
+      }
     }
   }
 
@@ -104,18 +119,25 @@ public final class MonitorLoop<I> implements AutoCloseable {
     }
   }
 
-  /** Returns when the loop or its threads are closed. */
+  /**
+   * Returns when the loop or its threads are closed. If it throws, call it again with the same
+   * machine.
+   */
   public void run(DaemonThreads threads, Machine<I> machine) {
     while (!closed && !threads.isClosed()) {
       try {
-        Consumer<Machine<I>> work =
-            queue.poll(machine.wakeAt() - clock.millis(), TimeUnit.MILLISECONDS);
+        recoverIfNeeded(machine);
+        if (taken == null) {
+          taken = queue.poll(machine.wakeAt() - clock.millis(), TimeUnit.MILLISECONDS);
+        }
+        Consumer<Machine<I>> work = taken;
         long lateMillis = clock.millis() - machine.wakeAt();
         if (lateMillis >= 0) {
           report(lateMillis);
           drive(machine, due -> due.wake(work == null));
         }
         if (work != null) {
+          taken = null;
           drive(machine, work);
         }
       } catch (InterruptedException e) {
@@ -145,8 +167,20 @@ public final class MonitorLoop<I> implements AutoCloseable {
     try {
       work.accept(machine);
     } catch (RuntimeException | Error e) {
-      logBug(e);
+      needsRecovery = true;
+      recoverIfNeeded(machine);
+      if (e instanceof OutOfMemoryError exhausted) {
+        SupervisedThread.awaitMemory(exhausted);
+      } else {
+        logBug(e);
+      }
+    }
+  }
+
+  private void recoverIfNeeded(Machine<I> machine) {
+    if (needsRecovery) {
       machine.recover();
+      needsRecovery = false;
     }
   }
 
@@ -160,6 +194,7 @@ public final class MonitorLoop<I> implements AutoCloseable {
   }
 
   private void logBug(Throwable failure) {
+    SupervisedThread.recordFailure(failure);
     if (!closed) {
       log.error("[{}] Internal error in the monitor. Please report this bug", owner, failure);
     }

@@ -57,9 +57,14 @@ public final class HandshakeProbes implements AutoCloseable {
   public void start(NodeAddress node, Consumer<Result> result) {
     if (Collections.frequency(running.values(), node) < MAX_PER_NODE) {
       Probe probe = new Probe();
-      running.put(probe, node);
-      threads.startSoon(
-          "dial-" + node, () -> probe.run(node).filter(any -> !closed).ifPresent(result));
+      try {
+        running.put(probe, node);
+        threads.startSoon(
+            "dial-" + node, () -> probe.run(node).filter(any -> !closed).ifPresent(result));
+      } catch (OutOfMemoryError e) {
+        running.remove(probe);
+        throw e;
+      }
     }
   }
 

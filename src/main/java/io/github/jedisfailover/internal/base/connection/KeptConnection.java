@@ -39,8 +39,8 @@ public final class KeptConnection {
         connection = socket.connect();
       }
       return query.apply(connection);
-    } catch (JedisException e) {
-      release();
+    } catch (RuntimeException | Error e) {
+      release(); // The next query would read the reply to this one.
       throw e;
     }
   }
@@ -52,9 +52,10 @@ public final class KeptConnection {
 
   /** Closes the connection. The next query opens a new one. */
   public void release() {
-    if (connection != null) {
-      Connections.close(connection);
-      connection = null;
+    Connection last = connection;
+    connection = null;
+    if (last != null) {
+      Connections.close(last);
     }
   }
 

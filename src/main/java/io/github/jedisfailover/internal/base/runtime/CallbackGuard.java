@@ -41,8 +41,12 @@ public final class CallbackGuard {
   }
 
   private void failed(Throwable e) {
-    if (warnings.due()) {
-      log.warn("[{}] the application's metrics or call observer failed", client, e);
+    try {
+      if (warnings.due()) {
+        log.warn("[{}] the application's metrics or call observer failed", client, e);
+      }
+    } catch (OutOfMemoryError ignored) {
+      // The line is lost, and the call continues.
     }
   }
 }

@@ -14,15 +14,16 @@ import org.slf4j.LoggerFactory;
 public final class DaemonThreads implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(DaemonThreads.class);
   private static final long JOIN_MILLIS = 2_000;
-  private static final long RETRY_MILLIS = 100;
 
   /** Starts threads for those who must not wait for the system. */
   private static final SharedThread STARTER =
-      new SharedThread("starter", n -> log.error("internal error: {} threads were not started", n));
+      new SharedThread(
+          "starter", true, n -> log.error("internal error: {} threads were not started", n));
 
   private final String owner;
-  private final List<Thread> threads = Collections.synchronizedList(new ArrayList<>());
+  private final List<SupervisedThread> threads = Collections.synchronizedList(new ArrayList<>());
   private final AtomicBoolean sharing = new AtomicBoolean(); // the threads of the whole JVM
+  private final FailureStreak failedStarts = new FailureStreak();
   private volatile boolean closed;
 
   public DaemonThreads(String owner) {
@@ -42,8 +43,10 @@ public final class DaemonThreads implements AutoCloseable {
    * escapes it is a defect and logged as one.
    */
   public Thread start(String role, Runnable body) {
-    Thread thread = new Thread(() -> runAndForget(role, body), "ha-" + owner + "-" + role);
-    thread.setDaemon(true);
+    return start(new SupervisedThread(this, role, body, false));
+  }
+
+  private Thread start(SupervisedThread thread) {
     share();
     threads.add(thread);
     boolean started = false;
@@ -67,29 +70,7 @@ public final class DaemonThreads implements AutoCloseable {
    * failure that escapes it, or an interrupt by a listener or a library, it begins again.
    */
   public Thread startLasting(String role, Runnable body) {
-    return start(role, () -> last(role, body));
-  }
-
-  private void last(String role, Runnable body) {
-    WarnPace warnings = new WarnPace();
-    boolean over = false;
-    while (!over) {
-      try {
-        body.run();
-        boolean interrupted = Thread.interrupted(); // first: closing interrupts once it is closed
-        over = closed || !interrupted;
-        if (!over && warnings.due()) {
-          log.warn("[{}] thread {} was interrupted by other code and continues", owner, role);
-        }
-      } catch (RuntimeException | Error e) { // no memory, no thread, a class that is missing
-        if (warnings.due()) {
-          log.error("[{}] thread {} failed and is restarted", owner, role, e);
-        }
-        pause(RETRY_MILLIS);
-        Thread.interrupted();
-        over = closed;
-      }
-    }
+    return start(new SupervisedThread(this, role, body, true));
   }
 
   /**
@@ -97,21 +78,31 @@ public final class DaemonThreads implements AutoCloseable {
    * system has no thread to spare it is tried again until there is one or the owner closes.
    */
   public void startSoon(String role, Runnable body) {
-    soon(
-        () -> {
-          try {
-            startLasting(role, body);
-          } catch (OutOfMemoryError e) {
-            pause(RETRY_MILLIS);
-            startSoon(role, body); // behind the others
-          }
-        });
+    while (true) {
+      try {
+        soon(() -> startOrRecord(role, body));
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
+  }
+
+  private void startOrRecord(String role, Runnable body) {
+    try {
+      if (!closed) {
+        startLasting(role, body);
+      }
+    } catch (OutOfMemoryError e) {
+      failedStarts.add(e, MonotonicClock.SYSTEM.millis());
+      throw e;
+    }
   }
 
   /**
    * Starts threads for callers who must go on at once.
    *
-   * @param starts does nothing else
+   * @param starts does nothing else, and runs again if it throws an {@code OutOfMemoryError}
    */
   public void soon(Runnable starts) {
     STARTER.later(
@@ -141,14 +132,19 @@ public final class DaemonThreads implements AutoCloseable {
     }
   }
 
-  private void runAndForget(String role, Runnable body) {
-    try {
-      body.run();
-    } catch (RuntimeException | Error e) {
-      log.error("[{}] thread {} exited because of an internal error", owner, role, e);
-    } finally {
-      threads.remove(Thread.currentThread());
-    }
+  void forget(SupervisedThread ended) {
+    threads.remove(ended);
+  }
+
+  /** Describes the threads that keep failing or cannot be started, for the health report. */
+  public List<String> problems() {
+    long now = MonotonicClock.SYSTEM.millis();
+    List<String> problems = new ArrayList<>();
+    new ArrayList<>(threads).forEach(thread -> thread.problem(now).ifPresent(problems::add));
+    failedStarts
+        .persistent(now)
+        .ifPresent(e -> problems.add("No thread can be started (" + e + ")"));
+    return problems;
   }
 
   /** Waits, as {@code Thread.sleep}. Returns {@code false} and keeps the flag if interrupted. */

@@ -70,7 +70,11 @@ public final class EventDispatcher implements AutoCloseable {
       try {
         receiver.ear().accept(event);
       } catch (RuntimeException | Error e) { // of a missing optional library, say
-        log.warn("[{}] listener {} failed on {}", owner, receiver.name(), event, e);
+        try {
+          log.warn("[{}] listener {} failed on {}", owner, receiver.name(), event, e);
+        } catch (RuntimeException | Error ignored) {
+          // The other listeners still receive the event.
+        }
       }
     }
     long lost = dropped.getAndSet(0);

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.runtime;
 
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,7 +11,7 @@ import org.slf4j.MDC;
  * An asynchronous logger for threads that a failover or a call waits for. The application's
  * appender may block indefinitely, so one thread writes the lines of all clients and monitors in
  * the JVM, in the order in which they were logged. Patterns and a trailing exception work as in
- * SLF4J. Thread-safe.
+ * SLF4J. If logging fails, the line is lost and the caller continues. Thread-safe.
  */
 @NullMarked
 public final class Log {
@@ -19,9 +20,16 @@ public final class Log {
 
   private static final Logger log = LoggerFactory.getLogger(Log.class);
 
+  private static final Level DEBUG = new Level(Logger::isDebugEnabled, Logger::debug);
+  private static final Level INFO = new Level(Logger::isInfoEnabled, Logger::info);
+  private static final Level WARN = new Level(Logger::isWarnEnabled, Logger::warn);
+  private static final Level ERROR = new Level(Logger::isErrorEnabled, Logger::error);
+
   static final SharedThread WRITER =
       new SharedThread(
-          "log", lines -> log.warn("{} log lines dropped: the log appender was too slow", lines));
+          "log",
+          false,
+          lines -> log.warn("{} log lines dropped: the log appender was too slow", lines));
 
   private final Logger logger;
 
@@ -37,36 +45,40 @@ public final class Log {
     return new Log(LoggerFactory.getLogger(name));
   }
 
-  /** One of SLF4J's methods. */
-  private interface Level {
-    void write(String pattern, Object... values);
-  }
-
   public void debug(String pattern, Object... values) {
-    if (logger.isDebugEnabled()) {
-      enqueue(logger::debug, pattern, values);
-    }
+    submit(DEBUG, pattern, values);
   }
 
   public void info(String pattern, Object... values) {
-    if (logger.isInfoEnabled()) {
-      enqueue(logger::info, pattern, values);
-    }
+    submit(INFO, pattern, values);
   }
 
   public void warn(String pattern, Object... values) {
-    if (logger.isWarnEnabled()) {
-      enqueue(logger::warn, pattern, values);
-    }
+    submit(WARN, pattern, values);
   }
 
   public void error(String pattern, Object... values) {
-    if (logger.isErrorEnabled()) {
-      enqueue(logger::error, pattern, values);
+    submit(ERROR, pattern, values);
+  }
+
+  private void submit(Level level, String pattern, Object... values) {
+    try {
+      if (level.enabled.test(logger)) {
+        enqueue(level, pattern, values);
+      }
+    } catch (RuntimeException | Error ignored) {
+      // The caller may be recovering from the same cause, such as a full heap.
     }
   }
 
-  private static void enqueue(Level level, String pattern, Object... values) {
+  /** One of SLF4J's methods. */
+  private interface Output {
+    void write(Logger logger, String pattern, Object... values);
+  }
+
+  private record Level(Predicate<Logger> enabled, Output output) {}
+
+  private void enqueue(Level level, String pattern, Object... values) {
     Object[] texts = new Object[values.length]; // The values may change before they are written.
     for (int i = 0; i < values.length; i++) {
       texts[i] = values[i] instanceof Throwable ? values[i] : String.valueOf(values[i]);
@@ -81,9 +93,12 @@ public final class Log {
           if (onWriter) {
             MDC.setContextMap(context);
           }
-          level.write(pattern + delayNote, texts);
-          if (onWriter) {
-            MDC.clear();
+          try {
+            level.output.write(logger, pattern + delayNote, texts);
+          } finally {
+            if (onWriter) {
+              MDC.clear();
+            }
           }
         });
   }

@@ -1,9 +1,8 @@
 package io.github.jedisfailover.internal.base.runtime;
 
 import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
@@ -24,29 +23,76 @@ final class SharedThread {
   private static final long DRAIN_MILLIS = 1_000;
 
   private final String name;
+  private final boolean retries;
   private final LongConsumer onDropped;
   private final AtomicLong dropped = new AtomicLong();
   private final ReentrantLock lock = new ReentrantLock();
   private int users; // under the lock
   private volatile @Nullable Thread thread;
-  private volatile @Nullable ThreadPoolExecutor worker; // null while there are no users
+  private volatile @Nullable Worker worker; // null while there are no users
 
-  /** Reports dropped tasks when the queue is empty, or at intervals if it never becomes empty. */
-  private final class Worker extends ThreadPoolExecutor {
-    Worker() {
-      super(
-          1,
-          1,
-          0,
-          TimeUnit.MILLISECONDS,
-          new ArrayBlockingQueue<>(CAPACITY),
-          SharedThread.this::newThread);
-    }
+  /** An executor would replace a failed thread, which is impossible while memory is exhausted. */
+  private final class Worker implements Runnable {
+    final BlockingQueue<Runnable> queue = new ArrayBlockingQueue<>(CAPACITY);
+    final CountDownLatch ended = new CountDownLatch(1);
+    volatile boolean stopping;
+    private @Nullable Runnable current;
 
     @Override
-    protected void afterExecute(Runnable work, Throwable failure) {
-      if (dropped.get() > (getQueue().isEmpty() ? 0 : CAPACITY)) {
+    public void run() {
+      boolean more = true;
+      Throwable failure = null;
+      while (more) {
+        try {
+          Throwable last = failure;
+          failure = null;
+          if (last instanceof OutOfMemoryError) {
+            postpone();
+          } else if (last != null && !(last instanceof InterruptedException)) {
+            report(last);
+          }
+          more = runNext();
+        } catch (Throwable e) {
+          failure = e;
+        }
+      }
+      ended.countDown();
+    }
+
+    /** Reports dropped tasks when the queue is empty, or at intervals if it never becomes empty. */
+    private boolean runNext() throws InterruptedException {
+      Runnable task = stopping ? queue.poll() : queue.take();
+      if (task == null) {
+        return false;
+      }
+      current = task;
+      task.run();
+      current = null;
+      if (dropped.get() > (queue.isEmpty() ? 0 : CAPACITY)) {
         onDropped.accept(dropped.getAndSet(0));
+      }
+      return true;
+    }
+
+    /** Bypasses the logger, which may be what has failed. */
+    private void report(Throwable failure) {
+      current = null;
+      Thread own = Thread.currentThread();
+      try {
+        own.getUncaughtExceptionHandler().uncaughtException(own, failure);
+      } catch (RuntimeException | Error ignored) {
+        // The JVM also ignores a failure of this handler.
+      }
+    }
+
+    private void postpone() throws InterruptedException {
+      Runnable failed = current;
+      if (failed != null && retries && !stopping && !queue.offer(failed)) {
+        dropped.incrementAndGet();
+      }
+      current = null;
+      if (failed == null || retries) {
+        Thread.sleep(SupervisedThread.RETRY_MILLIS);
       }
     }
   }
@@ -54,9 +100,11 @@ final class SharedThread {
   /**
    * Creates the instance without starting the thread.
    *
+   * @param retries whether a task that runs out of memory is queued again
    * @param onDropped receives, on this thread, the number of tasks that did not fit into the queue
    */
-  SharedThread(String name, LongConsumer onDropped) {
+  SharedThread(String name, boolean retries, LongConsumer onDropped) {
+    this.retries = retries;
     this.name = name;
     this.onDropped = onDropped;
   }
@@ -77,7 +125,7 @@ final class SharedThread {
       users++;
       if (worker == null) {
         Worker next = new Worker();
-        next.prestartCoreThread(); // Otherwise the first caller of later() would start it.
+        newThread(next).start();
         worker = next;
       }
     } finally {
@@ -87,7 +135,7 @@ final class SharedThread {
 
   /** Unregisters a user. The last one stops the thread, and waits briefly for remaining tasks. */
   void leave() {
-    ThreadPoolExecutor last = null;
+    Worker last = null;
     lock.lock();
     try {
       users--;
@@ -99,9 +147,10 @@ final class SharedThread {
       lock.unlock();
     }
     if (last != null) {
-      last.shutdown();
+      last.stopping = true;
+      last.queue.offer(() -> {}); // This wakes an idle thread.
       try {
-        last.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
+        last.ended.await(DRAIN_MILLIS, TimeUnit.MILLISECONDS);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
       }
@@ -114,19 +163,13 @@ final class SharedThread {
 
   /** Queues a task without blocking. If the thread has no users, the caller runs the task. */
   void later(Runnable work) {
-    ThreadPoolExecutor now = worker;
+    Worker now = worker;
     if (now == null) {
       work.run();
-      return;
-    }
-    try {
-      now.execute(work);
-    } catch (RejectedExecutionException e) {
-      if (now.isShutdown()) {
-        work.run();
-      } else {
-        dropped.incrementAndGet();
-      }
+    } else if (!now.queue.offer(work)) {
+      dropped.incrementAndGet();
+    } else if (now.stopping && now.queue.remove(work)) {
+      work.run();
     }
   }
 

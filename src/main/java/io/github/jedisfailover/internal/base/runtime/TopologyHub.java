@@ -33,17 +33,31 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
     this.onChange = onChange;
   }
 
-  /** Takes the snapshot if it supersedes the current one. */
+  /**
+   * Takes the snapshot if it supersedes the current one. A source offers each snapshot only once,
+   * so a change that runs out of memory is retried.
+   */
   public boolean offer(TopologySnapshot snapshot) {
+    while (true) {
+      try {
+        return take(snapshot);
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
+  }
+
+  private boolean take(TopologySnapshot snapshot) {
     lock.lock();
     try {
       if (closed || !snapshot.supersedes(current)) {
         return false;
       }
       TopologySnapshot before = current;
+      CountDownLatch next = new CountDownLatch(1);
       onChange.accept(before, snapshot);
       current = snapshot;
-      wakeAll();
+      wakeAll(next);
       return true;
     } finally {
       lock.unlock();
@@ -88,9 +102,9 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
     }
   }
 
-  private void wakeAll() {
+  private void wakeAll(CountDownLatch next) {
     CountDownLatch awaited = changed;
-    changed = new CountDownLatch(1);
+    changed = next;
     awaited.countDown();
   }
 
@@ -100,7 +114,7 @@ public final class TopologyHub implements TopologyView, AutoCloseable {
     lock.lock();
     try {
       closed = true;
-      wakeAll();
+      wakeAll(changed);
     } finally {
       lock.unlock();
     }

@@ -55,6 +55,7 @@ final class TrackingLoop implements AutoCloseable {
   private volatile @Nullable NodePool master;
   private volatile @Nullable TrackingSession session;
   private volatile String trouble = "no master is known";
+  private @Nullable TrackingSession unflushed; // Only the loop's thread uses it.
   private volatile boolean used;
   private volatile boolean closed;
 
@@ -116,6 +117,7 @@ final class TrackingLoop implements AutoCloseable {
 
   private void run() {
     try {
+      endSession(); // An error may have interrupted it.
       long pause = 0;
       while (!closed) {
         NodePool target = master;
@@ -148,7 +150,8 @@ final class TrackingLoop implements AutoCloseable {
     if (opened == null) {
       return;
     }
-    try (opened) {
+    unflushed = opened;
+    try {
       threads.start("cache-reads", () -> read(opened, opened.reads));
       threads.start("cache-invalidations", () -> read(opened, opened.invalidations));
       trouble = "the connection to " + target.address() + " was closed";
@@ -158,8 +161,16 @@ final class TrackingLoop implements AutoCloseable {
     } catch (IllegalStateException e) {
       log.debug("[{}] The client was closed while its cache connected", threads.owner(), e);
     } finally {
-      session = null;
+      endSession();
+    }
+  }
+
+  private void endSession() {
+    session = null;
+    if (unflushed != null) {
+      unflushed.close();
       store.flush(); // The session is closed by now, so it cannot add an entry afterwards.
+      unflushed = null;
     }
   }
 

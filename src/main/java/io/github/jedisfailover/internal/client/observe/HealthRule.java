@@ -78,8 +78,13 @@ final class HealthRule {
         .toList();
   }
 
-  static HealthReport judge(Seen seen, MasterCheck.Result checked) {
-    return new HealthRule(seen).report(checked);
+  static HealthReport judge(Seen seen, MasterCheck.Result checked, List<String> threadProblems) {
+    HealthRule rule = new HealthRule(seen);
+    threadProblems.stream()
+        .distinct()
+        .forEach(
+            problem -> rule.degraded.add(problem + ". If this persists, restart the application."));
+    return rule.report(checked);
   }
 
   /** Returns 1 if a failed master would be replaced, 0 if not, and NaN without monitors. */

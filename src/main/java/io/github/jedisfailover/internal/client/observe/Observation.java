@@ -200,7 +200,8 @@ public final class Observation implements AutoCloseable {
             topology.master().map(m -> troubleOf(m.address())).orElseGet(calls::rejectedLogin),
             calls.reads().shortfall(),
             outvotedFor(HealthRule.isOutvoted(topology, opinions))),
-        checked);
+        checked,
+        now.threadProblems().get());
   }
 
   private MasterCheck.Result checkMaster(Parts now) {

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.topology.TopologySource;
 import io.github.jedisfailover.topology.TopologyView;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +17,7 @@ import java.util.function.Supplier;
  * @param settings in force
  * @param cache {@code null} without client-side caching
  * @param closed whether the client was closed
+ * @param threadProblems describes the threads that keep failing
  */
 public record Parts(
     Supplier<FailoverConfig> settings,
@@ -25,4 +27,5 @@ public record Parts(
     Probes probes,
     CallWatch calls,
     ClientCache cache,
-    BooleanSupplier closed) {}
+    BooleanSupplier closed,
+    Supplier<List<String>> threadProblems) {}

@@ -97,8 +97,8 @@ public final class TopologyLog {
     try {
       step.at(clock.millis());
       if (!polling && hasPendingReport()) {
-        polling = true;
         threads.startSoon("story", this::pollUntilReported);
+        polling = true;
       }
     } finally {
       lock.unlock();

@@ -281,9 +281,9 @@ public final class NodePools implements AutoCloseable {
   private void revalidateOnRenewal() {
     try {
       while (!Thread.currentThread().isInterrupted()) {
+        current().forEach(this::revalidate); // This comes first, so that a restart repeats it.
         tokenRenewed.acquire();
         tokenRenewed.drainPermits();
-        current().forEach(this::revalidate);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

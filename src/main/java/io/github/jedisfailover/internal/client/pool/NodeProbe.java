@@ -178,8 +178,9 @@ public final class NodeProbe implements TimeoutWatch.Timer {
    * handshake.
    */
   public void connectInBackground() {
-    if (connecting.compareAndSet(false, true)
-        && !watch.tryStart("connect-" + pool.address(), this::connect)) {
+    String role = "connect-" + pool.address();
+    Runnable work = this::connect; // Nothing may throw while the flag is set.
+    if (connecting.compareAndSet(false, true) && !watch.tryStart(role, work)) {
       connecting.set(false);
     }
   }
@@ -201,10 +202,15 @@ public final class NodeProbe implements TimeoutWatch.Timer {
 
   private void start() {
     CountDownLatch result = new CountDownLatch(1);
-    if (!pool.isRetired()
-        && running.compareAndSet(null, result)
-        && !watch.tryStart("ping-" + pool.address(), () -> run(result))) {
-      end(result); // A later read tries again.
+    if (!pool.isRetired() && running.compareAndSet(null, result)) {
+      boolean started = false;
+      try {
+        started = watch.tryStart("ping-" + pool.address(), () -> run(result));
+      } finally {
+        if (!started) {
+          end(result); // A later read tries again.
+        }
+      }
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool;
 
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -30,6 +31,7 @@ final class RetiredPools {
   private final ObjIntConsumer<NodePool> onCut;
   // Bounded by the pools of the snapshots that are accepted while one pool is being cut.
   private final BlockingQueue<NodePool> retiring = new LinkedBlockingQueue<>();
+  private final List<NodePool> leaving = new ArrayList<>(); // It outlasts a restart of the thread.
   private volatile boolean closed;
 
   /**
@@ -54,21 +56,35 @@ final class RetiredPools {
 
   /** Until {@link #close}; on a thread of its own. */
   void cutEachInTime() {
-    List<NodePool> leaving = new ArrayList<>();
+
     try {
       // Not the interrupt flag: Commons Pool clears it when close() interrupts us in the middle.
       while (!closed) {
         NodePool next =
             leaving.isEmpty() ? retiring.take() : retiring.poll(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         if (next != null) {
-          leaving.add(next);
+          keep(next);
         }
         leaving.removeIf(this::cutIfReady);
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt(); // close() cuts what is left
     } finally {
-      leaving.forEach(this::cut);
+      if (closed || Thread.currentThread().isInterrupted()) {
+        leaving.forEach(this::cut);
+        leaving.clear();
+      }
+    }
+  }
+
+  private void keep(NodePool pool) {
+    while (true) {
+      try {
+        leaving.add(pool);
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
     }
   }
 

@@ -88,7 +88,7 @@ final class ElectionLease implements MasterLease, AutoCloseable {
     if (addresses.equals(managers)) {
       return;
     }
-    managers = addresses;
+
     VoterLease next = null;
     if (!addresses.isEmpty()) {
       List<LeaseVoter> voters =
@@ -101,6 +101,7 @@ final class ElectionLease implements MasterLease, AutoCloseable {
     VoterLease previous = fromManagers;
     untilMillis = NEVER;
     fromManagers = next;
+    managers = addresses;
     if (previous != null) {
       previous.close();
     }

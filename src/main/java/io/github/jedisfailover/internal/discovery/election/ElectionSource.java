@@ -178,6 +178,11 @@ public final class ElectionSource implements SwitchoverSource {
   }
 
   @Override
+  public List<String> threadProblems() {
+    return runtime.threadProblems();
+  }
+
+  @Override
   public void close() {
     runtime.close();
     lease.close();

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import redis.clients.jedis.JedisClientConfig;
 
 /** Snapshots from a voter in this JVM, its own or a shared one. */
@@ -125,6 +126,12 @@ public final class EmbeddedSource implements SwitchoverSource {
   public Opinions opinions() {
     return EmbeddedOpinions.of(
         runtime.me(), group.masterName(), runtime.glimpse(), runtime.diskTrouble());
+  }
+
+  @Override
+  public List<String> threadProblems() {
+    return Stream.concat(runtime.threadProblems().stream(), lease.threadProblems().stream())
+        .toList();
   }
 
   @Override

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeView;
@@ -57,6 +58,7 @@ public final class VoterLease implements MasterLease, AutoCloseable {
   /** The monitors whose current reply has no {@code copies}. */
   private final Set<LeaseVoter> withoutCopies = ConcurrentHashMap.newKeySet();
 
+  private int polled; // Only the thread that has set "started" uses it.
   private volatile long usedAt = LeaseRule.NEVER;
   private volatile long until = LeaseRule.NEVER;
   private volatile WritePromise promise = PromiseRule.UNREPORTED;
@@ -117,9 +119,14 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     boolean idle = !isUsed(now);
     usedAt = now;
     if (started.compareAndSet(false, true)) {
-      for (int i = 0; i < voters.size(); i++) {
-        LeaseVoter voter = voters.get(i);
-        threads.startSoon("lease-" + (i + 1), () -> poll(voter));
+      try {
+        while (polled < voters.size()) {
+          LeaseVoter voter = voters.get(polled);
+          threads.startSoon("lease-" + (polled + 1), () -> poll(voter));
+          polled++;
+        }
+      } finally {
+        started.set(polled == voters.size()); // After an error, the next use continues.
       }
     } else if (idle) {
       gate.change(() -> {}); // Wakes the polling threads.
@@ -137,9 +144,16 @@ public final class VoterLease implements MasterLease, AutoCloseable {
    */
   public Consumer<TopologySnapshot> before(Consumer<TopologySnapshot> sink) {
     return snapshot -> {
-      gate.change(() -> dropOldMaster(snapshot));
-      sink.accept(snapshot);
-      gate.change(() -> adoptMaster(snapshot));
+      while (true) {
+        try {
+          gate.change(() -> dropOldMaster(snapshot));
+          sink.accept(snapshot);
+          gate.change(() -> adoptMaster(snapshot));
+          return;
+        } catch (OutOfMemoryError e) {
+          SupervisedThread.awaitMemory(e);
+        }
+      }
     };
   }
 
@@ -249,6 +263,11 @@ public final class VoterLease implements MasterLease, AutoCloseable {
     long period = downAfterMillis / POLLS_PER_DOWN_AFTER;
     long retry = RETRY.doubled(misses) / 1_000_000;
     return misses == 0 ? period : period == 0 ? retry : Math.min(period, retry);
+  }
+
+  /** Describes the threads that keep failing. */
+  public List<String> threadProblems() {
+    return threads.problems();
   }
 
   @Override

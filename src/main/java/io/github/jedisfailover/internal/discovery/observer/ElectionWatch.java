@@ -83,7 +83,12 @@ final class ElectionWatch implements VoterEvents.Watcher {
         && verification.holding().current().filter(this::isPredictable).isPresent()) {
       downEventAt = clock.millis();
       if (running.compareAndSet(false, true)) {
-        threads.startSoon("election", this::followAll);
+        try {
+          threads.startSoon("election", this::followAll);
+        } catch (OutOfMemoryError e) {
+          running.set(false);
+          throw e;
+        }
       }
     }
     verification.heard(event, voter);

@@ -196,8 +196,11 @@ final class ObserverBelief {
     if (same && last.sequence() > 0) {
       return Optional.empty();
     }
+    Optional<TopologySnapshot> next =
+        Optional.of(
+            new TopologySnapshot(new TopologySnapshot.Version(epoch, last.sequence() + 1), nodes));
     process = belief.process();
-    offered = new TopologySnapshot(new TopologySnapshot.Version(epoch, last.sequence() + 1), nodes);
-    return Optional.of(offered);
+    offered = next.get(); // Nothing may fail once it counts as offered.
+    return next;
   }
 }

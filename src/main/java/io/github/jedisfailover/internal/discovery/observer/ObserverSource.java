@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Snapshots for a JVM that is no voter. It listens to two of the voters; what they announce it asks
@@ -31,6 +32,8 @@ import java.util.function.Consumer;
  * is one. Now and then it asks voters without being told to, over connections that do not stay.
  */
 public final class ObserverSource implements SwitchoverSource {
+  private static final long RESTART_MILLIS = 1_000;
+
   private static final Log log = Log.of(ObserverSource.class);
   private static final int SUBSCRIPTIONS = 2;
 
@@ -92,13 +95,14 @@ public final class ObserverSource implements SwitchoverSource {
 
   private void observe() {
     try {
+      agenda.askAll(0, RESTART_MILLIS); // After a restart, no further round may be scheduled.
       Optional<Agenda.Task> task = agenda.await();
       while (task.isPresent()) {
         try {
           rounds.run(task.get());
-        } catch (RuntimeException | Error e) { // no memory is left, say
-          log.error("[{}] internal error while querying the monitors", threads.owner(), e);
+        } catch (RuntimeException e) {
           rounds.rest(false);
+          log.error("[{}] internal error while querying the monitors", threads.owner(), e);
         }
         task = agenda.await();
       }
@@ -155,6 +159,11 @@ public final class ObserverSource implements SwitchoverSource {
   @Override
   public Opinions opinions() {
     return opinions.now(pursuit.holding().verifiedMaster());
+  }
+
+  @Override
+  public List<String> threadProblems() {
+    return Stream.concat(threads.problems().stream(), lease.threadProblems().stream()).toList();
   }
 
   @Override

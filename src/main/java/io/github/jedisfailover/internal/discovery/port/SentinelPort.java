@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
@@ -150,17 +151,36 @@ public final class SentinelPort implements AutoCloseable {
    * Takes a snapshot that the client has accepted. Call it on the source's thread. Never blocks.
    */
   public void follow(TopologySnapshot snapshot) {
-    confirmation.follow(new PortState(snapshot, source.masterProcess(), false));
+    while (true) {
+      try {
+        confirmation.follow(new PortState(snapshot, source.masterProcess(), false));
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
   }
 
   private void publish(PortEvents events, PortState state, boolean remote) {
     PortState shown = shown(state, remote);
     for (PortEvents.Event event : events.next(shown)) {
-      listener.publish(
-          remote,
-          event.channel(),
-          event.payload(),
-          () -> views.of(shown, true, List.of(), readiness()));
+      publish(event, shown, remote);
+    }
+  }
+
+  /** A subscriber that missed a change would keep the former master. */
+  private void publish(PortEvents.Event event, PortState shown, boolean remote) {
+    while (true) {
+      try {
+        listener.publish(
+            remote,
+            event.channel(),
+            event.payload(),
+            () -> views.of(shown, true, List.of(), readiness()));
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
     }
   }
 
@@ -171,6 +191,11 @@ public final class SentinelPort implements AutoCloseable {
   private Readiness readiness() {
     Opinions.Outlook outlook = source.opinions().outlook();
     return new Readiness(outlook.obstacles(), outlook.limits(), List.of());
+  }
+
+  /** Describes the threads that keep failing. */
+  public List<String> threadProblems() {
+    return threads.problems();
   }
 
   @Override

@@ -216,6 +216,11 @@ public final class SingleServerSource implements SwitchoverSource {
   }
 
   @Override
+  public List<String> threadProblems() {
+    return threads.problems();
+  }
+
+  @Override
   public void close() {
     gate.close();
     survey.close();

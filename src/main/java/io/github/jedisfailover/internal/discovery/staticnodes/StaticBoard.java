@@ -111,8 +111,10 @@ final class StaticBoard {
       return Optional.empty();
     }
     long sequence = offered.version().sequence() + 1;
-    offered = new TopologySnapshot(new TopologySnapshot.Version(0, sequence), views);
-    return Optional.of(offered);
+    Optional<TopologySnapshot> next =
+        Optional.of(new TopologySnapshot(new TopologySnapshot.Version(0, sequence), views));
+    offered = next.get(); // Nothing may fail once it counts as offered.
+    return next;
   }
 
   /**

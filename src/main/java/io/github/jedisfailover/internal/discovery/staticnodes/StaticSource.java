@@ -206,6 +206,11 @@ public final class StaticSource implements BuiltInSource {
   }
 
   @Override
+  public List<String> threadProblems() {
+    return threads.problems();
+  }
+
+  @Override
   public void close() {
     gate.close();
     orders.close();

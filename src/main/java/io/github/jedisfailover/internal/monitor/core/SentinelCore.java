@@ -93,6 +93,7 @@ public final class SentinelCore implements MonitorCore {
   private final PrioritySwitchoverRule preferences;
   private final ShutdownSwitchoverRule shutdowns;
   private boolean started;
+  private boolean incomplete; // Whether a step has thrown.
 
   /**
    * @param myId 40 hex digits
@@ -227,6 +228,14 @@ public final class SentinelCore implements MonitorCore {
 
   @Override
   public List<CoreAction> step(CoreInput input, long nowMillis) {
+    boolean resumes = incomplete;
+    incomplete = true;
+    List<CoreAction> actions = step(input, nowMillis, resumes);
+    incomplete = false;
+    return actions;
+  }
+
+  private List<CoreAction> step(CoreInput input, long nowMillis, boolean resumes) {
     s.now = Math.max(s.now, nowMillis);
     if (!started) {
       start();
@@ -236,6 +245,9 @@ public final class SentinelCore implements MonitorCore {
       s.votesAwaitDisk.clear();
       s.diskFails &= !s.storing;
       s.storing = false;
+    }
+    if (resumes) {
+      IncompleteStepRule.repeatActions(s);
     }
     tilt.notice(input instanceof CoreInput.Tick);
     Collection<Group> concerned = take(input);

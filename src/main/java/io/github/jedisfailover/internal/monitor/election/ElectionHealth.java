@@ -35,6 +35,10 @@ final class ElectionHealth {
     this.follower = follower;
   }
 
+  void repeat() {
+    context.actions.add(status);
+  }
+
   void heard(Heartbeat heartbeat) {
     announced = announced.after(heartbeat.readiness(), !heartbeat.provisional());
   }

@@ -359,6 +359,17 @@ final class Follower {
     return Optional.of(running);
   }
 
+  /** Drops the survey and the lease, and repeats the subscriptions and the topology. */
+  void restart() {
+    survey = null;
+    lease.revoke();
+    subscriptions.repeat();
+    if (!published.snapshot().nodes().isEmpty()) {
+      publish(published);
+    }
+    context.tell(routed);
+  }
+
   void admit() {
     admitted = true;
   }

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -33,6 +34,10 @@ final class HeartbeatSubscriptions {
       nodes.forEach(node -> heardAt.putIfAbsent(node, context.now));
       context.actions.add(new ElectionAction.Subscribe(nodes));
     }
+  }
+
+  void repeat() {
+    context.actions.add(new ElectionAction.Subscribe(new TreeSet<>(heardAt.keySet())));
   }
 
   void replied(ElectionInput.Subscribed reply) {

@@ -53,9 +53,13 @@ final class LeasePoll {
     if (!Objects.equals(master, nextMaster) || !process.equals(nextProcess)) {
       master = nextMaster;
       process = nextProcess;
-      extend(Context.NEVER);
-      pollSoon();
+      revoke();
     }
+  }
+
+  void revoke() {
+    extend(Context.NEVER);
+    pollSoon();
   }
 
   void pollSoon() {

@@ -118,11 +118,26 @@ public final class Participant {
     return actions;
   }
 
-  /** Gives up the lead and all connections after a step has failed, and follows again. */
+  /**
+   * Gives up the lead and all connections after a step has failed, and follows again. Any action of
+   * that step may be lost, so the next step repeats those that are only issued on a change.
+   */
   public void abandon() {
+    Leader former = leader;
     leader = null;
     candidate = null;
+    if (former != null) {
+      former.resign("of an error in its JVM");
+      former.close();
+    }
+    context.actions.removeIf(
+        action ->
+            action instanceof ElectionAction.Connect
+                || action instanceof ElectionAction.Send
+                || action instanceof ElectionAction.Execute);
     List.copyOf(context.channels.values()).forEach(NodeChannel::close);
+    follower.restart();
+    health.repeat();
     retry();
   }
 

@@ -138,7 +138,8 @@ final class Routes {
 
   /** Reads the process at this route, unless that was begun within the period. */
   void probe(NodeAddress route, long periodMillis) {
-    if (probes.containsKey(route)
+    NodeChannel running = probes.get(route);
+    if (running != null && running.isOpen()
         || context.now - probedAt.getOrDefault(route, Context.NEVER) < periodMillis) {
       return;
     }

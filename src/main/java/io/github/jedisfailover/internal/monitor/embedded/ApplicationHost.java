@@ -273,6 +273,11 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
   }
 
   /** Closes the store last, because the core may save its state until its thread has ended. */
+  /** Describes the threads that keep failing. */
+  public List<String> threadProblems() {
+    return threads.problems();
+  }
+
   @Override
   public void close() {
     monitor.close();

@@ -64,7 +64,9 @@ public final class ElectionRuntime implements AutoCloseable {
   private final ElectionLinks links;
   private final MonitorLoop<ElectionInput> loop;
   private final Tickets<OrderResult> orders = new Tickets<>();
+  private final SeedWatch watch = new SeedWatch(this::resolved);
   private final AtomicBoolean started = new AtomicBoolean();
+  private @Nullable Steps steps; // Only the participant's thread uses it.
   private CoreInput.@Nullable Seeds seeds; // Only the thread that resolves host names uses it.
 
   /**
@@ -116,14 +118,22 @@ public final class ElectionRuntime implements AutoCloseable {
     if (started.getAndSet(true)) {
       return;
     }
-    SeedWatch watch = new SeedWatch(this::resolved);
+
     watch.add(settings.name(), names);
     metrics.start(threads);
-    threads.startLasting("election", () -> loop.run(threads, new Steps()));
+    threads.startLasting("election", this::run);
     threads.startLasting("names", watch);
     if (config.mayLead() && !REHEARSED.getAndSet(true)) {
       OpenMonitor.rehearse(threads, clock, () -> ElectionWarmUp.play(config.copies()));
     }
+  }
+
+  /** A restart keeps the participant, whose record and topology versions must not go back. */
+  private void run() {
+    if (steps == null) {
+      steps = new Steps();
+    }
+    loop.run(threads, steps);
   }
 
   private void resolved(CoreInput input) {
@@ -176,7 +186,9 @@ public final class ElectionRuntime implements AutoCloseable {
     @Override
     public void recover() {
       wakeAt = clock.millis() + SentinelCore.TICK_MILLIS;
+      links.closeCommandLinks();
       participant.abandon();
+      watch.reportAgain();
     }
   }
 
@@ -227,6 +239,11 @@ public final class ElectionRuntime implements AutoCloseable {
     } finally {
       feed(new ElectionInput.Cancel(ticket));
     }
+  }
+
+  /** Describes the threads that keep failing. */
+  public List<String> threadProblems() {
+    return threads.problems();
   }
 
   @Override

@@ -206,6 +206,11 @@ public final class MonitorRuntime implements AutoCloseable {
     return running == null ? Optional.empty() : running.diskTrouble();
   }
 
+  /** Describes the threads that keep failing. */
+  public List<String> threadProblems() {
+    return open == null ? List.of() : open.threadProblems();
+  }
+
   /** Somebody had trouble with a node of this group. Never blocks for long. */
   public void hint(String masterName, NodeAddress node) {
     ApplicationHost running = open;

@@ -29,8 +29,15 @@ final class SeedWatch implements Runnable {
     groups.put(masterName, names);
   }
 
+  /** Makes the next lookup report its results even if they are unchanged. */
+  void reportAgain() {
+    reportedSeeds.clear();
+    reportedAddresses.clear();
+  }
+
   @Override
   public void run() {
+    reportAgain(); // A failure may have lost a report.
     do {
       groups.forEach(this::resolve);
     } while (DaemonThreads.pause(PERIOD_MILLIS));

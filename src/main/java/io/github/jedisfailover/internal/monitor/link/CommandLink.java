@@ -59,6 +59,7 @@ final class CommandLink implements Link, Runnable {
   private final LinkQueue queue = new LinkQueue();
   private long failures;
   private boolean reached;
+  private boolean reportedUp;
   private boolean told; // that it cannot be reached
   private boolean loginRefused;
 
@@ -86,6 +87,10 @@ final class CommandLink implements Link, Runnable {
 
   @Override
   public void run() {
+    if (reportedUp) { // An error has ended the connection, and the core still awaits its replies.
+      core.accept(new LinkDown(target, "an error in this JVM", Sign.NONE));
+      reportedUp = false;
+    }
     try {
       while (!queue.isClosed()) {
         // after the loss of a working connection at once: a role change kills connections
@@ -188,6 +193,7 @@ final class CommandLink implements Link, Runnable {
     reached = true;
     failures = 0;
     queue.clear();
+    reportedUp = true;
     core.accept(new CoreInput.LinkUp(target));
   }
 
@@ -209,6 +215,7 @@ final class CommandLink implements Link, Runnable {
     // A server that exits after a long hang resets a connection that still awaits its login.
     Sign sign = connecting && loss != Sign.CLOSED ? DisconnectCause.ofAttempt(e) : loss;
     core.accept(new LinkDown(target, reason, sign));
+    reportedUp = false;
   }
 
   @Override

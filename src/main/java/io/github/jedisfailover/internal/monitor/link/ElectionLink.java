@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
@@ -41,6 +42,10 @@ final class ElectionLink {
   /** One for each address of the node. */
   private final Map<Target, NodeDialogue> dialogues = new ConcurrentHashMap<>();
 
+  // Only the link's thread uses these fields.
+  private CoreInput.LinkDown.Sign sign = CoreInput.LinkDown.Sign.NONE;
+  private String reason = "the connection was closed";
+
   ElectionLink(
       String owner,
       long link,
@@ -59,10 +64,8 @@ final class ElectionLink {
   }
 
   /** Returns when the connection has ended. */
-  ElectionInput.LinkLost run() {
+  void run() {
     Connection connection = null;
-    CoreInput.LinkDown.Sign sign = CoreInput.LinkDown.Sign.NONE;
-    String reason = "the connection was closed";
     try {
       connection = socket.connect();
       for (Optional<ElectionAction> next = take(); next.isPresent(); next = take()) {
@@ -75,13 +78,24 @@ final class ElectionLink {
       reason = Connections.reason(e);
       sign = connection == null ? DisconnectCause.ofAttempt(e) : DisconnectCause.ofLoss(e);
     } catch (RuntimeException | Error e) {
-      reason = e.toString(); // The participant must learn of every end of a link.
+      reason = e.toString();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } finally {
       socket.cut();
     }
-    return new ElectionInput.LinkLost(link, reason, sign);
+  }
+
+  /** The participant must learn of every end of a link. */
+  void reportLoss() {
+    while (true) {
+      try {
+        participant.accept(new ElectionInput.LinkLost(link, reason, sign));
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
   }
 
   private Optional<ElectionAction> take() throws InterruptedException {

@@ -73,7 +73,8 @@ public final class ElectionLinks implements AutoCloseable {
     } else if (action instanceof ElectionAction.Execute execute) {
       Optional.ofNullable(links.get(execute.link())).ifPresent(link -> link.offer(action));
     } else if (action instanceof ElectionAction.Close close) {
-      Optional.ofNullable(links.remove(close.link())).ifPresent(this::close);
+      Optional.ofNullable(links.get(close.link())).ifPresent(this::close);
+      links.remove(close.link());
     } else if (action instanceof ElectionAction.Subscribe subscribe) {
       subscribe(subscribe.nodes());
     } else if (action instanceof ElectionAction.Resubscribe again) {
@@ -107,10 +108,17 @@ public final class ElectionLinks implements AutoCloseable {
         new ElectionLink(
             threads.owner(), connect.link(), socket(connect.node()), access, participant);
     links.put(connect.link(), link);
-    unfinished.put(link, connect.node());
-    waiting.add(link);
     if (!spareThreads.tryAcquire()) {
       threads.startSoon("link-cmd", this::runLinks);
+    }
+    boolean queued = false;
+    try {
+      unfinished.put(link, connect.node());
+      queued = waiting.add(link);
+    } finally {
+      if (!queued) {
+        release(link);
+      }
     }
   }
 
@@ -123,10 +131,12 @@ public final class ElectionLinks implements AutoCloseable {
       while (!closed) {
         ElectionLink link = waiting.poll(SPARE_MILLIS, TimeUnit.MILLISECONDS);
         if (link != null) {
-          ElectionInput.LinkLost loss = link.run();
-          unfinished.remove(link);
-          spareThreads.release();
-          participant.accept(loss);
+          try {
+            link.run();
+          } finally {
+            release(link);
+            link.reportLoss();
+          }
         } else if (spareThreads.tryAcquire()) {
           return;
         }
@@ -139,9 +149,19 @@ public final class ElectionLinks implements AutoCloseable {
   private void close(ElectionLink link) {
     link.close();
     if (waiting.remove(link)) {
-      unfinished.remove(link);
-      spareThreads.release();
+      release(link);
     }
+  }
+
+  private void release(ElectionLink link) {
+    unfinished.remove(link);
+    spareThreads.release();
+  }
+
+  /** Closes all connections but the subscriptions, including those whose {@code Close} was lost. */
+  public void closeCommandLinks() {
+    links.values().forEach(this::close);
+    links.clear();
   }
 
   private void subscribe(Set<NodeAddress> nodes) {
@@ -157,8 +177,13 @@ public final class ElectionLinks implements AutoCloseable {
         ElectionSubscription subscription =
             new ElectionSubscription(
                 threads.owner(), node, socket(node), access, channels, keepAlive, participant);
-        subscriptions.put(node, subscription);
-        threads.startSoon("link-" + node + "-sub", subscription);
+        try {
+          subscriptions.put(node, subscription);
+          threads.startSoon("link-" + node + "-sub", subscription);
+        } catch (OutOfMemoryError e) {
+          subscriptions.remove(node);
+          throw e;
+        }
       }
     }
   }

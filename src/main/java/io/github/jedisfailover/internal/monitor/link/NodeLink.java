@@ -48,9 +48,15 @@ public final class NodeLink implements Link {
             core,
             timing.retryMillis(),
             probe);
-    threads.startSoon("link-" + target.address() + "-cmd", commands);
-    threads.startSoon("link-" + target.address() + "-sub", hellos);
-    return new NodeLink(commands, hellos);
+    try {
+      threads.startSoon("link-" + target.address() + "-cmd", commands);
+      threads.startSoon("link-" + target.address() + "-sub", hellos);
+      return new NodeLink(commands, hellos);
+    } catch (OutOfMemoryError e) {
+      commands.close();
+      hellos.close();
+      throw e;
+    }
   }
 
   @Override

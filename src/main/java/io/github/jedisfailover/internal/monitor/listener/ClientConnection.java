@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.ListenerConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientFacts;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
@@ -137,7 +138,7 @@ final class ClientConnection implements Runnable {
       close();
     } finally {
       if (queued) {
-        events.end(); // the writer still has replies to write
+        endEvents();
       } else {
         end();
       }
@@ -148,6 +149,29 @@ final class ClientConnection implements Runnable {
    * With TLS the farewell first: without it the other side would suspect that a part is missing.
    */
   private void end() {
+    while (true) {
+      try {
+        closeAndLeave();
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
+  }
+
+  /** The writer still has replies to write. */
+  private void endEvents() {
+    while (true) {
+      try {
+        events.end();
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
+  }
+
+  private void closeAndLeave() {
     events.close();
     if (socket != null && socket != guest.raw()) {
       try {

@@ -141,7 +141,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     }
     int count = 0;
     for (ListenerSockets.Door door : sockets.doors()) {
-      threads.start(count == 0 ? "listen" : "listen-" + count, () -> acceptAll(door));
+      threads.startLasting(count == 0 ? "listen" : "listen-" + count, () -> acceptAll(door));
       count++;
     }
   }
@@ -149,7 +149,13 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   private void acceptAll(ListenerSockets.Door door) {
     while (!closed) {
       try {
-        accept(door.server().accept(), door);
+        Socket socket = door.server().accept();
+        try {
+          accept(socket, door);
+        } catch (IOException | RuntimeException | Error e) {
+          socket.close();
+          throw e;
+        }
       } catch (IOException e) {
         if (closed || !DaemonThreads.pause(ACCEPT_PAUSE_MILLIS)) {
           return;
@@ -170,13 +176,8 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
       }
       return;
     }
-    try {
-      socket.setTcpNoDelay(true);
-      KeepAlive.set(socket, keepAliveSeconds);
-    } catch (IOException e) {
-      socket.close();
-      throw e;
-    }
+    socket.setTcpNoDelay(true);
+    KeepAlive.set(socket, keepAliveSeconds);
     long id = accepted.incrementAndGet();
     ClientConnection connection =
         new ClientConnection(
@@ -185,11 +186,11 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
             threads,
             clock,
             this);
-    clients.add(connection);
-    if (closed) {
-      connection.close();
-    }
     try {
+      clients.add(connection);
+      if (closed) {
+        connection.close();
+      }
       threads.start("client-" + id, connection);
     } catch (IllegalStateException | OutOfMemoryError e) { // no thread: refuse, do not stop
       ended(connection);

@@ -30,11 +30,13 @@ public final class PortEvents {
     List<Event> events = new ArrayList<>();
     if (state.confirmed()) {
       addUsableMaster(state, events);
-      lastConfirmed = state;
+
     } else if (previous.confirmed() && isDown(state)) {
       events.add(new Event("+sdown", "master " + named(previous.master().orElseThrow())));
     }
     state.master().ifPresent(master -> addReplicas(state, master, events));
+    // These change last, so that a call that fails loses no event.
+    lastConfirmed = state.confirmed() ? state : lastConfirmed;
     previous = state;
     return events;
   }

@@ -13,7 +13,7 @@ class SharedThreadTest {
   private static final int ROOM = 10_000;
 
   private final List<Long> dropped = new CopyOnWriteArrayList<>();
-  private final SharedThread shared = new SharedThread("test", dropped::add);
+  private final SharedThread shared = new SharedThread("test", true, dropped::add);
   private final CountDownLatch begun = new CountDownLatch(1);
   private final CountDownLatch letGo = new CountDownLatch(1);
 

@@ -57,7 +57,8 @@ class HealthRuleTest {
             "",
             readsMiss,
             Duration.ZERO),
-        MasterCheck.Result.UNKNOWN);
+        MasterCheck.Result.UNKNOWN,
+        List.of());
   }
 
   private static HealthReport judge(Opinions opinions, Duration outvoted) {
@@ -78,7 +79,8 @@ class HealthRuleTest {
             "",
             "",
             outvoted),
-        MasterCheck.Result.UNKNOWN);
+        MasterCheck.Result.UNKNOWN,
+        List.of());
   }
 
   @Test
@@ -101,7 +103,8 @@ class HealthRuleTest {
                 "is being checked",
                 "",
                 Duration.ZERO),
-            MasterCheck.Result.UNKNOWN);
+            MasterCheck.Result.UNKNOWN,
+            List.of());
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
     assertThat(report.reasons())
         .singleElement()
@@ -310,7 +313,8 @@ class HealthRuleTest {
                 "",
                 "",
                 Duration.ZERO),
-            new MasterCheck.Result("", true, Set.of(), NodeInfo.parse("role:master\n" + field)));
+            new MasterCheck.Result("", true, Set.of(), NodeInfo.parse("role:master\n" + field)),
+            List.of());
     assertThat(report.status()).isEqualTo(HealthStatus.DEGRADED);
   }
 

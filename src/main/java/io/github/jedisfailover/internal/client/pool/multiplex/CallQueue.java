@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * Holds the calls of one shared connection: those that wait to be sent, and those in flight in the
@@ -28,6 +30,9 @@ final class CallQueue {
 
   private static final long ONE_CALL = 1L << 32;
 
+  private final JedisException outOfMemory =
+      new JedisConnectionException(
+          "The shared connection was closed because the JVM ran out of memory");
   private final int maxWrites;
   private final MonotonicClock clock;
   private final Queue<SharedCall> reads = new ConcurrentLinkedQueue<>();
@@ -62,7 +67,12 @@ final class CallQueue {
       call.change(State.QUEUED, State.REFUSED);
       return;
     }
-    (call.writes ? writes : reads).add(call);
+    try {
+      (call.writes ? writes : reads).add(call);
+    } catch (OutOfMemoryError e) {
+      removeWaiting(call);
+      throw e;
+    }
     if (sealed) {
       seal(); // A concurrent seal() may have missed this call.
     }
@@ -84,7 +94,12 @@ final class CallQueue {
         long sentWrites = inFlight.addAndGet(weight(call)) / ONE_CALL;
         call.atWriteLimit = call.writes && sentWrites >= maxWrites && !writes.isEmpty();
         lastSent = call;
-        sent.add(call);
+        try {
+          sent.add(call);
+        } catch (OutOfMemoryError e) {
+          call.end(State.SENT, State.DIVERTED); // No byte of it was written.
+          throw e;
+        }
       }
       removeWaiting(call); // This comes last, so that the call is always counted somewhere.
       if (failure.get() != null) {
@@ -196,6 +211,20 @@ final class CallQueue {
     failure.compareAndSet(null, cause);
     seal();
     sent.forEach(call -> call.end(State.SENT, State.CUT));
+  }
+
+  /**
+   * Ends all calls. The failure is recorded even with a full heap, because the next reader would
+   * otherwise continue in the middle of a reply.
+   */
+  void failAfter(Throwable cause) {
+    RuntimeException reason;
+    try {
+      reason = cause instanceof JedisException known ? known : new JedisConnectionException(cause);
+    } catch (OutOfMemoryError e) {
+      reason = outOfMemory;
+    }
+    fail(reason);
   }
 
   /** Returns the first failure, or null if there was none. */

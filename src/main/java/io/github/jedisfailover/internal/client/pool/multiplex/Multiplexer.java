@@ -12,7 +12,6 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Protocol;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisException;
 import redis.clients.jedis.util.RedisOutputStream;
 
@@ -364,8 +363,11 @@ final class Multiplexer implements Transport {
 
   /** Closes the connection, which may hold a partial command or reply. */
   private void fail(Throwable cause) {
-    queue.fail(cause instanceof JedisException known ? known : new JedisConnectionException(cause));
-    socket.cut();
+    try {
+      queue.failAfter(cause);
+    } finally {
+      socket.cut();
+    }
   }
 
   /** A server reads a segment as a whole, and runs no command whose end it has not read. */

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.multiplex;
 
 import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.base.runtime.VirtualThreads;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedCall.State;
@@ -94,9 +95,21 @@ public final class SharedConnection {
     } catch (JedisException e) {
       end = e;
     } finally {
-      queue.fail(end);
-      if (!reusable) {
-        socket.cut();
+      finish(end, reusable);
+    }
+  }
+
+  /** No other thread wakes the callers once this one has ended. */
+  private void finish(RuntimeException cause, boolean reusable) {
+    while (true) {
+      try {
+        queue.fail(cause);
+        if (!reusable) {
+          socket.cut();
+        }
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
       }
     }
   }

@@ -54,6 +54,7 @@ public final class VoterEvents implements Runnable {
       try {
         heard = listen(voter);
       } finally {
+        listening = false;
         seats.giveBack(voter);
       }
       open = !closed && DaemonThreads.pause(retryMillis(heard));

@@ -106,6 +106,11 @@ public final class ScriptQueue {
     return due;
   }
 
+  /** Makes the scripts due again whose start an error has prevented. */
+  void requeueUnstarted() {
+    jobs.forEach(job -> job.running &= job.pid != 0);
+  }
+
   void started(long id, long pid) {
     Job job = job(id);
     job.pid = pid;

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.sentinel.script;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.PendingScript;
 import java.util.HashMap;
@@ -64,6 +65,7 @@ public final class ScriptRunner implements AutoCloseable {
   }
 
   private void run() {
+    gate.change(queue::requeueUnstarted);
     try {
       while (gate.take(() -> !queue.isEmpty(), () -> true).isPresent()) {
         runOnce();
@@ -88,9 +90,7 @@ public final class ScriptRunner implements AutoCloseable {
 
   private void start(ScriptQueue.Start start) {
     try {
-      Process child = starter.start(start.argv());
-      children.put(start.id(), child);
-      gate.change(() -> queue.started(start.id(), child.pid()));
+      keep(start.id(), starter.start(start.argv()));
     } catch (ScriptStarter.NotExecutableException e) {
       log.debug("script {}: {}", start.argv().get(0), e.getMessage());
       gate.change(() -> queue.notExecutable(start.id()));
@@ -100,13 +100,26 @@ public final class ScriptRunner implements AutoCloseable {
     }
   }
 
+  private void keep(long id, Process child) {
+    while (true) {
+      try {
+        children.put(id, child);
+        gate.change(() -> queue.started(id, child.pid()));
+        return;
+      } catch (OutOfMemoryError e) {
+        SupervisedThread.awaitMemory(e);
+      }
+    }
+  }
+
   private void collect() {
     for (Map.Entry<Long, Process> child : Map.copyOf(children).entrySet()) {
       if (!child.getValue().isAlive()) {
-        children.remove(child.getKey());
+
         ScriptStarter.End end = ScriptStarter.End.of(child.getValue().exitValue());
         gate.change(
             () -> queue.ended(child.getKey(), end.signal(), end.exitStatus(), clock.millis()));
+        children.remove(child.getKey());
       }
     }
   }

@@ -43,6 +43,24 @@ class CallQueueTest {
   }
 
   @Test
+  void failsItsCallsEvenIfNoExceptionCanBeCreated() {
+    SharedCall call = offer(10, true);
+    queue.take();
+    Error exhausting =
+        new OutOfMemoryError() {
+          @Override
+          public String toString() {
+            throw new OutOfMemoryError("while the cause is wrapped");
+          }
+        };
+
+    queue.failAfter(exhausting);
+
+    assertThat(call.state()).isEqualTo(State.CUT);
+    assertThat(queue.oldestSent()).as("the call that a reader would serve").isNull();
+  }
+
+  @Test
   void limitsWritesInFlightWithoutBlockingReads() {
     SharedCall first = offer(10, true);
     SharedCall second = offer(10, true);
