@@ -18,7 +18,8 @@ import org.junit.jupiter.api.TestFactory;
  * client keeps its guarantees.
  *
  * <ul>
- *   <li>By default a fixed set of seeds runs, which takes about two minutes.
+ *   <li>By default a fixed set of seeds runs, which takes about three minutes. {@code
+ *       -Dmodel.first=N} alone omits those below N.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
  *       determines the configuration, the programs and the faults, but not the timing of threads,
  *       so a race may need several replays.
@@ -33,6 +34,9 @@ import org.junit.jupiter.api.TestFactory;
  *       and the cache.
  *   <li>The seeds from 5000000 on run only two trials: slow reads, and a stall of the master
  *       without a failover. They draw the election mode.
+ *   <li>The seeds from 6000000 on interrupt the callers in every phase, and most add an {@link
+ *       InterruptTrial}. Multiples of four use platform threads. The others use virtual threads,
+ *       and are skipped before Java 21.
  *   <li>{@code -Dmodel.ioThreads=N} sets {@code io-threads} on the servers.
  * </ul>
  */
@@ -41,12 +45,14 @@ class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
    * node election that is closed as the master crashes. Two use the cache, and those from 4000000
-   * on add trials. The last has concurrent slow reads under {@code within} after a fast run, and a
-   * stall with every style of write. Most of them have found a fault. Any change to the order of
-   * the draws gives them other scenarios, so check what they cover after such a change.
+   * on add trials. Seed 5192386 has concurrent slow reads under {@code within} after a fast run,
+   * and a stall with every style of write. Those from 6000000 on interrupt durable writes of every
+   * client type. Most of them have found a fault. Any change to the order of the draws gives them
+   * other scenarios, so check what they cover after such a change.
    */
   private static final String SHORT_ROUND =
-      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386";
+      "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
+          + ",6000002,6000003,6000010,6000016,6000045";
 
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {
@@ -58,12 +64,15 @@ class ClientModelIT {
     }
     return Stream.of(System.getProperty("model.seed", SHORT_ROUND).split(","))
         .map(Long::parseLong)
+        .filter(
+            seed ->
+                System.getProperty("model.seed") != null || seed >= Long.getLong("model.first", 0))
         .map(seed -> dynamicTest("seed " + seed, () -> replay(seed)));
   }
 
   private static void replay(long seed) {
     Scenario scenario = Scenario.draw(seed);
-    assumeTrue(canRun(scenario), Partition::missing);
+    assumeTrue(missing(scenario).isEmpty(), () -> missing(scenario));
     ScenarioRun run = runAndPrint(scenario);
     assertTrue(run.passed(), run::report);
   }
@@ -74,8 +83,8 @@ class ClientModelIT {
     long seed = first;
     do {
       Scenario scenario = Scenario.draw(seed++);
-      if (!canRun(scenario)) {
-        System.out.println("seed " + scenario.seed() + " skipped: " + Partition.missing());
+      if (!missing(scenario).isEmpty()) {
+        System.out.println("seed " + scenario.seed() + " skipped: " + missing(scenario));
         continue;
       }
       ScenarioRun run = runAndPrint(scenario);
@@ -88,8 +97,12 @@ class ClientModelIT {
     assertTrue(failures.isEmpty(), () -> heading + "\n" + String.join("\n", failures));
   }
 
-  private static boolean canRun(Scenario scenario) {
-    return !scenario.hasPartitions() || Partition.missing().isEmpty();
+  /** Returns why the scenario cannot run here, or an empty string if it can. */
+  private static String missing(Scenario scenario) {
+    if (scenario.threads().factory().isEmpty()) {
+      return "no virtual threads";
+    }
+    return scenario.hasPartitions() ? Partition.missing() : "";
   }
 
   private static ScenarioRun runAndPrint(Scenario scenario) {

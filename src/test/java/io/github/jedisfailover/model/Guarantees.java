@@ -23,6 +23,11 @@ record Guarantees(Setup setup, Phase phase) {
     return setup.conditions() == Setup.Conditions.CALM;
   }
 
+  /** Whether plain Jedis must return the same replies. A replay cannot time interrupts alike. */
+  boolean equalsJedis() {
+    return isCalm() && !phase.interrupts();
+  }
+
   /**
    * Whether acknowledged writes may be lost. Monitors with a short {@code downAfter} can fail over
    * in any phase on a loaded machine. No durability covers an operator who makes the master

@@ -47,8 +47,7 @@ final class LocalApplication implements Application {
             cacheAudit);
     workers.clear();
     for (int i = 0; i < scenario.setup().threads(); i++) {
-      workers.add(
-          new Worker(i, client, scenario.program(phase, i), scenario.rereads(phase, i), model));
+      workers.add(new Worker(i, client, scenario, model));
     }
     workers.forEach(Worker::start);
     if (phase.interrupts()) {
@@ -103,7 +102,7 @@ final class LocalApplication implements Application {
     workers.forEach(worker -> worker.audit(data));
     model.audit(data);
     cacheAudit.run(client, master, violations);
-    if (model.guarantees().isCalm()) {
+    if (model.guarantees().equalsJedis()) {
       Reference.compare(scenario.setup(), workers, data, violations);
     }
     return violations.drain();

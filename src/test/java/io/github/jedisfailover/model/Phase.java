@@ -32,6 +32,11 @@ record Phase(
     BULK_BESIDE_SMALL_WRITES
   }
 
+  Phase withInterrupts() {
+    return new Phase(
+        number, fault, load, whileIdle, leadSteps, millis, true, dropsConnections, leader);
+  }
+
   static Phase draw(int number, Setup setup, Draw draw) {
     Fault fault = draw.from(Fault.possibleIn(setup));
     int millis =

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.model;
 
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /** Everything that a seed determines, except for the programs, which are drawn as they run. */
@@ -15,7 +16,12 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
 
   private static final long FIRST_SLOW_SERVER_SEED = 5_000_000;
 
+  private static final long FIRST_INTERRUPT_SEED = 6_000_000;
+
   static Scenario draw(long seed) {
+    if (seed >= FIRST_INTERRUPT_SEED) {
+      return drawWithInterrupts(seed);
+    }
     if (seed >= FIRST_SLOW_SERVER_SEED) {
       return drawWithSlowServers(seed);
     }
@@ -62,6 +68,41 @@ record Scenario(long seed, Setup setup, List<Phase> phases, List<Trial> trials) 
         Setup.draw(new Draw(seed, 0), draw.percent(60)).forTrials(draw),
         List.of(),
         List.of(SlowReadTrial.draw(new Draw(seed, 11)), MasterStallTrial.draw(new Draw(seed, 12))));
+  }
+
+  /** The trial needs monitors that start no failover on a loaded machine. */
+  private static Scenario drawWithInterrupts(long seed) {
+    Draw draw = new Draw(seed, 7);
+    Setup plain = Setup.draw(new Draw(seed, 0), draw.percent(70));
+    boolean hasTrial = draw.percent(60);
+    Setup sized = hasTrial ? plain.forTrials(draw) : plain;
+    Setup setup = draw.percent(20) ? sized.withCache(new Draw(seed, 5)) : sized;
+    return new Scenario(
+        seed,
+        setup,
+        IntStream.range(0, hasTrial ? 1 : 2)
+            .mapToObj(n -> Phase.draw(n, setup, new Draw(seed, 1, n)).withInterrupts())
+            .toList(),
+        hasTrial
+            ? List.of(InterruptTrial.draw(new Draw(seed, 13), setup, threadsOf(seed)))
+            : List.of());
+  }
+
+  private static Caller.Kind threadsOf(long seed) {
+    return seed >= FIRST_INTERRUPT_SEED && seed % 4 != 0
+        ? Caller.Kind.VIRTUAL
+        : Caller.Kind.PLATFORM;
+  }
+
+  Caller.Kind threads() {
+    return threadsOf(seed);
+  }
+
+  /** Decides for each step of a thread whether it begins with the interrupt flag set. */
+  BooleanSupplier interruptsBeforeSteps(Phase phase, int thread) {
+    Draw draw = new Draw(seed, 14, phase.number(), thread);
+    int percent = seed >= FIRST_INTERRUPT_SEED ? draw.oneOf(0, 5, 30) : 0;
+    return () -> draw.percent(percent);
   }
 
   Program program(Phase phase, int thread) {

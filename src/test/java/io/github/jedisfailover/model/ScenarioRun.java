@@ -137,7 +137,9 @@ final class ScenarioRun {
         + scenario.faults()
         + (scenario.setup().cache().isPresent() ? " and " + cacheHits + " cache hits" : "")
         + (scenario.trials().isEmpty() ? "" : " and trials of " + trialMillis + " ms")
-        + " with "
+        + " on "
+        + scenario.threads()
+        + " threads with "
         + scenario.setup();
   }
 

@@ -35,14 +35,21 @@ final class StepChecker {
   }
 
   /** Runs the step, checks it, and returns what was observed. */
-  Result check(Step step, Supplier<Execution> runner) {
+  Result check(Step step, Caller caller, Supplier<Execution> runner) {
     long floor = model.counter().floor();
     long stalledBefore = model.stalls().jvmStalledNanos();
     long start = System.nanoTime();
     Execution execution = runner.get();
+    Caller.Interrupt interrupt = caller.takeInterrupt();
+    if (interrupt == Caller.Interrupt.LOST) {
+      report(Violation.Kind.INTERRUPT_LOST, step + " cleared the flag -> " + execution.outcome(0));
+    }
+    boolean mayFail = interrupt != Caller.Interrupt.NONE || guarantees.mayFail(step);
     checkDeadline(
         step, execution, Duration.ofNanos(model.stalls().jvmStalledNanos() - stalledBefore));
-    execution.failures().stream().distinct().forEach(failure -> checkFailure(step, failure));
+    execution.failures().stream()
+        .distinct()
+        .forEach(failure -> checkFailure(step, failure, mayFail));
     boolean mayBeStale =
         guarantees.mayReadStale(model.stalls().masterWasUnresponsiveSince(start))
             && !isCurrentFromCache(step, start);
@@ -97,7 +104,7 @@ final class StepChecker {
     }
   }
 
-  private void checkFailure(Step step, RuntimeException failure) {
+  private void checkFailure(Step step, RuntimeException failure, boolean mayFail) {
     Violation.Kind kind = null;
     if (failure instanceof JedisDataException) {
       kind =
@@ -107,7 +114,7 @@ final class StepChecker {
     } else if (!guarantees.documents(step, failure)) {
       kind = Violation.Kind.UNDOCUMENTED_EXCEPTION;
     }
-    if (kind == null && !guarantees.mayFail(step)) {
+    if (kind == null && !mayFail) {
       kind = Violation.Kind.NEEDLESS_FAILURE;
     }
     if (kind != null) {

@@ -8,6 +8,8 @@ record Violation(Kind kind, String detail) {
     APPLIED_TWICE,
     /** A command took effect although its exception or error reply reported that it had not. */
     APPLIED_DESPITE_REFUSAL,
+    /** A write was reported as not applied while the master could still apply it. */
+    SENT_WRITE_REFUSED,
     ACKNOWLEDGED_WRITE_LOST,
     MESSAGE_LOST,
     STALE_READ,
@@ -19,6 +21,12 @@ record Violation(Kind kind, String detail) {
     /** A call failed although nothing happened that may fail it. */
     NEEDLESS_FAILURE,
     DEADLINE_MISSED,
+    INTERRUPT_LOST,
+    /** An interrupt closed other connections than that of its call. */
+    CONNECTIONS_DISCARDED,
+    CONNECTION_LEAKED,
+    /** An interrupt changed which nodes serve the reads of another thread. */
+    READS_MOVED,
     DIFFERS_FROM_JEDIS,
     /** The cache had no hit during the load, so the scenario proves nothing about it. */
     CACHE_UNUSED,

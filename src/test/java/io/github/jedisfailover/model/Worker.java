@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** One thread of the application. It runs its program until it is stopped. */
@@ -15,18 +16,22 @@ final class Worker {
   private final StepChecker checker;
   private final List<StepChecker.Result> history = new ArrayList<>();
   private final AtomicLong succeeded = new AtomicLong();
+  private final BooleanSupplier interruptsBeforeStep;
+  private final Caller caller;
   private final Thread thread;
   private volatile boolean stopping;
   private volatile Step current;
 
-  Worker(int number, Client client, Program program, Rereads rereads, PhaseModel model) {
+  Worker(int number, Client client, Scenario scenario, PhaseModel model) {
     this.client = client;
-    this.program = program;
-    this.rereads = rereads;
+    Phase phase = model.guarantees().phase();
+    program = scenario.program(phase, number);
+    rereads = scenario.rereads(phase, number);
+    interruptsBeforeStep = scenario.interruptsBeforeSteps(phase, number);
     this.model = model;
     checker = new StepChecker(model);
-    thread = new Thread(this::run, "model-thread-" + number);
-    thread.setDaemon(true);
+    caller = new Caller(scenario.threads(), "thread-" + number, self -> run());
+    thread = caller.thread();
     thread.setUncaughtExceptionHandler(
         (t, e) ->
             model
@@ -65,9 +70,12 @@ final class Worker {
 
   private StepChecker.Result run(Session session, Step step) {
     current = step;
-    StepChecker.Result result = checker.check(step, () -> Execution.run(client, session, step));
-    Thread.interrupted(); // An interrupt concerns only the step during which it arrives.
-    if (model.guarantees().isCalm()) {
+    if (interruptsBeforeStep.getAsBoolean()) {
+      caller.interrupt();
+    }
+    StepChecker.Result result =
+        checker.check(step, caller, () -> Execution.run(client, session, step));
+    if (model.guarantees().equalsJedis()) {
       history.add(result);
     }
     return result;
@@ -83,7 +91,7 @@ final class Worker {
   }
 
   void interrupt() {
-    thread.interrupt();
+    caller.interrupt();
   }
 
   void requestStop() {

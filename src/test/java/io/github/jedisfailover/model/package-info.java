@@ -14,6 +14,7 @@
  * <p>Some scenarios end with trials. A {@code Trial} holds one fault while clients with different
  * {@code ReadStyle}s read, and checks the guarantees for reads that hold during that fault. Two
  * other trials check that slow reads run once, and that a stall of the master loses no message.
+ * {@code InterruptTrial} checks that an interrupt affects only its own call.
  *
  * <p>Uses public packages and the test kit only.
  *
