@@ -12,8 +12,8 @@ public interface GapListener {
    * like its other methods, after the {@code onSubscribe} of the last channel: what is read from
    * the server from here on is as new as any message that was missed.
    *
-   * @param atMost the time since the old connection was last heard of: messages may have been
-   *     missed for so long, or shorter
+   * @param atMost how long before this call the oldest missed message may have been published. It
+   *     includes the time that the listener needed for the messages of the old connection.
    */
   void onGap(Duration atMost);
 }

@@ -61,6 +61,13 @@ final class Channels {
 
   /** The listener is about to be told this. */
   void told(Object reply) {
+    told(reply, true);
+  }
+
+  /**
+   * @param current whether the reply is from the current connection, which alone confirms a renewal
+   */
+  void told(Object reply, boolean current) {
     if (reply instanceof List<?> parts
         && parts.size() == 3
         && parts.get(0) instanceof byte[] word
@@ -69,9 +76,12 @@ final class Channels {
         Channel channel = new Channel(kind, text(name));
         if (is(word, kind.begin)) {
           believed.add(channel);
-          unconfirmed.remove(channel);
         } else if (is(word, kind.end)) {
           believed.remove(channel);
+        } else {
+          continue;
+        }
+        if (current) {
           unconfirmed.remove(channel);
         }
       }
@@ -99,6 +109,11 @@ final class Channels {
     return unconfirmed.isEmpty();
   }
 
+  /** Returns whether every change of the subscription has been answered. */
+  boolean isSettled() {
+    return isConfirmed() && believed.equals(wanted);
+  }
+
   /** For a new node: asks for all that is wanted. */
   List<CommandArguments> renewal() {
     unconfirmed.clear();
@@ -117,15 +132,27 @@ final class Channels {
    * it left everything they end with the count 0, which ends its loop.
    */
   List<Object> farewells() {
-    List<Channel> left = new ArrayList<>(believed);
-    left.removeAll(wanted);
-    List<Object> replies = new ArrayList<>();
-    long count = wanted.size() + left.size();
-    for (Channel channel : left) {
-      replies.add(farewell(channel.kind(), bytes(channel.name()), --count));
-    }
+    List<Object> replies = farewellsExcept(wanted);
     if (replies.isEmpty() && wanted.isEmpty()) {
       replies.add(farewell(Kind.CHANNEL, null, 0));
+    }
+    return replies;
+  }
+
+  /**
+   * Returns the replies for the channels that the renewal omitted. Call it before its first reply.
+   */
+  List<Object> farewellsOfRenewal() {
+    return farewellsExcept(unconfirmed);
+  }
+
+  private List<Object> farewellsExcept(Set<Channel> kept) {
+    List<Channel> left = new ArrayList<>(believed);
+    left.removeAll(kept);
+    List<Object> replies = new ArrayList<>();
+    long count = kept.size() + left.size();
+    for (Channel channel : left) {
+      replies.add(farewell(channel.kind(), bytes(channel.name()), --count));
     }
     return replies;
   }

@@ -26,6 +26,7 @@ final class Conversation {
   private PubSubLink link;
   private RedisProtocol protocol;
   private boolean ended;
+  private boolean farewellsDue; // They wait for the backlog, which may hold the real replies.
 
   /** {@code null} while there is none. */
   PubSubLink link() {
@@ -41,6 +42,10 @@ final class Conversation {
   Object ownReply() {
     lock.lock();
     try {
+      if (farewellsDue) {
+        farewellsDue = false;
+        ownReplies.addAll(channels.farewellsOfRenewal());
+      }
       Object reply = ownReplies.poll();
       channels.told(reply);
       return reply;
@@ -54,8 +59,32 @@ final class Conversation {
     lock.lock();
     try {
       channels.told(reply);
-      boolean answer = PubSubReplies.isAnswer(reply) && !dueReplies.isEmpty();
-      return answer ? dueReplies.remove().orElse(null) : reply;
+      if (PubSubReplies.isAnswer(reply)) {
+        return dueReplies.isEmpty() ? reply : dueReplies.remove().orElse(null);
+      }
+      return PubSubReplies.isEvent(reply) ? reply : null;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Records a message or confirmation of a closed connection. */
+  void heardFromBacklog(Object reply) {
+    lock.lock();
+    try {
+      channels.told(reply, false);
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Runs the sender only if no reply is outstanding, so that the next error reply is its own. */
+  void sendIfSettled(Runnable sender) {
+    lock.lock();
+    try {
+      if (dueReplies.isEmpty() && channels.isSettled()) {
+        sender.run();
+      }
     } finally {
       lock.unlock();
     }
@@ -67,9 +96,7 @@ final class Conversation {
     try {
       link = made;
       protocol = made.protocol();
-      if (!channels.wantsNothing()) {
-        ownReplies.addAll(channels.farewells());
-      }
+      farewellsDue = true;
       channels.renewal().forEach(made::send);
     } catch (JedisConnectionException e) {
       log.debug("a subscription was interrupted again", e); // its reader finds that out too
@@ -87,6 +114,8 @@ final class Conversation {
     lock.lock();
     try {
       link = null;
+      farewellsDue = false;
+      ownReplies.removeIf(PubSubReplies::isEvent); // Untold farewells are computed again.
       dueReplies.forEach(due -> due.ifPresent(ownReplies::add));
       dueReplies.clear();
       return !channels.believesNothing();

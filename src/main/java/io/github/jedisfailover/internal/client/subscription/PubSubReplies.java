@@ -36,6 +36,15 @@ final class PubSubReplies {
     return Optional.of(Arrays.asList(bytes("pong"), word));
   }
 
+  /** Returns whether this is a message or a confirmation. RESP3 also has unrelated pushes. */
+  static boolean isEvent(Object reply) {
+    if (reply instanceof List<?> parts && parts.get(0) instanceof byte[] word) {
+      String type = Channels.text(word);
+      return type.endsWith("message") || type.endsWith("subscribe");
+    }
+    return false;
+  }
+
   static boolean isAnswer(Object reply) {
     return reply instanceof byte[]
         || reply instanceof List<?> parts

@@ -44,10 +44,11 @@ public final class Subscription extends Connection {
   private volatile boolean hearsMaster; // by what it listens to
   private volatile boolean moves;
   // Of the reading thread:
+  private final Backlog backlog = new Backlog();
   private Lane lane;
   private TopologySnapshot.Version tried;
   private int attempts; // in vain, one after the other
-  private long heardAt;
+  private long retryAt;
   private long gapSince;
   private boolean interrupted;
 
@@ -78,14 +79,13 @@ public final class Subscription extends Connection {
     int silence =
         Math.max(SHORTEST_SILENCE_MILLIS, context.config().clientConfig().getSocketTimeoutMillis());
     try {
-      made.onSilence(silence, () -> onSilence(node, made));
+      made.open(silence, () -> onSilence(node, made));
     } catch (JedisConnectionException e) {
       made.close();
       throw e;
     }
-    heartbeat.reset();
+    heartbeat.reset(context.clock().nanos());
     lane = node;
-    heardAt = context.clock().nanos();
     protocol = made.protocol();
     conversation.continueOn(made);
   }
@@ -128,38 +128,82 @@ public final class Subscription extends Connection {
   public Object getUnflushedObject() {
     tellGap();
     while (true) {
-      Object own = conversation.ownReply();
-      if (own != null) {
-        return own;
-      }
       PubSubLink link = conversation.link();
-      if (link == null) {
-        connectOnce();
+      if (link != null && link.isCut()) {
+        lost(link, new JedisConnectionException("the connection was closed"));
+        backlog.add(link);
         continue;
       }
-      try {
-        Object reply = link.read();
-        heardAt = context.clock().nanos();
-        Object told = heartbeat.isPong(reply) ? null : conversation.heard(reply);
-        if (told != null) {
-          context.following().messageReceived();
-          return told;
-        }
-      } catch (JedisConnectionException e) {
-        lost(link, e);
-      } catch (JedisDataException e) {
-        if (!heartbeat.isRefused()) {
-          throw e;
-        }
+      Object reply = backlog.isEmpty() ? next(link) : nextOfBacklog(link != null);
+      if (reply != null) {
+        return reply;
       }
     }
   }
 
-  private void lost(PubSubLink broken, JedisConnectionException cause) {
-    if (conversation.interrupted() && !interrupted) {
-      interrupted = true;
-      gapSince = heardAt;
+  /** Subscribes again first, so that a slow listener misses no more than a fast one. */
+  private Object nextOfBacklog(boolean connected) {
+    if (context.closed().getAsBoolean()) {
+      backlog.clear();
+      return null;
     }
+    if (!connected && !conversation.wantsNothing() && pauseNanos() == 0) {
+      connectOnce();
+    }
+    Object reply = backlog.next();
+    if (reply != null) {
+      interrupted = true; // Even the listener's first confirmation may be in the backlog.
+      conversation.heardFromBacklog(reply);
+      context.following().messageReceived();
+    }
+    return reply;
+  }
+
+  /** Returns null if this step has produced nothing for the listener. */
+  private Object next(PubSubLink link) {
+    Object own = conversation.ownReply();
+    if (own != null) {
+      return own;
+    }
+    if (link == null) {
+      connectOrPause();
+      return null;
+    }
+    try {
+      checkpoint(link);
+      Object reply = link.read();
+      Object told =
+          heartbeat.isPong(reply, context.clock().nanos()) ? null : conversation.heard(reply);
+      if (told != null) {
+        context.following().messageReceived();
+      }
+      return told;
+    } catch (JedisConnectionException e) {
+      lost(link, e);
+    } catch (JedisDataException e) {
+      if (!heartbeat.isRefused(context.clock().nanos())) {
+        throw e;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * A listener that is behind sends nothing. If the server has closed the connection, its host
+   * would respond with a reset and discard the messages that it has yet to send.
+   */
+  private void checkpoint(PubSubLink link) {
+    long now = context.clock().nanos();
+    if (heartbeat.isCheckpointDue(now) && !lane.pool().isRetired() && link.isDrained()) {
+      conversation.sendIfSettled(() -> heartbeat.ping(link, now));
+    }
+  }
+
+  private void lost(PubSubLink broken, JedisConnectionException cause) {
+    if (!interrupted) {
+      gapSince = heartbeat.completeUntil();
+    }
+    interrupted |= conversation.interrupted();
     broken.close();
     boolean moved = moves;
     moves = false;
@@ -177,22 +221,35 @@ public final class Subscription extends Connection {
    * One look at the nodes, or a short wait after one: the listener may unsubscribe in the meantime,
    * and a node that breaks each connection at once must not be called without a pause.
    */
-  private void connectOnce() {
+  private void connectOrPause() {
     if (conversation.endsHere(context.closed().getAsBoolean())) {
       return;
     }
-    if (tried != null) {
-      attempts++;
-      context.topology().awaitNewerThan(tried, search.pause(attempts));
+    long pause = pauseNanos();
+    if (pause == 0) {
+      connectOnce();
+    } else {
+      context.topology().awaitNewerThan(tried, Duration.ofNanos(pause));
       tried = null;
-      return;
     }
+  }
+
+  /** Returns the time until the next attempt. A new topology ends the pause. */
+  private long pauseNanos() {
+    return context.routes().table().version().equals(tried)
+        ? Math.max(0, retryAt - context.clock().nanos())
+        : 0;
+  }
+
+  private void connectOnce() {
     tried = context.routes().table().version();
     try {
       search.once(BORROW, intent(), turn, (lane, rounds) -> connect(lane));
     } catch (NotConnectedException e) {
       log.debug("[{}] no subscription yet", context.config().clientName(), e);
     }
+    attempts++;
+    retryAt = context.clock().nanos() + search.pause(attempts).toNanos();
   }
 
   private Lane connect(Lane node) {
@@ -201,7 +258,7 @@ public final class Subscription extends Connection {
   }
 
   private void tellGap() {
-    if (!interrupted || !conversation.isConfirmed()) {
+    if (!interrupted || !backlog.isEmpty() || !conversation.isConfirmed()) {
       return;
     }
     interrupted = false;
@@ -254,6 +311,7 @@ public final class Subscription extends Connection {
 
   @Override
   public void close() {
+    backlog.clear(); // The listener keeps its reference to this connection.
     conversation.end();
   }
 }

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.connection.TlsLayer;
+import io.github.jedisfailover.internal.client.pool.socket.RetainedInput;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
 import java.io.IOException;
 import java.io.InputStream;
@@ -142,6 +143,16 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** See {@link WatchedSocket#keepOpenOnTimeout}. */
   public void keepOpenOnTimeout() throws SocketException {
     socket.keepOpenOnTimeout();
+  }
+
+  /** See {@link WatchedSocket#retainInput}. */
+  public RetainedInput retainInput() throws IOException {
+    return socket.retainInput();
+  }
+
+  /** Returns the socket that carries the protocol, which is the TLS socket if there is one. */
+  public Socket outer() {
+    return outer;
   }
 
   /** See {@link WatchedSocket#limitWrites}. */

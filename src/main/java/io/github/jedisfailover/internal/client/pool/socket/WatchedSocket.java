@@ -37,6 +37,7 @@ public final class WatchedSocket extends Socket {
   private volatile int writeLimit; // 0 for the usual limit.
   private volatile boolean usesSocketTimeout; // Whether the socket's own timeout is used.
   private volatile @Nullable Runnable onSilence;
+  private volatile @Nullable RetainedInput retained;
 
   private final Runnable onInput;
   private volatile long stepsEnd; // 0 without a limit.
@@ -57,6 +58,17 @@ public final class WatchedSocket extends Socket {
   public void onSilence(Runnable action) throws SocketException {
     onSilence = action;
     keepOpenOnTimeout();
+  }
+
+  /**
+   * Keeps received bytes readable after the socket is closed. From now on, a failed write closes
+   * the socket instead of throwing, because TLS would refuse to read after that exception.
+   */
+  public RetainedInput retainInput() throws IOException {
+    keepOpenOnTimeout();
+    RetainedInput input = new RetainedInput(super.getInputStream(), super::close);
+    retained = input;
+    return input;
   }
 
   /** Lets a read time out without closing the socket, so that a later read can continue. */
@@ -123,6 +135,17 @@ public final class WatchedSocket extends Socket {
     return new FilterOutputStream(super.getOutputStream()) {
       @Override
       public void write(byte[] from, int offset, int length) throws IOException {
+        try {
+          writeInParts(from, offset, length);
+        } catch (IOException e) {
+          if (retained == null) {
+            throw e;
+          }
+          closeQuietly();
+        }
+      }
+
+      private void writeInParts(byte[] from, int offset, int length) throws IOException {
         for (int done = 0; done < length; done += WRITE_BYTES) {
           begin(writeDue, writeMillis());
           try {
@@ -217,7 +240,12 @@ public final class WatchedSocket extends Socket {
   @Override
   public void close() throws IOException {
     watch.remove(this);
-    super.close();
+    RetainedInput input = retained;
+    if (input == null) {
+      super.close();
+    } else {
+      input.close();
+    }
   }
 
   private final class WatchedStream extends InputStream {
@@ -269,8 +297,10 @@ public final class WatchedSocket extends Socket {
       while (true) {
         Runnable action;
         try {
-          int count = in.read(into, offset, length);
-          if (count > 0) {
+          RetainedInput input = retained;
+          int count =
+              input == null ? in.read(into, offset, length) : input.read(into, offset, length);
+          if (count > 0 && !isClosed()) { // Retained bytes do not show that the node responds.
             onInput.run();
           }
           return count;
@@ -295,7 +325,8 @@ public final class WatchedSocket extends Socket {
 
     @Override
     public int available() throws IOException {
-      return in.available();
+      RetainedInput input = retained;
+      return input == null ? in.available() : input.available();
     }
 
     @Override
