@@ -250,10 +250,10 @@ public final class ClientRuntime implements AutoCloseable {
             .filter(monitor -> monitor.sentinelPort().isPresent())
             .map(monitor -> SentinelPort.open(settings::config, monitor, (BuiltInSource) source))
             .orElse(null);
+    Startup startup = new Startup(config, protocol.connections(), source, hub, threads, clock);
     source.start(this::offer);
     Duration remaining =
-        new Startup(config, protocol.connections(), source, hub, threads, clock)
-            .await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
+        startup.await(protocol.spentMillis(), observation.calls(), pools::loginAccepted);
     if (cache != null) {
       cache.start(remaining);
     }

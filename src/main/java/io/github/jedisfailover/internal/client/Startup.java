@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.base.startup.RunningTime;
+import io.github.jedisfailover.internal.base.startup.StartingThreads;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
@@ -51,7 +52,9 @@ final class Startup {
   private final TopologyHub hub;
   private final DaemonThreads threads;
   private final RunningTime time;
+  private final StartingThreads starting;
 
+  /** Must precede the start of the source. */
   Startup(
       FailoverConfig config,
       JedisClientConfig connections,
@@ -64,11 +67,12 @@ final class Startup {
     this.source = source;
     this.hub = hub;
     this.threads = threads;
+    this.starting = new StartingThreads(config.clientName());
     this.time = new RunningTime(clock);
   }
 
   /**
-   * Returns at once if {@code startTimeout} is zero. Time in which the JVM cannot run does not
+   * Returns at once if {@code startTimeout} is zero. Time in which the client needs CPU does not
    * count, because it says nothing about the servers.
    *
    * @param spentMillis how much of {@code startTimeout} has been used already
@@ -176,7 +180,11 @@ final class Startup {
     TopologySnapshot known = hub.current();
     while (time.elapsedMillis() < end && known.master().isEmpty()) {
       hub.awaitNewerThan(known.version(), Duration.ofMillis(RunningTime.STEP_MILLIS));
-      time.step();
+      if (starting.needCpu()) {
+        time.skip();
+      } else {
+        time.step();
+      }
       known = hub.current();
     }
   }
@@ -189,11 +197,11 @@ final class Startup {
       return servers;
     }
     String starvation =
-        "This JVM could not run for "
+        "The client waited for CPU during "
             + time.lostMillis()
             + " of "
             + time.elapsedMillis()
-            + " ms (CPU starvation or GC pauses). Give it more CPU, or raise 'startTimeout'.";
+            + " ms (CPU starvation or GC pauses). Give the JVM more CPU, or raise 'startTimeout'.";
     // A missing reply is no evidence against a server if the JVM had no time to read it.
     boolean hasEvidence = diagnosis.cause() != null || time.millis() >= deadline;
     return (hasEvidence ? servers : "the start timed out.") + " " + starvation;

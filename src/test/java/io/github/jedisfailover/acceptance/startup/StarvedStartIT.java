@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPortMapper;
 
 /** A new JVM builds a client. Frozen servers keep it in its start until the test is ready. */
 class StarvedStartIT {
@@ -51,6 +53,29 @@ class StarvedStartIT {
       withholdCpu(application, Duration.ofSeconds(9));
 
       assertThat(application.request("result")).contains("CPU starvation", "'startTimeout'");
+    }
+  }
+
+  /** On a busy host, the JVM is never paused, but its computations take long. */
+  @Test
+  void timeInWhichTheClientComputesDoesNotCountTowardsTheTimeout() {
+    long end = System.nanoTime() + Duration.ofSeconds(4).toNanos();
+    HostAndPortMapper slow =
+        address -> {
+          while (System.nanoTime() - end < 0) {
+            Thread.onSpinWait();
+          }
+          return address;
+        };
+    try (RedisFailoverClient redis =
+        RedisFailoverClient.builder()
+            .nodes(group.master().address())
+            .staticNodes()
+            .clientConfig(
+                DefaultJedisClientConfig.builder().resp3().hostAndPortMapper(slow).build())
+            .startTimeout(Duration.ofSeconds(2))
+            .build()) {
+      assertThat(redis.set("key", "value")).isEqualTo("OK");
     }
   }
 

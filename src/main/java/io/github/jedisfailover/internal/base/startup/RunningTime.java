@@ -30,6 +30,11 @@ public final class RunningTime {
     advance(PUNCTUAL_MILLIS);
   }
 
+  /** Follows a wait for a thread that needed CPU, which does not count. */
+  public void skip() {
+    advance(0);
+  }
+
   /** Follows a wait of unknown length, such as I/O, which counts in full. */
   public void countInFull() {
     advance(Long.MAX_VALUE);

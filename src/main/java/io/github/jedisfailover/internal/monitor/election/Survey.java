@@ -39,6 +39,12 @@ final class Survey {
   /** A node that has owed a reply for no longer than this may only be running a slow read. */
   private static final long BUSY_MILLIS = 5_000;
 
+  /**
+   * A participant that misses the deadline by this much may not have sent its questions or read the
+   * replies yet. The survey then continues, at most until the connections time out.
+   */
+  private static final long LATE_MILLIS = 100;
+
   private static final int MAX_NODES = 128;
   private static final List<List<String>> QUESTIONS =
       List.of(
@@ -218,6 +224,8 @@ final class Survey {
     boolean awaits = answers.keySet().stream().anyMatch(isAwaited);
     if (!awaits && hasMajority()) {
       deadline = Math.min(deadline, context.now + GRACE_MILLIS);
+    } else if (!pending.isEmpty() && context.now - deadline >= LATE_MILLIS) {
+      deadline = context.now + TIMEOUT_MILLIS;
     }
     ended = pending.isEmpty() && !awaits || context.isDue(deadline);
     return ended;
