@@ -6,6 +6,7 @@ import io.github.jedisfailover.metrics.ClientFigures;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.testing.RedisNode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +23,9 @@ import redis.clients.jedis.Jedis;
 final class Bystander implements AutoCloseable {
   private static final int POOL_SIZE = 3;
   private static final int READS = 8;
+
+  /** A durable write shares a connection only if this timeout is below {@code callTimeout}. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
   private final TrialRun run;
   private final RedisNode master;
@@ -51,7 +55,7 @@ final class Bystander implements AutoCloseable {
           }
         };
     return Client.open(
-        run.setup().withoutWriteRetries(POOL_SIZE, run.setup().socketTimeout()),
+        run.setup().withoutWriteRetries(POOL_SIZE, TIMEOUT),
         run.deployment().endpoints(),
         new CacheProbe(),
         builder -> builder.readFrom(policy).consistency(Consistency.EVENTUAL).metrics(metrics));
