@@ -1023,7 +1023,7 @@
           <notimestamp>true</notimestamp>
           <detectOfflineLinks>false</detectOfflineLinks>
           <outputDirectory>${project.build.directory}/site</outputDirectory>
-          <excludePackageNames>io.github.jedisfailover.internal.*</excludePackageNames>
+          <excludePackageNames>io.github.jedisfailover.internal.*:io.github.jedisfailover.integration.spring.internal</excludePackageNames>
         </configuration>
         <executions>
           <execution>

@@ -347,7 +347,7 @@ class ArchitectureTest {
   void springKnowsOfInternalsOnlyTheNamesOfSettings() {
     noClasses()
         .that()
-        .resideInAPackage(HA + ".integration.spring")
+        .resideInAPackage(HA + ".integration.spring..")
         .should()
         .dependOnClassesThat(
             resideInAPackage(INTERNAL)
@@ -356,6 +356,18 @@ class ArchitectureTest {
                         resideInAnyPackage(
                             HA + ".internal.base.settings", HA + ".internal.base.jedis")))
                 .and(not(equivalentTo(OptionalModules.class))))
+        .check(OURS);
+  }
+
+  /** No other class may fail to load if Lettuce is missing. */
+  @Test
+  void lettuceAndNettyStayInTheTransport() {
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(HA + ".integration.spring.internal")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage("io.lettuce..", "io.netty..")
         .check(OURS);
   }
 

@@ -154,7 +154,7 @@ class DependencyOrderTest {
     Map<String, Long> sizes =
         OURS.stream()
             .filter(c -> c.isTopLevelClass() && !c.getName().endsWith("package-info"))
-            .filter(c -> c.getName().startsWith(INTERNAL))
+            .filter(c -> c.getName().contains(".internal."))
             .collect(Collectors.groupingBy(JavaClass::getPackageName, Collectors.counting()));
     assertThat(sizes)
         .isNotEmpty()

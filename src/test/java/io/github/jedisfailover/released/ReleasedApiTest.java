@@ -45,7 +45,7 @@ class ReleasedApiTest {
   }
 
   private static boolean isPublic(Class<?> type) {
-    return !type.getPackageName().startsWith(HA + ".internal")
+    return !type.getPackageName().contains(".internal")
         && Modifier.isPublic(type.getModifiers())
         && (type.getEnclosingClass() == null || isPublic(type.getEnclosingClass()));
   }

@@ -1,7 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import org.jspecify.annotations.NullMarked;
 
 /** Implements interfaces whose methods differ between the supported versions of a library. */
@@ -11,15 +11,6 @@ final class Proxies {
 
   /** The handler receives all methods except those of {@code Object}. */
   static <T> T of(Class<T> type, InvocationHandler handler) {
-    InvocationHandler withIdentity =
-        (self, method, arguments) ->
-            switch (method.getName()) {
-              case "equals" -> self == arguments[0];
-              case "hashCode" -> System.identityHashCode(self);
-              case "toString" -> type.getSimpleName() + " of Jedis Failover";
-              default -> handler.invoke(self, method, arguments);
-            };
-    return type.cast(
-        Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, withIdentity));
+    return InterfaceProxy.of(type, handler);
   }
 }

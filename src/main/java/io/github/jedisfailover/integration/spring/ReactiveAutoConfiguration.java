@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.integration.spring.internal.ReactiveConnectionFactory;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,8 @@ final class ReactiveAutoConfiguration {
   ReactiveRedisConnectionFactory reactiveRedisConnectionFactory(
       RedisFailoverClient client, Environment environment, BeanFactory beans) {
     ReactiveSetting.checkRequirements(client);
-    return new ReactiveConnectionFactory(client, environment, beans);
+    return new ReactiveConnectionFactory(
+        client, ReactiveSetting.commandTimeout(environment), beans);
   }
 
   /** The dependency keeps the client open until the deferred writes have run. */
@@ -57,8 +59,14 @@ final class ReactiveAutoConfiguration {
     return new CacheInterceptorReplacement(beans);
   }
 
+  @Bean
+  @ConditionalOnClass(name = ReactiveSessionDatabase.REPOSITORY)
+  static ReactiveSessionDatabase jedisFailoverSessionDatabase() {
+    return new ReactiveSessionDatabase();
+  }
+
   /**
-   * Registers the class lookup and the proxies of {@link LettuceConnections} and {@link CachedCall}
+   * Registers the class lookup and the proxies of {@code LettuceConnections} and {@link CachedCall}
    * for a native image.
    */
   static final class Hints implements RuntimeHintsRegistrar {

@@ -292,10 +292,7 @@ class ReactiveConnectionIT {
                           .walk(
                               frames ->
                                   frames.anyMatch(
-                                      frame ->
-                                          frame
-                                              .getClassName()
-                                              .equals(ChannelHandshake.class.getName())))
+                                      frame -> frame.getClassName().endsWith(".ChannelHandshake")))
                       ? name.get()
                       : node.getHost(),
                   node.getPort());

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;

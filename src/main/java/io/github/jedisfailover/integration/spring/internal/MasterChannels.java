@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;

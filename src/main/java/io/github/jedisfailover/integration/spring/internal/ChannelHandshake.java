@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.lettuce.core.RedisConnectionException;

@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.api.StatefulConnection;
@@ -125,7 +125,7 @@ final class LettuceConnections implements LettuceConnectionProvider, DisposableB
   private static StatefulRedisConnection<?, ?> deferred(
       Mono<RedisReactiveCommands<?, ?>> commands) {
     Object waiting =
-        Proxies.of(
+        InterfaceProxy.of(
             RedisReactiveCommands.class,
             (self, method, arguments) -> {
               Flux<?> replies =
@@ -136,6 +136,6 @@ final class LettuceConnections implements LettuceConnectionProvider, DisposableB
                                   ReflectionUtils.invokeMethod(method, open, arguments)));
               return method.getReturnType() == Mono.class ? replies.singleOrEmpty() : replies;
             });
-    return Proxies.of(StatefulRedisConnection.class, (self, method, arguments) -> waiting);
+    return InterfaceProxy.of(StatefulRedisConnection.class, (self, method, arguments) -> waiting);
   }
 }

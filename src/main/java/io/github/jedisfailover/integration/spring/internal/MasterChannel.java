@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelDuplexHandler;

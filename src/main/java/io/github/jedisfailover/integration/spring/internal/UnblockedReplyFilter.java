@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.lettuce.core.protocol.CommandHandler;
 import io.netty.buffer.ByteBuf;

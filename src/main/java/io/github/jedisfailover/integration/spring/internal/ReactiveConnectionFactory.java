@@ -1,4 +1,4 @@
-package io.github.jedisfailover.integration.spring;
+package io.github.jedisfailover.integration.spring.internal;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.lettuce.core.AbstractRedisClient;
@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.core.env.Environment;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.ReactiveRedisClusterConnection;
 import org.springframework.data.redis.connection.ReactiveRedisConnection;
@@ -37,17 +36,17 @@ import org.springframework.util.StringUtils;
  * would use a {@code RedisConnectionFactory} for blocking calls and cache writes too.
  */
 @NullMarked
-final class ReactiveConnectionFactory
+public final class ReactiveConnectionFactory
     implements ReactiveRedisConnectionFactory, SmartLifecycle, DisposableBean {
   private final MasterChannels channels;
   private final ClientResources resources;
   private final LettuceConnectionFactory lettuce;
 
-  ReactiveConnectionFactory(
-      RedisFailoverClient client, Environment environment, BeanFactory beans) {
+  public ReactiveConnectionFactory(
+      RedisFailoverClient client, Duration commandTimeout, BeanFactory beans) {
     LettuceClientConfiguration.LettuceClientConfigurationBuilder settings =
         LettuceClientConfiguration.builder();
-    settings.commandTimeout(ReactiveSetting.commandTimeout(environment));
+    settings.commandTimeout(commandTimeout);
     ClientResources boot = beans.getBeanProvider(ClientResources.class).getIfUnique();
     channels = new MasterChannels(client);
     resources = resources(channels, boot);
@@ -82,6 +81,10 @@ final class ReactiveConnectionFactory
       builder.tracing(boot.tracing()).commandLatencyRecorder(boot.commandLatencyRecorder());
     }
     return builder.build();
+  }
+
+  public int database() {
+    return lettuce.getDatabase();
   }
 
   @Override

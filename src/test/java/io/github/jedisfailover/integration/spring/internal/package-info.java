@@ -1,0 +1,2 @@
+/** Tests of the Lettuce transport that need no server. */
+package io.github.jedisfailover.integration.spring.internal;
