@@ -1,11 +1,5 @@
 package io.github.jedisfailover.integration.spring;
 
-import java.lang.reflect.Method;
-import java.nio.ByteBuffer;
-import java.time.Duration;
-import java.util.Objects;
-import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -19,7 +13,6 @@ import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisSentinelConnection;
 import org.springframework.util.ReflectionUtils;
-import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
  * Creates the writer of Boot's cache manager. It is a proxy, because Spring Data 4 has renamed the
@@ -27,8 +20,6 @@ import redis.clients.jedis.exceptions.JedisConnectionException;
  */
 @NullMarked
 final class CacheWriters {
-  private static final Set<String> CLEARS = Set.of("clean", "clear", "invalidate");
-
   private CacheWriters() {}
 
   /**
@@ -43,15 +34,15 @@ final class CacheWriters {
     return Proxies.of(
         RedisCacheWriter.class,
         (self, method, arguments) ->
-            switch (method.getName()) {
-              case "supportsAsyncRetrieve" -> true;
-              case "retrieve", "store" ->
+            switch (CacheWriterMethod.of(method)) {
+              case SUPPORTS_ASYNC -> true;
+              case ASYNC_LOOKUP, ASYNC_PUT ->
                   throw new UnsupportedOperationException(
                       "A @Cacheable method that returns a Mono, a Flux or a CompletableFuture needs reactive access to Redis. "
                           + remedy
                           + ReactiveSetting.PROPERTY
                           + "=true");
-              case "withStatisticsCollector" ->
+              case WITH_STATISTICS ->
                   blockingOnly(counting(blocking, arguments), hasOwnReactiveFactory);
               default -> ReflectionUtils.invokeMethod(method, blocking, arguments);
             });
@@ -60,88 +51,21 @@ final class CacheWriters {
   /**
    * Returns a writer that uses Lettuce for asynchronous lookups, and the client for all other
    * operations.
+   *
+   * @param master sends the queued writes, and must stay usable until the workers are destroyed
    */
   static RedisCacheWriter combining(
       RedisConnectionFactory blocking,
+      RedisConnectionFactory master,
       ReactiveRedisConnectionFactory reactive,
       CacheWorkers workers) {
-    return combining(
-        RedisCacheWriter.nonLockingRedisCacheWriter(blocking),
-        RedisCacheWriter.nonLockingRedisCacheWriter(new BothFactories(blocking, reactive)),
-        workers);
-  }
-
-  private static RedisCacheWriter combining(
-      RedisCacheWriter blocking, RedisCacheWriter reactive, CacheWorkers workers) {
-    return Proxies.of(
-        RedisCacheWriter.class,
-        (self, method, arguments) ->
-            switch (method.getName()) {
-              case "supportsAsyncRetrieve" -> true;
-              case "retrieve" ->
-                  workers
-                      .settled((String) arguments[0], key(method, arguments))
-                      .thenCompose(
-                          settled ->
-                              (CompletableFuture<?>)
-                                  Objects.requireNonNull(
-                                      ReflectionUtils.invokeMethod(method, reactive, arguments)));
-              case "store" ->
-                  workers.submit(
-                      (String) arguments[0],
-                      key(method, arguments),
-                      () ->
-                          blocking.put(
-                              (String) arguments[0],
-                              (byte[]) arguments[1],
-                              (byte[]) arguments[2],
-                              (Duration) arguments[3]));
-              case "withStatisticsCollector" ->
-                  combining(counting(blocking, arguments), counting(reactive, arguments), workers);
-              case "put", "remove", "evict", "evictIfPresent", "clean", "clear", "invalidate" ->
-                  CacheWriteScope.defersWrites()
-                      ? defer(blocking, workers, method, arguments)
-                      : runInOrder(blocking, workers, method, arguments);
-              case "get", "putIfAbsent" -> runInOrder(blocking, workers, method, arguments);
-              default -> ReflectionUtils.invokeMethod(method, blocking, arguments);
-            });
-  }
-
-  private static @Nullable ByteBuffer key(Method method, Object... arguments) {
-    return CLEARS.contains(method.getName()) ? null : ByteBuffer.wrap((byte[]) arguments[1]);
-  }
-
-  /**
-   * Returns false, which Spring's caches also return if they do not know whether an entry existed.
-   */
-  private static boolean defer(
-      RedisCacheWriter writer, CacheWorkers workers, Method method, Object... arguments) {
-    boolean optional = FailFastScope.isActive();
-    Runnable write =
-        () -> {
-          try {
-            FailFastScope.<@Nullable Object>with(
-                optional, () -> ReflectionUtils.invokeMethod(method, writer, arguments));
-          } catch (RuntimeException failure) {
-            if (!optional || !FallbackCache.isOutage(failure)) {
-              throw failure;
-            }
-          }
-        };
-    CacheWriteScope.report(workers.submit((String) arguments[0], key(method, arguments), write));
-    return false;
-  }
-
-  private static @Nullable Object runInOrder(
-      RedisCacheWriter writer, CacheWorkers workers, Method method, Object... arguments) {
-    String cache = (String) arguments[0];
-    ByteBuffer key = key(method, arguments);
-    if (FailFastScope.isActive() && workers.isPending(cache, key)) {
-      throw new JedisConnectionException(
-          "An earlier write to the cache entry is waiting for Redis");
-    }
-    workers.awaitSettled(cache, key);
-    return ReflectionUtils.invokeMethod(method, writer, arguments);
+    return new CacheWriterRouting(
+            RedisCacheWriter.nonLockingRedisCacheWriter(blocking),
+            RedisCacheWriter.nonLockingRedisCacheWriter(master),
+            RedisCacheWriter.nonLockingRedisCacheWriter(new BothFactories(blocking, reactive)),
+            master,
+            workers)
+        .asWriter();
   }
 
   private static RedisCacheWriter counting(RedisCacheWriter writer, Object... arguments) {

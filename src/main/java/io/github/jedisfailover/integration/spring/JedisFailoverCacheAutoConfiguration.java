@@ -68,7 +68,11 @@ public final class JedisFailoverCacheAutoConfiguration {
                           .length
                       > 0)
               : CacheWriters.combining(
-                  blocking, beans.getBean(ReactiveRedisConnectionFactory.class), workers));
+                  blocking,
+                  // Spring stops the factory bean before the last queued writes are sent.
+                  ours.forSessions(),
+                  beans.getBean(ReactiveRedisConnectionFactory.class),
+                  workers));
     }
   }
 }

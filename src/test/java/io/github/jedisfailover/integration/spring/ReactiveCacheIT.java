@@ -41,7 +41,7 @@ class ReactiveCacheIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisNode server = servers.start();
   private final ApplicationContextRunner application =
-      ReactiveApplication.at(server)
+      CacheApplication.at(server)
           .withUserConfiguration(Prices.class)
           .withPropertyValues(
               "spring.cache.redis.enable-statistics=true", "jedis-failover.socket-timeout=60s");
