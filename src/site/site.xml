@@ -62,6 +62,7 @@
       <item name="Client details" href="reference/client-details.html"/>
       <item name="Rare limits" href="reference/limits.html"/>
       <item name="Failover decisions" href="reference/failover-decisions.html"/>
+      <item name="Voter protocol and files" href="reference/voter-protocol.html"/>
       <item name="Differences from Redis Sentinel" href="reference/sentinel-compatibility.html"/>
       <item name="Voters on Kubernetes" href="reference/voters-on-kubernetes.html"/>
       <item name="Upgrading from early releases" href="reference/upgrading.html"/>

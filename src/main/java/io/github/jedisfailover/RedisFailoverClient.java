@@ -131,7 +131,8 @@ public final class RedisFailoverClient extends RoutedJedis {
    * changed and the old master takes writes again.
    *
    * <p>Needs a healthy master of Redis 6.2 or later whose user may run {@code CLIENT PAUSE}, and a
-   * majority of the voters. Blocks for at most 30 s. Thread-safe.
+   * majority of the voters or, with node election, of the nodes. Blocks for at most 30 s.
+   * Thread-safe.
    *
    * @param target a replica of this group
    * @throws io.github.jedisfailover.exceptions.SwitchoverFailedException with the monitor's reason:
