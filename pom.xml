@@ -953,6 +953,7 @@
             <ruleset>src/lint/rules.xml</ruleset>
           </rulesets>
           <includeTests>true</includeTests>
+          <skipPmdError>false</skipPmdError>
           <compileSourceRoots>
             <root>${project.build.sourceDirectory}</root>
             <root>${project.basedir}/src/applications</root>

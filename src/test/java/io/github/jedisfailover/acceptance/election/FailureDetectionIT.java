@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -101,6 +102,7 @@ class FailureDetectionIT {
   }
 
   @Test
+  @Tag("alone") // The partition must end before the host counts as lost.
   void aMasterWhoseNetworkIsBrieflyDownIsKept() {
     assumeTrue(Partition.missing().isEmpty(), Partition::missing);
     start(2, WATCHES_KERNEL);
@@ -108,7 +110,7 @@ class FailureDetectionIT {
     try (Partition partition = Partition.open()) {
       master.freeze();
       partition.around(master.address());
-      await().pollDelay(Duration.ofMillis(1_500)).until(() -> true);
+      await().during(Duration.ofMillis(1_500)).until(() -> Stage.knows(client.topology(), master));
     } finally {
       master.thaw();
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -65,18 +66,18 @@ final class FieldTtls {
         && ServerError.of(error) == ServerError.UNKNOWN_COMMAND);
   }
 
-  /** Returns null if the read's reply does not change when a field expires. */
-  @Nullable Query query(PipelinedConnection connection, Entry load) {
+  /** Returns no query if the read's reply does not change when a field expires. */
+  Optional<Query> query(PipelinedConnection connection, Entry load) {
     byte[] raw = load.command.getArguments().getCommand().getRaw();
     if (Character.toUpperCase(raw[0]) != 'H') {
-      return null;
+      return Optional.empty();
     }
     String name = SafeEncoder.encode(raw).toUpperCase(Locale.ROOT);
     return switch (name) {
       case "HGET", "HMGET", "HEXISTS", "HSTRLEN", "HGETALL", "HKEYS", "HVALS" ->
-          new Query(connection, load, name, 2);
-      case "HEXPIRETIME", "HPEXPIRETIME" -> new Query(connection, load, name, 4);
-      default -> null;
+          Optional.of(new Query(connection, load, name, 2));
+      case "HEXPIRETIME", "HPEXPIRETIME" -> Optional.of(new Query(connection, load, name, 4));
+      default -> Optional.empty();
     };
   }
 

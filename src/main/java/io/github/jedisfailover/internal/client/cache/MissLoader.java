@@ -48,7 +48,8 @@ final class MissLoader {
     try {
       List<CommandArguments> commands = new ArrayList<>(load.keys.size() + 1);
       load.keys.forEach(key -> commands.add(new CommandArguments(Command.PTTL).add(key.array())));
-      FieldTtls.Query fields = session.hasFieldTtls ? fieldTtls.query(session.reads, load) : null;
+      FieldTtls.Query fields =
+          session.hasFieldTtls ? fieldTtls.query(session.reads, load).orElse(null) : null;
       if (fields != null) {
         fields.addTo(commands);
       }

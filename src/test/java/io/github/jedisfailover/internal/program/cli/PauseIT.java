@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.acceptance.fixture.Stage;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -36,6 +37,11 @@ class PauseIT {
   private Printed run(String command) {
     String all = group.nodes().stream().map(Object::toString).collect(Collectors.joining(","));
     return Printed.here((command + " --timeout 10s -n " + all).split(" "));
+  }
+
+  private boolean isAccepted(String runId) {
+    ElectionRecord record = Register.parse(ElectionStage.setting(master)).record();
+    return record != null && record.masterRunId().equals(runId);
   }
 
   private RedisFailoverClient startAndPause(Map<String, ?> settings) {
@@ -121,7 +127,8 @@ class PauseIT {
     eventually().until(() -> client.health().reasons().toString().contains("has restarted"));
 
     replicas.get(1).freeze();
-    eventually().pollDelay(LONGER_THAN_A_FAILOVER).until(() -> true);
+    String emptyProcess = master.info("server").get("run_id");
+    eventually().during(LONGER_THAN_A_FAILOVER).until(() -> !isAccepted(emptyProcess));
     replicas.get(1).thaw();
     run("resume").ends(Exit.FINE);
 
