@@ -15,13 +15,25 @@ import org.jspecify.annotations.NullMarked;
  */
 @NullMarked
 final class ResumingCallers {
-  private final Queue<SharedCall> asleep = new ConcurrentLinkedQueue<>();
+  private final Queue<SharedCall> asleep;
   private final AtomicInteger count = new AtomicInteger();
+
+  ResumingCallers() {
+    this(new ConcurrentLinkedQueue<>());
+  }
+
+  ResumingCallers(Queue<SharedCall> asleep) {
+    this.asleep = asleep;
+  }
 
   /** Adds an answered call. The reader must call {@link #wake} before it blocks or returns. */
   void add(SharedCall call) {
     count.incrementAndGet();
-    asleep.add(call);
+    try {
+      asleep.add(call);
+    } catch (OutOfMemoryError e) {
+      call.wake(); // It has left the connection's queue, so nothing else would wake it.
+    }
   }
 
   void wake() {
