@@ -26,6 +26,7 @@ class OutOfMemoryIT {
         "vote",
         "cache",
         "sharedConnection",
+        "pool",
         "sentinelPort",
         "health"
       })

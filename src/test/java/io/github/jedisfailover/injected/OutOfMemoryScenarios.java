@@ -19,8 +19,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
+import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisException;
@@ -33,6 +35,9 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
     CHECK_TIMEOUT("client.pool.socket.WatchedSocket.closeIfDue"),
     APPLY_TOPOLOGY("client.pool.NodePools.apply"),
     CLOSE_POOL("client.pool.NodePool.close"),
+    BORROW("client.pool.NodeConnectionFactory.activateObject"),
+    RETURN("client.pool.NodeConnectionFactory.passivateObject"),
+    CUT_CONNECTIONS("client.pool.connection.LiveConnections.cutAll"),
     SERVE_SHARED("client.pool.multiplex.SharedConnection.serve"),
     FLUSH_CACHE("client.cache.EntryStore.flush"),
     TRACK_KEYS("client.cache.TrackingLoop.sendHeartbeats"),
@@ -169,6 +174,34 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
       await()
           .ignoreExceptionsInstanceOf(JedisException.class)
           .until(() -> client.incr("n") > 0 && areOvercome());
+    }
+  }
+
+  /** Commons Pool counts a connection as in use for good if lending or returning it fails. */
+  public void pool() {
+    try (RedisFailoverClient client =
+        client(Map.of("sharedConnections", "off", "pool.maxTotal", "1"))) {
+      failTwice(Point.APPLY_TOPOLOGY, Point.CUT_CONNECTIONS);
+      for (Point point : List.of(Point.BORROW, Point.RETURN)) {
+        Object id = client.executeCommand(new CommandArguments(Protocol.Command.CLIENT).add("ID"));
+        failCall(client, point);
+        assertThat(client.incr(point.name())).isOne();
+        try (Jedis admin = new Jedis(master.address().host(), master.port())) {
+          await().until(() -> !admin.clientList().contains("id=" + id + " "));
+        }
+      }
+    }
+  }
+
+  private static void failCall(RedisFailoverClient client, Point point) {
+    Exhaustion fault =
+        new Exhaustion(point.method, Pattern.quote(Thread.currentThread().getName()), 1);
+    try (fault) {
+      if (point == Point.RETURN) {
+        assertThat(client.incr("n")).as("the reply has arrived").isPositive();
+      } else {
+        assertThatThrownBy(() -> client.incr("n")).isInstanceOf(OutOfMemoryError.class);
+      }
     }
   }
 

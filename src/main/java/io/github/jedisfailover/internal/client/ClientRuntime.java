@@ -144,6 +144,7 @@ public final class ClientRuntime implements AutoCloseable {
             own.transactions()::deferred,
             clientConfig().getRedisProtocol(),
             this::close);
+    pools.reapplyWith(() -> hub.inStep(this::route));
     settings.takenBy(this::changed);
     observation.of(
         new Parts(
@@ -281,13 +282,17 @@ public final class ClientRuntime implements AutoCloseable {
       observation.calls().masterChanges(routes.master());
     }
     context.writes().follow(after, clock.nanos());
-    routes.apply(after);
-    if (cache != null) {
-      cache.follow(routes.master() == null ? null : routes.master().pool());
-    }
+    route(after);
     events.publish(
         new FailoverEvent.TopologyChanged(config.clientName(), clock.wallNow(), before, after));
     observation.changed(before, after);
+  }
+
+  private void route(TopologySnapshot snapshot) {
+    routes.apply(snapshot);
+    if (cache != null) {
+      cache.follow(routes.master() == null ? null : routes.master().pool());
+    }
   }
 
   private static Optional<NodeAddress> addressOf(TopologySnapshot snapshot) {

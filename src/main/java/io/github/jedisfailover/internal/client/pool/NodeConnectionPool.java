@@ -74,6 +74,8 @@ final class NodeConnectionPool extends ConnectionPool {
       returnObject(connection);
     } catch (RuntimeException e) {
       log.debug("[{}] cannot return a connection to the pool", owner, e);
+    } catch (OutOfMemoryError e) {
+      owner.markDamaged();
     }
   }
 

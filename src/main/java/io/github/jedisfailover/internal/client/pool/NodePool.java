@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedExcept
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
+import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.LongReads;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
@@ -66,6 +67,8 @@ public final class NodePool {
   private final FairLoans<Connection> loans;
   private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
   private final AtomicInteger held = new AtomicInteger();
+  private final PoolReplacement replacement;
+  private volatile boolean damaged;
   private volatile long cutAt;
   private volatile long graceNanos;
   private volatile boolean reachable = true;
@@ -93,7 +96,9 @@ public final class NodePool {
       PoolMeter meter,
       CommandListener witness,
       TimeoutWatch timeouts,
-      Multiplexing sharing) {
+      Multiplexing sharing,
+      PoolReplacement replacement) {
+    this.replacement = replacement;
     this.sharing = sharing;
     this.logins = logins;
     this.meter = meter;
@@ -254,6 +259,11 @@ public final class NodePool {
       return lent;
     } catch (Exception e) {
       throw explained(e);
+    } catch (OutOfMemoryError e) {
+      if (entered) {
+        markDamaged();
+      }
+      throw e;
     } finally {
       if (entered && lent == null) {
         loans.leave();
@@ -320,6 +330,16 @@ public final class NodePool {
   /** A connection that was lent is back in the pool, or closed. */
   void isBack() {
     loans.leave();
+  }
+
+  /** Requests a {@link PoolReplacement}. */
+  void markDamaged() {
+    damaged = true;
+    replacement.request();
+  }
+
+  boolean isDamaged() {
+    return damaged;
   }
 
   /** How many wait for a connection. */

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.client.pool.connection.CommandListener;
+import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import io.github.jedisfailover.internal.client.pool.multiplex.SharedConnection;
@@ -61,6 +62,7 @@ public final class NodePools implements AutoCloseable {
   private final MasterHistory history = new MasterHistory();
   private final AtomicBoolean hasLoggedIn = new AtomicBoolean();
   private final TimeoutWatch timeouts = new TimeoutWatch();
+  private final PoolReplacement replacement = new PoolReplacement(timeouts);
   private final Semaphore tokenRenewed = new Semaphore(0);
   // One reference for the client's life: a method reference made anew is never found again.
   private final Consumer<Token> tokenHook = token -> tokenRenewed.release();
@@ -135,6 +137,11 @@ public final class NodePools implements AutoCloseable {
     gate.update(process);
   }
 
+  /** Sets the action that applies the current snapshot again, which replaces damaged pools. */
+  public void reapplyWith(Runnable action) {
+    replacement.start(action);
+  }
+
   /** Sets a check of each new connection to a master. Call it before the first snapshot. */
   public void checkMastersWith(Consumer<Connection> check) {
     gate.checkWith(check);
@@ -183,7 +190,7 @@ public final class NodePools implements AutoCloseable {
 
   private NodePool keptOrNew(NodeView node) {
     NodePool kept = pools.get(node.address());
-    if (kept != null && kept.role() == node.role() && !mayHaveMoved(node)) {
+    if (kept != null && kept.role() == node.role() && !mayHaveMoved(node) && !kept.isDamaged()) {
       kept.seenReachable(node.reachable());
       return kept;
     }
@@ -206,7 +213,8 @@ public final class NodePools implements AutoCloseable {
             meters.computeIfAbsent(poolName(node), this::meter),
             witness,
             timeouts,
-            sharing);
+            sharing,
+            replacement);
     if (warm > 0) {
       WarmUp.start(made, warm, config.warmTimeout(), threads);
     }
