@@ -26,6 +26,7 @@ class OutOfMemoryIT {
         "vote",
         "cache",
         "sharedConnection",
+        "sharedConnectionRequest",
         "pool",
         "sentinelPort",
         "health"

@@ -38,6 +38,7 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
     BORROW("client.pool.NodeConnectionFactory.activateObject"),
     RETURN("client.pool.NodeConnectionFactory.passivateObject"),
     CUT_CONNECTIONS("client.pool.connection.LiveConnections.cutAll"),
+    START_SHARED("client.pool.Multiplexing.start"),
     SERVE_SHARED("client.pool.multiplex.SharedConnection.serve"),
     FLUSH_CACHE("client.cache.EntryStore.flush"),
     TRACK_KEYS("client.cache.TrackingLoop.sendHeartbeats"),
@@ -174,6 +175,15 @@ public final class OutOfMemoryScenarios implements AutoCloseable {
       await()
           .ignoreExceptionsInstanceOf(JedisException.class)
           .until(() -> client.incr("n") > 0 && areOvercome());
+    }
+  }
+
+  /** A caller that cannot request the shared connection does not keep later ones from doing so. */
+  public void sharedConnectionRequest() {
+    try (RedisFailoverClient client = client(Map.of("sharedConnections", "on"))) {
+      fail(Point.SERVE_SHARED, "ha-.*", 0);
+      failCall(client, Point.START_SHARED);
+      await().until(() -> client.incr("n") > 0 && areOvercome());
     }
   }
 

@@ -98,7 +98,12 @@ final class SharedSlot {
     if (now - openedAt >= pause && !pool.isRetired() && opening.compareAndSet(false, true)) {
       pause = now - openedAt > 2 * pause ? BACKOFF.firstNanos() : BACKOFF.after(pause);
       openedAt = now;
-      multiplexing.start(this::openAndServe);
+      try {
+        multiplexing.start(this::openAndServe);
+      } catch (OutOfMemoryError e) {
+        opening.set(false);
+        throw e;
+      }
     }
     return null;
   }
