@@ -4,6 +4,7 @@ import static com.tngtech.archunit.base.DescribedPredicate.not;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasName.Predicates.nameMatching;
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static io.github.jedisfailover.ArchitectureTest.OURS;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DependencyOrderTest {
   private static final String ROOT = "io.github.jedisfailover";
   private static final String INTERNAL = ROOT + ".internal.";
+  private static final String ELECTION = INTERNAL + "monitor.election";
   private static final int LARGEST_PACKAGE = 22;
 
   /** The public packages of values and interfaces, which every part may use. */
@@ -130,6 +132,55 @@ class DependencyOrderTest {
             resideInAPackage(core + "..")
                 .and(not(resideInAnyPackage(core + ".message", core + ".settings")))
                 .and(not(nameMatching(".*\\.(SentinelCore|CoreWarmUp|BootRule)(\\$.*)?"))))
+        .check(OURS);
+  }
+
+  /** Each row lists all that a package may use, so the leader and the follower stay apart. */
+  @ParameterizedTest(name = "election.{0} uses only {1}")
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          leader   | leader context identity managers register message
+          follower | follower context identity managers register message
+          context  | context identity managers register message
+          identity | identity register
+          managers | managers register
+          register | register
+          message  | message
+          """)
+  void nodeElectionIsArrangedByRole(String from, String allowed) {
+    noClasses()
+        .that()
+        .resideInAPackage(ELECTION + "." + from + "..")
+        .should()
+        .dependOnClassesThat(
+            resideInAPackage(ELECTION + "..")
+                .and(not(resideInAnyPackage(packages(ELECTION + ".", allowed)))))
+        .check(OURS);
+  }
+
+  /** These classes are public only because node election has several packages. */
+  @Test
+  void theRolesOfNodeElectionKeepTheirStateToThemselves() {
+    String[] roles = packages(ELECTION + ".", "leader follower context");
+    noClasses()
+        .that()
+        .resideOutsideOfPackage(ELECTION + "..")
+        .should()
+        .dependOnClassesThat()
+        .resideInAnyPackage(roles)
+        .check(OURS);
+    fields()
+        .that()
+        .areDeclaredInClassesThat()
+        .resideInAnyPackage(roles)
+        .and()
+        .arePublic()
+        .should()
+        .beStatic()
+        .andShould()
+        .beFinal()
         .check(OURS);
   }
 

@@ -3,6 +3,10 @@ package io.github.jedisfailover.internal.monitor.election;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.context.AbsenceCause;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.follower.Follower;
+import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction.Status;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -36,7 +40,7 @@ final class ElectionHealth {
   }
 
   void repeat() {
-    context.actions.add(status);
+    context.emit(status);
   }
 
   void heard(Heartbeat heartbeat) {
@@ -57,13 +61,13 @@ final class ElectionHealth {
       List<String> readers =
           announced.limits().stream().filter(ReadinessFields::reportsStreamReader).toList();
       readiness = new Readiness(List.of(warning), readers, List.of());
-    } else if (!context.managers.stance().allowsLeader()) {
+    } else if (!context.managers().stance().allowsLeader()) {
       role = "suspended";
       warning = SUSPENDED;
       readiness = new Readiness(List.of(), List.of(warning), List.of());
     }
     if (!warning.isEmpty() && !readiness.equals(status.readiness())) {
-      context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + warning);
+      context.log(CoreAction.Level.WARNING, context.settings().name() + ": " + warning);
     }
     logShortage(readiness);
     logOutdatedManagers();
@@ -77,22 +81,22 @@ final class ElectionHealth {
             readiness,
             known == null || !follower.mayRelyOnRecord() ? -1 : appliedCopies(known),
             managed,
-            context.managers.senders(),
+            context.managers().senders(),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "",
-            context.managers.remark() + follower.lease.denial());
+            context.managers().remark() + follower.lease().denial());
     if (!next.equals(status)) {
       status = next;
-      context.actions.add(next);
+      context.emit(next);
     }
   }
 
   private void logOutdatedManagers() {
-    String remark = context.managers.remark();
-    if (!context.managers.arePresent(context.now)) {
+    String remark = context.managers().remark();
+    if (!context.managers().arePresent(context.now())) {
       loggedManagers = "";
     } else if (!remark.isEmpty() && !remark.equals(loggedManagers)) {
       loggedManagers = remark;
-      context.log(CoreAction.Level.WARNING, context.settings.name() + ": " + remark);
+      context.log(CoreAction.Level.WARNING, context.settings().name() + ": " + remark);
     }
   }
 
@@ -100,22 +104,22 @@ final class ElectionHealth {
   private void logShortage(Readiness readiness) {
     String shortage = "";
     for (String obstacle : readiness.obstacles()) {
-      shortage = obstacle.startsWith(LeaderLinks.NO_SPARE_NODE) ? obstacle : shortage;
+      shortage = obstacle.startsWith(AbsenceCause.NO_SPARE_NODE) ? obstacle : shortage;
     }
     if (shortage.isEmpty()) {
       shortSince = Context.NEVER;
       if (shortageLogged && readiness.obstacles().isEmpty()) {
         shortageLogged = false;
         context.log(
-            CoreAction.Level.NOTICE, context.settings.name() + ": A failover is possible again");
+            CoreAction.Level.NOTICE, context.settings().name() + ": A failover is possible again");
       }
     } else if (shortSince == Context.NEVER) {
-      shortSince = context.now;
-    } else if (!shortageLogged && context.now - shortSince >= LOG_DELAY_MILLIS) {
+      shortSince = context.now();
+    } else if (!shortageLogged && context.now() - shortSince >= LOG_DELAY_MILLIS) {
       shortageLogged = true;
       context.log(
           CoreAction.Level.WARNING,
-          context.settings.name() + ": No failover is possible. " + shortage);
+          context.settings().name() + ": No failover is possible. " + shortage);
     }
   }
 

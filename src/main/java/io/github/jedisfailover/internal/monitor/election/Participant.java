@@ -7,11 +7,19 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
-import io.github.jedisfailover.internal.monitor.election.SurveyVerdict.Kind;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
+import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
+import io.github.jedisfailover.internal.monitor.election.follower.Follower;
+import io.github.jedisfailover.internal.monitor.election.follower.NeverLeadingRule;
+import io.github.jedisfailover.internal.monitor.election.follower.Survey;
+import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict;
+import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict.Kind;
+import io.github.jedisfailover.internal.monitor.election.leader.Candidate;
+import io.github.jedisfailover.internal.monitor.election.leader.Leader;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
-import io.github.jedisfailover.internal.monitor.election.register.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -78,29 +86,28 @@ public final class Participant {
 
   /** The time by which the next input is needed, at least a {@link ElectionInput.Tick}. */
   public long wakeAt() {
-    return context.wakeAt;
+    return context.wakeAt();
   }
 
   /**
    * @param nowMillis from a monotonic clock
    */
   public List<ElectionAction> step(ElectionInput input, long nowMillis) {
-    context.now = nowMillis;
-    context.wakeAt = nowMillis + RETRY_MILLIS;
+    context.beginStep(nowMillis, nowMillis + RETRY_MILLIS);
     follower.judgeManagers();
     take(input);
     if (leader != null && leader.seesManager()) {
-      context.managers.seen(context.now);
+      context.managers().seen(context.now());
     }
     follower.judgeManagers();
-    if (context.now >= context.settlesUntil) {
-      context.routes.force(null);
+    if (!context.awaitsSettle()) {
+      context.routes().force(null);
     }
     orders.forEach(order -> context.awaits(order.order()));
     if (context.seedRoutes().isEmpty()) {
       return List.of(); // The host names are not resolved yet.
     }
-    for (NodeChannel channel : List.copyOf(context.channels.values())) {
+    for (NodeChannel channel : context.channels()) {
       if (channel.waitingMillis() > REPLY_MILLIS) {
         channel.fail("no reply within " + REPLY_MILLIS + " ms");
       }
@@ -108,14 +115,12 @@ public final class Participant {
     stand();
     lead();
     if (leader == null && candidate == null) {
-      follower.survey().ifPresent(context.settings.mayLead() ? this::decide : this::follow);
-      context.routes.identifySubscribed();
+      follower.survey().ifPresent(context.settings().mayLead() ? this::decide : this::follow);
+      context.routes().identifySubscribed();
     }
     follower.advance();
     health.report(leader != null, verdict);
-    List<ElectionAction> actions = List.copyOf(context.actions);
-    context.actions.clear();
-    return actions;
+    return context.endStep();
   }
 
   /**
@@ -130,12 +135,7 @@ public final class Participant {
       former.resign("of an error in its JVM");
       former.close();
     }
-    context.actions.removeIf(
-        action ->
-            action instanceof ElectionAction.Connect
-                || action instanceof ElectionAction.Send
-                || action instanceof ElectionAction.Execute);
-    List.copyOf(context.channels.values()).forEach(NodeChannel::close);
+    context.abandonChannels();
     follower.restart();
     health.repeat();
     retry();
@@ -144,15 +144,15 @@ public final class Participant {
   private void take(ElectionInput input) {
     Optional<Leader> own = Optional.ofNullable(leader);
     if (input instanceof ElectionInput.Replies in) {
-      channel(in.link()).ifPresent(channel -> channel.receive(in.replies()));
+      context.channel(in.link()).ifPresent(channel -> channel.receive(in.replies()));
     } else if (input instanceof ElectionInput.FromNode in) {
-      channel(in.link()).flatMap(open -> own).ifPresent(l -> l.fromNode(in.input()));
+      context.channel(in.link()).flatMap(open -> own).ifPresent(l -> l.fromNode(in.input()));
     } else if (input instanceof ElectionInput.LinkLost in) {
-      channel(in.link()).ifPresent(channel -> channel.fail(in.reason(), in.sign()));
+      context.channel(in.link()).ifPresent(channel -> channel.fail(in.reason(), in.sign()));
     } else if (input instanceof ElectionInput.Message in) {
       message(in);
     } else if (input instanceof ElectionInput.Subscribed in) {
-      follower.subscriptions.replied(in);
+      follower.subscriptions().replied(in);
 
       noteSubscription(
           in.node(), in.error().isEmpty() ? IdleConnection.OPEN : IdleConnection.UNKNOWN);
@@ -161,21 +161,21 @@ public final class Participant {
       }
     } else if (input instanceof ElectionInput.SubscriptionLost in) {
       noteSubscription(in.node(), in.closed() ? IdleConnection.CLOSED : IdleConnection.EXPIRED);
-      context.routes.forget(in.node());
+      context.routes().forget(in.node());
       own.ifPresentOrElse(
           l -> l.subscriptionLost(context.addressOf(in.node())), follower::subscriptionLost);
     } else if (input instanceof ElectionInput.Dialed in) {
       own.ifPresent(l -> l.feed(in.result()));
     } else if (input instanceof ElectionInput.Nodes in) {
-      context.routes.resolved(in);
+      context.routes().resolved(in);
     } else if (input instanceof ElectionInput.LeaseUsed) {
-      follower.lease.use();
+      follower.lease().use();
     } else if (input instanceof ElectionInput.Hint in) {
       own.ifPresent(
-          l -> l.feed(new CoreInput.Hint(context.settings.name(), context.addressOf(in.node()))));
+          l -> l.feed(new CoreInput.Hint(context.settings().name(), context.addressOf(in.node()))));
     } else if (input instanceof ElectionInput.Operator in) {
       orders.add(in);
-      if (!context.settings.mayLead()) {
+      if (!context.settings().mayLead()) {
         refuseOrders(NeverLeadingRule.NO_ORDERS);
       }
     } else if (input instanceof ElectionInput.Cancel in) {
@@ -186,18 +186,14 @@ public final class Participant {
   }
 
   private void noteSubscription(NodeAddress node, IdleConnection state) {
-    context.subscriptions.put(node, state);
+    context.noteSubscription(node, state);
     if (leader != null) {
       leader.feedSubscription(context.addressOf(node));
     }
   }
 
-  private Optional<NodeChannel> channel(long link) {
-    return Optional.ofNullable(context.channels.get(link));
-  }
-
   private void message(ElectionInput.Message in) {
-    follower.subscriptions.heard(in.node());
+    follower.subscriptions().heard(in.node());
     if (!HelloCodec.CHANNEL.equals(in.channel())) {
       Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
     } else {
@@ -232,12 +228,12 @@ public final class Participant {
                 })
             .orElse(null);
     if (leader != null) {
-      leader.inherit(follower.silence);
+      leader.inherit(follower::masterSilence);
       candidate = null;
     } else if (!standing.failure().isEmpty()) {
       candidate = null;
-      verdict = SurveyVerdict.ofLost(standing, attempts);
-      orderAt = context.now + context.randomBelow(RETRY_MILLIS / ORDER_ATTEMPTS);
+      verdict = SurveyVerdict.ofLost(standing.failure(), standing.refusal(), attempts);
+      orderAt = context.now() + context.randomBelow(RETRY_MILLIS / ORDER_ATTEMPTS);
       if (!orders.isEmpty() && ++orderAttempts >= ORDER_ATTEMPTS) {
         refuseOrders("NOQUORUM " + standing.failure());
       }
@@ -263,7 +259,7 @@ public final class Participant {
     orders.forEach(leading::order);
     orders.clear();
     orderAttempts = 0;
-    if (!context.managers.stance().allowsLeader()) {
+    if (!context.managers().stance().allowsLeader()) {
       leading.resign(OtherManagers.PRESENT);
     }
     leading.advance();
@@ -273,25 +269,26 @@ public final class Participant {
           "This client no longer leads node election, because " + leading.resignation());
       leading.close();
       leader = null;
-      standAt = leading.yields() ? context.now + YIELD_MILLIS : standAt;
+      standAt = leading.yields() ? context.now() + YIELD_MILLIS : standAt;
       retry();
     }
   }
 
   private void decide(Survey survey) {
-    boolean managed = !context.managers.stance().allowsElection();
+    boolean managed = !context.managers().stance().allowsElection();
     refuseOrdersBesideManagers();
     Order order = orders.isEmpty() ? null : orders.getFirst().order();
-    shortSince = verdict.kind() == Kind.NO_MAJORITY ? shortSince : context.now;
-    boolean lasting = attempts > 3 && survey.startedAt - shortSince >= SHORTAGE_MILLIS;
+    shortSince = verdict.kind() == Kind.NO_MAJORITY ? shortSince : context.now();
+    boolean lasting = attempts > 3 && survey.startedAt() - shortSince >= SHORTAGE_MILLIS;
     SurveyVerdict next =
-        SurveyVerdict.of(survey, context, founding, order, managed, context.now < standAt, lasting);
+        SurveyVerdict.of(
+            survey, context, founding, order, managed, context.now() < standAt, lasting);
     verdict = next.kind() == Kind.STAND ? verdict : next;
     if (next.kind() != Kind.REFUSED) {
       follower.admit();
     }
     if (next.kind() == Kind.WAIT) {
-      orderAt = context.now + FOUNDING_POLL_MILLIS;
+      orderAt = context.now() + FOUNDING_POLL_MILLIS;
       follower.surveyIn(FOUNDING_POLL_MILLIS);
       return; // The client waits too, because the other members may know another master.
     } else if (next.kind() == Kind.STAND) {
@@ -299,7 +296,7 @@ public final class Participant {
           new Candidate(
               context,
               new Candidate.Mandate(
-                  survey.registers(), follower.known(), context.managers.latest(), order),
+                  survey.registers(), follower.known(), context.managers().latest(), order),
               attempts);
       stand();
     } else {
@@ -317,25 +314,28 @@ public final class Participant {
 
   /** A client that never leads awaits a heartbeat once, before it looks at the nodes' roles. */
   private void follow(Survey survey) {
-    firstSurveyAt = Math.min(firstSurveyAt, context.now);
-    boolean waited = context.now - firstSurveyAt >= Follower.PATIENCE_MILLIS;
+    firstSurveyAt = Math.min(firstSurveyAt, context.now());
+    boolean waited = context.now() - firstSurveyAt >= Follower.PATIENCE_MILLIS;
     verdict =
         NeverLeadingRule.verdict(
-            survey, context.seeds(), follower.otherName, waited && follower.heartbeat().isEmpty());
+            survey,
+            context.seeds(),
+            follower.otherName(),
+            waited && follower.heartbeat().isEmpty());
     if (verdict.kind() != Kind.REFUSED) {
       follower.admit();
     }
     if (verdict.kind() != Kind.REFUSED && waited) {
       follower.show(survey);
     }
-    follower.subscriptions.replaceSilent(survey.reports.keySet());
+    follower.subscriptions().replaceSilent(survey);
     follower.surveyIn(Follower.PATIENCE_MILLIS);
   }
 
   /** Even outdated monitors take precedence as soon as the master changes its role. */
   private void refuseOrdersBesideManagers() {
-    if (!orders.isEmpty() && context.managers.arePresent(context.now)) {
-      String remark = context.managers.remark();
+    if (!orders.isEmpty() && context.managers().arePresent(context.now())) {
+      String remark = context.managers().remark();
       refuseOrders(
           "ERR "
               + (remark.isEmpty() ? OtherManagers.PRESENT + ". Send the command to them" : remark));

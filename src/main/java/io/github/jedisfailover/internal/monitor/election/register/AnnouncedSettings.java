@@ -13,7 +13,7 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 public final class AnnouncedSettings {
   public static final String DOWN_AFTER = "downAfter";
-  static final String UNREACHABLE_AFTER = "unreachableAfter";
+  public static final String UNREACHABLE_AFTER = "unreachableAfter";
 
   private static final Set<String> NAMES =
       of(new MasterSettings("", 1).with(MasterOption.UNREACHABLE_AFTER, 1)).keySet();

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.Collections;
@@ -150,6 +151,12 @@ public final class Registers {
   /** The newest record of all, including hints and the reader's memory. It may be outdated. */
   public Optional<ElectionRecord> newest() {
     return Stream.concat(records(node -> true), Stream.ofNullable(known)).max(ElectionRecord.AGE);
+  }
+
+  /** The master that the roles of the nodes show, whatever their registers hold. */
+  public BootRule.Decision masterByRoles() {
+    return BootRule.decide(
+        own().stream().collect(Collectors.toMap(NodeReport::address, NodeReport::info)));
   }
 
   public long highestTerm() {

@@ -1,0 +1,63 @@
+package io.github.jedisfailover.internal.monitor.election.context;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.NullMarked;
+
+/** Why a node takes no part in node election, and the remedy for that cause. */
+@NullMarked
+public enum AbsenceCause {
+  CREDENTIALS(
+      "Correct the monitor's user and password. If they have changed, restart the client that leads with the current ones",
+      "WRONGPASS",
+      "NOAUTH",
+      "ERR AUTH"),
+  PERMISSIONS("Grant the missing permission to the monitor's user", "NOPERM"),
+  TLS(
+      "Check the TLS settings and certificates of the clients and these nodes",
+      "certific",
+      "handshake",
+      "trustAnchors",
+      "fatal alert",
+      "SSL"),
+  REJECTION(
+      "Correct the reported problem on these nodes",
+      "election state",
+      "ERR ",
+      "renamed or disabled"),
+  UNREACHABLE("Check that these nodes are running and that the clients can connect to them");
+
+  /** Begins the remark that the master's failure would leave too few members. */
+  public static final String NO_SPARE_NODE =
+      "If the master fails now, it is not replaced, because the other nodes are no majority for node election";
+
+  private final String remedy;
+  private final Pattern signs;
+
+  AbsenceCause(String remedy, String... signs) {
+    this.remedy = remedy;
+    this.signs = Pattern.compile(String.join("|", signs));
+  }
+
+  /** Classifies the text of a failure. Only advice depends on the result. */
+  public static AbsenceCause of(String failure) {
+    return Arrays.stream(values())
+        .filter(cause -> cause.signs.matcher(failure).find())
+        .findFirst()
+        .orElseThrow();
+  }
+
+  public static String remedies(Collection<String> failures) {
+    return failures.stream()
+        .map(failure -> of(failure).remedy)
+        .distinct()
+        .collect(Collectors.joining(". "));
+  }
+
+  /** Whether the node runs, and a corrected setting would bring it back. */
+  public boolean isAccessProblem() {
+    return this == CREDENTIALS || this == PERMISSIONS || this == TLS;
+  }
+}

@@ -1,0 +1,294 @@
+package io.github.jedisfailover.internal.monitor.election.context;
+
+import io.github.jedisfailover.internal.base.text.IpText;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.IdleConnection;
+import io.github.jedisfailover.internal.monitor.core.message.Order;
+import io.github.jedisfailover.internal.monitor.core.settings.Departures;
+import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
+import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
+import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** What all parts of one participant share: its settings, the time and its connections. */
+@NullMarked
+public final class Context {
+  /** A time in the distant past. Differences with it do not overflow. */
+  public static final long NEVER = Long.MIN_VALUE / 4;
+
+  private static final long SETTLE_RETRY_MILLIS = 5_000;
+
+  private final MasterSettings settings;
+  private final Departures departures;
+  private final LongSupplier random;
+  private final String id;
+  private final List<ElectionAction> actions = new ArrayList<>();
+  private final Map<Long, NodeChannel> channels = new TreeMap<>();
+  private final Map<NodeAddress, IdleConnection> subscriptions = new TreeMap<>();
+  private final Routes routes;
+  private final OtherManagers managers = new OtherManagers();
+  private final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
+  private boolean warnedOfRewrite;
+  private long now;
+  private long wakeAt;
+  private long settlesUntil = NEVER;
+  private long outbidBy;
+  private String usedWithoutLeader = "";
+  private long lastLink;
+
+  public Context(MasterSettings settings, Departures departures, LongSupplier random) {
+    this.settings = settings;
+    this.departures = departures;
+    this.random = random;
+    this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
+    routes = new Routes(this, settings.name());
+  }
+
+  public MasterSettings settings() {
+    return settings;
+  }
+
+  public Departures departures() {
+    return departures;
+  }
+
+  /** Names this participant's connections, and a group that it founds. */
+  public String id() {
+    return id;
+  }
+
+  public Routes routes() {
+    return routes;
+  }
+
+  public OtherManagers managers() {
+    return managers;
+  }
+
+  public KeyspaceEventsWarning keyspaceEvents() {
+    return keyspaceEvents;
+  }
+
+  /** The configured nodes, with the addresses under which the group knows them. */
+  public CoreInput.Seeds nodes() {
+    return routes.map().seeds();
+  }
+
+  public List<NodeAddress> seeds() {
+    return nodes().seeds();
+  }
+
+  /** The configured nodes, as this client reaches them. */
+  public List<NodeAddress> seedRoutes() {
+    return routes.lookup().seeds().seeds();
+  }
+
+  public NodeAddress route(NodeAddress node) {
+    return routes.map().route(node);
+  }
+
+  public NodeAddress addressOf(NodeAddress route) {
+    return routes.map().addressOf(route);
+  }
+
+  /** The seeds, and the addresses at which the record knows those that are host names. */
+  public Set<NodeAddress> configured(ElectionRecord record) {
+    Set<NodeAddress> configured = new TreeSet<>(seeds());
+    record
+        .group()
+        .nodes()
+        .names()
+        .forEach(
+            (name, address) -> {
+              if (seeds().contains(name) || nodes().names().containsKey(name)) {
+                configured.add(address);
+              }
+            });
+    return configured;
+  }
+
+  /** Returns the node that a server, a Sentinel or an operator means by this address. */
+  public NodeAddress asConfigured(NodeAddress told) {
+    return nodes().names().getOrDefault(told, addressOf(asRoute(told)));
+  }
+
+  /** Returns the configured route that this address stands for, or else the address. */
+  public NodeAddress asRoute(NodeAddress told) {
+    Lookup lookup = routes.lookup();
+    return seedRoutes().stream()
+        .filter(
+            seed ->
+                seed.port() == told.port() && told.host().equals(lookup.hosts().get(seed.host())))
+        .findFirst()
+        .orElse(lookup.seeds().names().getOrDefault(told, told));
+  }
+
+  /**
+   * Requests the address of a host name that only the servers use, and returns whether it is
+   * outstanding. A record must not know some named nodes by address and others by name.
+   */
+  public boolean awaitsLookup(NodeAddress node) {
+    boolean unknown =
+        !nodes().names().isEmpty() && !IpText.isIp(node.host()) && !seeds().contains(node);
+    if (unknown) {
+      actions.add(new ElectionAction.AddNode(node));
+    }
+    return unknown;
+  }
+
+  public NodeChannel connect(
+      NodeAddress node, NodeAddress route, Consumer<ElectionInput.LinkLost> onLoss) {
+    NodeChannel channel = new NodeChannel(this, ++lastLink, node, route, onLoss);
+    channels.put(lastLink, channel);
+    actions.add(new ElectionAction.Connect(lastLink, route));
+    return channel;
+  }
+
+  /** Empty once the connection is closed. */
+  public Optional<NodeChannel> channel(long link) {
+    return Optional.ofNullable(channels.get(link));
+  }
+
+  public List<NodeChannel> channels() {
+    return List.copyOf(channels.values());
+  }
+
+  boolean isOpen(long link) {
+    return channels.containsKey(link);
+  }
+
+  void close(long link) {
+    if (channels.remove(link) != null) {
+      actions.add(new ElectionAction.Close(link));
+    }
+  }
+
+  /** Closes all connections, and drops what the current step would have sent over them. */
+  public void abandonChannels() {
+    actions.removeIf(
+        action ->
+            action instanceof ElectionAction.Connect
+                || action instanceof ElectionAction.Send
+                || action instanceof ElectionAction.Execute);
+    channels().forEach(NodeChannel::close);
+  }
+
+  /** The state of a subscription. A new leader starts with what it has seen as a follower. */
+  public @Nullable IdleConnection subscription(NodeAddress route) {
+    return subscriptions.get(route);
+  }
+
+  public void noteSubscription(NodeAddress route, IdleConnection state) {
+    subscriptions.put(route, state);
+  }
+
+  public void retainSubscriptions(Set<NodeAddress> kept) {
+    subscriptions.keySet().retainAll(kept);
+  }
+
+  public void beginStep(long nowMillis, long latestWakeAt) {
+    now = nowMillis;
+    wakeAt = latestWakeAt;
+  }
+
+  /** Returns the actions since the end of the last step. */
+  public List<ElectionAction> endStep() {
+    List<ElectionAction> result = List.copyOf(actions);
+    actions.clear();
+    return result;
+  }
+
+  public long now() {
+    return now;
+  }
+
+  public long wakeAt() {
+    return wakeAt;
+  }
+
+  /** Whether the time has come. If it has not, the participant is woken then. */
+  public boolean isDue(long time) {
+    if (now < time) {
+      wakeAt = Math.min(wakeAt, time);
+    }
+    return now >= time;
+  }
+
+  /** Called for each command that has not been answered yet. */
+  public void awaits(Order order) {
+    if (order instanceof Order.Settle settle) {
+      settlesUntil = now + SETTLE_RETRY_MILLIS;
+      routes.force(asRoute(settle.node()));
+    }
+  }
+
+  /** Whether an operator is expected to choose the master. A rejected command is retried. */
+  public boolean awaitsSettle() {
+    return now < settlesUntil;
+  }
+
+  /** Called when an operator's command has succeeded. */
+  public void orderDone() {
+    settlesUntil = NEVER;
+  }
+
+  /** The highest term for which this participant has resigned. Its next one exceeds that. */
+  public long outbidBy() {
+    return outbidBy;
+  }
+
+  public void noteOutbid(long term) {
+    outbidBy = term;
+  }
+
+  /** The run ID of a master that the client used before the first election; else empty. */
+  public String usedWithoutLeader() {
+    return usedWithoutLeader;
+  }
+
+  public void noteUseWithoutLeader(String runId) {
+    usedWithoutLeader = runId;
+  }
+
+  /** Returns true only once, so that later terms do not warn again of unsaved state. */
+  public boolean claimRewriteWarning() {
+    boolean first = !warnedOfRewrite;
+    warnedOfRewrite = true;
+    return first;
+  }
+
+  public long randomLong() {
+    return random.getAsLong();
+  }
+
+  public long randomBelow(long bound) {
+    return Math.floorMod(random.getAsLong(), bound);
+  }
+
+  public void emit(ElectionAction action) {
+    actions.add(action);
+  }
+
+  public void tell(CoreAction action) {
+    actions.add(new ElectionAction.Tell(action));
+  }
+
+  public void log(CoreAction.Level level, String text) {
+    tell(new CoreAction.Note(level, text));
+  }
+}

@@ -1,0 +1,463 @@
+package io.github.jedisfailover.internal.monitor.election.follower;
+
+import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.managers.ManagerCheck;
+import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
+import io.github.jedisfailover.topology.MasterProcess;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Gives the client its topology: from heartbeats, and from surveys while there are none. */
+@NullMarked
+public final class Follower {
+  /** Two heartbeats may be missed. */
+  public static final long PATIENCE_MILLIS = 5 * Heartbeat.PERIOD_MILLIS / 2;
+
+  /**
+   * The expected time between the reactions of two participants. If it is much shorter than an
+   * election on a busy machine, all participants stand and delay each other.
+   */
+  private static final long SPREAD_MILLIS = 40;
+
+  private static final long MIN_SPREAD_MILLIS = 10;
+  private static final long MAX_SPREAD_MILLIS = 5_000;
+
+  /** For each rival, the leader has this long to react to a crashed node before any survey. */
+  private static final long GRACE_MILLIS = 2;
+
+  private static final long MAX_GRACE_MILLIS = 40;
+
+  /** A change of the leader takes less, and does not affect the topology. */
+  private static final long LEADERLESS_MILLIS = 2_000;
+
+  private final HeartbeatSubscriptions subscriptions;
+  private final LeasePoll lease;
+  private final MasterSilence silence = new MasterSilence();
+  private final Context context;
+  private final OtherManagers managers;
+  private final Readers readers;
+  private final SettingsWarning settingsWarning;
+  private @Nullable ElectionRecord known;
+  private @Nullable Heartbeat last;
+  private @Nullable Survey survey;
+  private CoreAction.PublishTopology published;
+
+  /** The same topology as the client has it, with its routes. */
+  private CoreAction.PublishTopology routed;
+
+  private NodeMap routedWith;
+
+  private boolean surveyNeeded;
+  private int surveyedCopies;
+  private String undisputed = "";
+  private long undisputedSince;
+  private long heardAt = Context.NEVER;
+  private long surveyAt = Context.NEVER;
+
+  /** Whether a survey has shown that the participant can use the nodes. */
+  private boolean admitted;
+
+  /** The master name in the heartbeats of this client's nodes, if it is not the configured one. */
+  private String otherName = "";
+
+  public Follower(Context context) {
+    this.context = context;
+    managers = context.managers();
+    readers = new Readers(context);
+    settingsWarning = new SettingsWarning(context.settings());
+    subscriptions = new HeartbeatSubscriptions(context);
+    lease = new LeasePoll(context, readers);
+    published =
+        new CoreAction.PublishTopology(
+            context.settings().name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
+    routed = published;
+    routedWith = context.routes().map();
+  }
+
+  public HeartbeatSubscriptions subscriptions() {
+    return subscriptions;
+  }
+
+  public LeasePoll lease() {
+    return lease;
+  }
+
+  public String otherName() {
+    return otherName;
+  }
+
+  /** For how many milliseconds this record's master has not answered the leaders. */
+  public long masterSilence(ElectionRecord record) {
+    return silence.millis(record, context.now());
+  }
+
+  /** The last committed record that this participant has seen. */
+  public @Nullable ElectionRecord known() {
+    return known;
+  }
+
+  /**
+   * The highest {@code copies} on any node since the last known commit. A client that reaches only
+   * the master sees no commit, but must not continue with fewer copies than a failover relies on.
+   */
+  public int surveyedCopies() {
+    return surveyedCopies;
+  }
+
+  /** The last heartbeat, unless the leader has been silent for long. */
+  public Optional<Heartbeat> heartbeat() {
+    return Optional.ofNullable(last).filter(any -> context.now() - heardAt < LEADERLESS_MILLIS);
+  }
+
+  /** The nodes that belong to the group, as far as this participant knows. */
+  private Set<NodeAddress> members() {
+    return known == null ? new TreeSet<>(context.seeds()) : known.members().all();
+  }
+
+  /** The master need not be a member. */
+  private Set<NodeAddress> nodes() {
+    Set<NodeAddress> nodes = members();
+    nodes.addAll(context.seeds());
+    Optional.ofNullable(known).ifPresent(record -> nodes.add(record.master()));
+    return nodes;
+  }
+
+  private Set<NodeAddress> routes(Set<NodeAddress> nodes) {
+    Set<NodeAddress> routes = new TreeSet<>();
+    nodes.forEach(node -> routes.add(context.route(node)));
+    routes.remove(CoreAction.Detach.NOBODY);
+    return routes;
+  }
+
+  /** Where this client looks for the nodes. */
+  private Set<NodeAddress> routes() {
+    Set<NodeAddress> routes = routes(nodes());
+    routes.addAll(context.seedRoutes());
+    return routes;
+  }
+
+  /** A hello message counts if a member delivers it and it concerns this group. */
+  public void heard(NodeAddress from, Hello hello) {
+    NodeAddress master = asRecorded(hello.master());
+    boolean ours = hello.masterName().equals(context.settings().name()) || nodes().contains(master);
+    if (ours && members().contains(from) && managers.heard(hello, master, context.now())) {
+      surveyNow();
+    }
+  }
+
+  /** A record can know a node by a forwarded port, while servers and Sentinels use its address. */
+  private NodeAddress asRecorded(NodeAddress told) {
+    NodeAddress node = context.asConfigured(told);
+    NodeAddress alias = context.addressOf(context.route(node));
+    return !nodes().contains(node) && nodes().contains(alias) ? alias : node;
+  }
+
+  /** Must follow each change of the record, of the time, or of what is known of other monitors. */
+  public void judgeManagers() {
+    if (managers.update(known, context.now()) && managers.arePresent(context.now())) {
+      surveyIn(0);
+    }
+  }
+
+  /** Whether other monitors manage the group, or may do so while no leader shows otherwise. */
+  public boolean isManaged() {
+    return heartbeat().isPresent()
+        ? !managers.stance().allowsLeader()
+        : !managers.stance().allowsElection();
+  }
+
+  private void poll(ManagerCheck check, ElectionRecord record) {
+    for (NodeAddress node : check.poll(context.now())) {
+      NodeAddress route = context.route(node);
+      if (!CoreAction.Detach.NOBODY.equals(route) && !readers.of(route).isBusy()) {
+        readers
+            .of(route)
+            .channel
+            .send(
+                List.of(NodeReport.INFO),
+                replies -> {
+                  if (replies.get(0) instanceof String text) {
+                    InfoReport info = InfoParser.parse(text);
+                    NodeAddress upstream = info.masterAddress();
+                    check.read(node, info, upstream == null ? null : asRecorded(upstream), record);
+                  }
+                });
+      }
+    }
+    context.isDue(check.pollAt());
+  }
+
+  /** Returns whether the heartbeat is the newest one of this group. */
+  public boolean heard(Heartbeat heartbeat) {
+    ElectionRecord record = heartbeat.record();
+    ElectionRecord before = known;
+    boolean repeated =
+        last != null
+            && last.record().term() == record.term()
+            && last.number() >= heartbeat.number();
+    if (admitted && !context.settings().mayLead() && introducesGroup(record)) {
+      otherName =
+          record.group().name().equals(context.settings().name()) ? "" : record.group().name();
+      if (otherName.isEmpty()) {
+        accept(heartbeat);
+      }
+      return otherName.isEmpty();
+    } else if (!admitted
+        || before == null
+        || !before.groupId().equals(record.groupId())
+        || repeated
+        || ElectionRecord.AGE.compare(record, before) < 0) {
+      return false; // Only the registers show which group the nodes belong to.
+    }
+    accept(heartbeat);
+    return true;
+  }
+
+  /** A client that reads no registers recognizes its group by the processes in the record. */
+  private boolean introducesGroup(ElectionRecord record) {
+    ElectionRecord before = known;
+    boolean holds =
+        before != null
+            && (heartbeat().isPresent()
+                || before.groupId().equals(record.groupId())
+                    && context.routes().areMostlyIn(before));
+    return !holds && context.routes().areMostlyIn(record);
+  }
+
+  /** Without a leader, a client that never leads cannot tell whether other monitors are at work. */
+  public boolean mayRelyOnRecord() {
+    return context.settings().mayLead() || heartbeat().isPresent();
+  }
+
+  /** Takes a heartbeat that is known to be this group's. */
+  public void accept(Heartbeat heartbeat) {
+    if (known != null && known.suspect() && !heartbeat.record().suspect()) {
+      lease.pollSoon();
+    }
+    known = heartbeat.record();
+    context.routes().use(known);
+    surveyedCopies = 0;
+    last = heartbeat;
+    silence.heard(heartbeat, context.now());
+    settingsWarning
+        .check(heartbeat.settings(), context.now())
+        .filter(any -> context.settings().mayLead())
+        .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
+    heardAt = context.now();
+    judgeManagers();
+    if (isManaged()) {
+      return;
+    }
+    managers.succeeded(context.now());
+    survey = surveyNeeded ? survey : null;
+    surveyAt = context.now() + PATIENCE_MILLIS + spread();
+    Optional.ofNullable(heartbeat.topology()).ifPresent(this::publish);
+    subscriptions.replaceSilent(heartbeat.record());
+    if (survey == null && !managers.arePresent(context.now())) {
+      readers.retain(lease.isUsed() ? routes(members()) : Set.of());
+    }
+  }
+
+  /** The number of participants other than this one and the leader. */
+  private long rivals() {
+    return last == null ? 0 : Math.max(0, last.participants() - 2);
+  }
+
+  private long spread() {
+    return context.randomBelow(
+        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals()) * SPREAD_MILLIS);
+  }
+
+  /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
+  public void surveyIn(long millis) {
+    surveyAt = Math.min(surveyAt, context.now() + millis + spread());
+    context.isDue(surveyAt); // The current step may not check the time again.
+  }
+
+  /**
+   * The leader may have failed together with the node. Otherwise it soon announces a new master,
+   * which takes longer with more clients, and surveys would only delay that.
+   */
+  public void subscriptionLost() {
+    surveyIn(Math.min(MAX_GRACE_MILLIS / GRACE_MILLIS, rivals()) * GRACE_MILLIS);
+  }
+
+  /** An operator's command needs a survey although a leader is at work. */
+  public void needsSurvey(boolean needed) {
+    surveyNeeded = needed;
+  }
+
+  public void surveyNow() {
+    surveyAt = context.now();
+  }
+
+  /** Maintains the subscriptions and the lease, whichever role the participant has. */
+  public void advance() {
+    subscriptions.keep(routes());
+    if (routedWith != context.routes().map() && !published.snapshot().nodes().isEmpty()) {
+      publish(published);
+    }
+    ElectionRecord record = known;
+    if (record != null) {
+      managers.check().filter(c -> context.isDue(c.pollAt())).ifPresent(c -> poll(c, record));
+      if (!managers.arePresent(context.now()) && mayRelyOnRecord()) {
+        lease.advance(record); // Even outdated monitors may promote a node, and await no lease.
+      }
+    }
+  }
+
+  /**
+   * Runs the surveys of a participant that neither leads nor stands. Returns one that has ended.
+   */
+  public Optional<Survey> survey() {
+    if (survey != null && known == null && !context.seedRoutes().containsAll(survey.seeds)) {
+      survey = null; // Without a record, nothing would identify a stranger at a former address.
+      surveyNow();
+    }
+    if (survey == null && context.isDue(surveyAt)) {
+      Set<NodeAddress> nodes = routes();
+      Optional.ofNullable(managers.latest())
+          .ifPresent(hello -> nodes.add(context.route(context.asConfigured(hello.master()))));
+      survey = new Survey(context, readers, nodes, known, !admitted);
+      surveyAt = Long.MAX_VALUE;
+    }
+    Survey running = survey;
+    if (running == null || !running.advance(node -> !admitted && subscriptions.isAwaited(node))) {
+      return Optional.empty();
+    }
+    survey = null;
+    running.conclude(subscriptions, heardAt < running.startedAt() ? null : known);
+    silence.answered(running.reports.keySet());
+    surveyedCopies =
+        Math.max(
+            surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
+    // A committed record counts even if it is older, which shows that all registers were lost.
+    new SurveyTopology(context, running)
+        .committed(known)
+        .filter(any -> heardAt < running.startedAt())
+        .ifPresent(
+            record -> {
+              if (known != null && record.term() > known.term()) {
+                managers.succeeded(context.now());
+              }
+              last =
+                  last != null
+                          && last.record().groupId().equals(record.groupId())
+                          && last.record().term() <= record.term()
+                      ? last
+                      : null;
+              known = record;
+              surveyedCopies = 0;
+              subscriptions.replaceSilent(record);
+            });
+    if (running.showsManagerOn(members())) {
+      managers.seen(context.now());
+    }
+    judgeManagers();
+    return Optional.of(running);
+  }
+
+  /** Drops the survey and the lease, and repeats the subscriptions and the topology. */
+  public void restart() {
+    survey = null;
+    lease.revoke();
+    subscriptions.repeat();
+    if (!published.snapshot().nodes().isEmpty()) {
+      publish(published);
+    }
+    context.tell(routed);
+  }
+
+  public void admit() {
+    admitted = true;
+  }
+
+  /** Gives the client what the survey shows, unless a leader has told it more. */
+  public void show(Survey ended) {
+    SurveyTopology topology = new SurveyTopology(context, ended);
+    topology
+        .choose(published, known, managers, heartbeat().isPresent())
+        .map(next -> topology.withBusyReplicas(next, published))
+        .ifPresent(this::publish);
+    if (known == null && !managers.chooseMaster()) {
+      noteUseWithoutLeader(
+          topology.undisputedMaster().filter(published.process().runIds()::contains).orElse(""));
+    }
+  }
+
+  /** Voters wait as long for a missing node before they accept a master. */
+  private void noteUseWithoutLeader(String runId) {
+    if (!undisputed.isEmpty()
+        && context.now() - undisputedSince >= MasterTable.MEMBER_WAIT_MILLIS) {
+      context.noteUseWithoutLeader(undisputed);
+    }
+    undisputedSince = runId.equals(undisputed) ? undisputedSince : context.now();
+    undisputed = runId;
+  }
+
+  /** The client orders snapshots by their version, which therefore never decreases here. */
+  private void publish(CoreAction.PublishTopology next) {
+    published = next;
+    routedWith = context.routes().map();
+    TopologySnapshot before = routed.snapshot();
+    List<NodeView> nodes = withRoutes(next.snapshot());
+    long epoch = Math.max(before.version().configEpoch(), next.snapshot().version().configEpoch());
+    boolean same =
+        epoch == before.version().configEpoch()
+            && next.process().equals(routed.process())
+            && Set.copyOf(nodes).equals(Set.copyOf(before.nodes()));
+    lease.follow(next.snapshot().master().map(NodeView::address).orElse(null), next.process());
+    if (same && next.trouble().equals(routed.trouble())) {
+      return;
+    }
+    TopologySnapshot snapshot =
+        same
+            ? before
+            : new TopologySnapshot(
+                new TopologySnapshot.Version(epoch, before.version().sequence() + 1), nodes);
+    routed =
+        new CoreAction.PublishTopology(next.masterName(), snapshot, next.process(), next.trouble());
+    context.tell(routed);
+  }
+
+  /** Each route appears once, and the master keeps its own. */
+  private List<NodeView> withRoutes(TopologySnapshot snapshot) {
+    if (routedWith.routes().isEmpty()) {
+      return snapshot.nodes();
+    }
+    Set<NodeAddress> used = new HashSet<>(Set.of(CoreAction.Detach.NOBODY));
+    return snapshot.nodes().stream()
+        .sorted(
+            Comparator.comparing((NodeView n) -> n.role() != NodeRole.MASTER)
+                .thenComparing(n -> !n.fitForReads()))
+        .map(
+            n ->
+                new NodeView(
+                    routedWith.route(n.address()),
+                    n.role(),
+                    n.reachable(),
+                    n.linkUp(),
+                    n.syncing()))
+        .filter(n -> used.add(n.address()) || n.role() == NodeRole.MASTER)
+        .toList();
+  }
+}

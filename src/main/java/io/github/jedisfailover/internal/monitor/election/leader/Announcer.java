@@ -1,0 +1,207 @@
+package io.github.jedisfailover.internal.monitor.election.leader;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.register.AnnouncedSettings;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
+import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeView;
+import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends the leader's heartbeats. A new core knows nothing about the nodes at first, so its topology
+ * is withheld until it has examined them. A change of the leader is then invisible to the clients.
+ */
+@NullMarked
+final class Announcer {
+  private static final long SETTLE_MILLIS = 1_000;
+  private static final long ORDER_MILLIS = 3_000;
+
+  private final Context context;
+
+  private final Consumer<Heartbeat> own;
+  private final Map<String, String> settings;
+  private final Set<NodeAddress> unexamined = new HashSet<>();
+  private CoreAction.@Nullable PublishTopology topology;
+  private Readiness readiness = Readiness.FULL;
+  private boolean provisional = true;
+  private boolean settled;
+  private boolean changed;
+  private long unsettledAt;
+  private long unsettledEpoch;
+  private long sentAt = Context.NEVER;
+  private long number;
+  private long participants = 1;
+
+  Announcer(Context context, ElectionRecord first, Consumer<Heartbeat> own) {
+    this.context = context;
+
+    this.own = own;
+    // Only the command line forces a master, and it may not know the clients' settings.
+    settings = context.awaitsSettle() ? Map.of() : AnnouncedSettings.of(context.settings());
+    unsettle(first);
+  }
+
+  boolean isSettled() {
+    return settled;
+  }
+
+  /** An operator's command waits longer than the clients, because the core would reject it. */
+  boolean isReadyForOrders() {
+    return settled && (unexamined.isEmpty() || context.now() - unsettledAt >= ORDER_MILLIS);
+  }
+
+  long participants() {
+    return participants;
+  }
+
+  /** The core knows nothing about the nodes but this record. */
+  void unsettle(ElectionRecord record) {
+    settled = false;
+    unsettledAt = context.now();
+    unsettledEpoch = record.group().configEpoch();
+    unexamined.add(record.master());
+  }
+
+  /** Makes the next heartbeat due now, with the current readiness. */
+  void refresh() {
+    sentAt = Context.NEVER;
+  }
+
+  void awaitNode(NodeAddress node) {
+    if (!settled || context.now() - unsettledAt < ORDER_MILLIS) {
+      unexamined.add(node);
+    }
+  }
+
+  /** The master's first reply outdates the earlier ones of the replicas, which are asked again. */
+  void noteStep(CoreInput input, List<CoreAction> actions) {
+    if (input instanceof CoreInput.InfoRead || input instanceof CoreInput.LinkDown) {
+      unexamined.remove(((CoreInput.FromLink) input).target().address());
+    }
+    for (CoreAction action : actions) {
+      if (input instanceof CoreInput.InfoRead && action instanceof CoreAction.AskInfo ask) {
+        awaitNode(ask.target().address());
+      }
+    }
+  }
+
+  /**
+   * Returns whether clients that wait for a master can continue with this topology. A heartbeat
+   * wakes every client, which delays a failover on a busy machine. While the master is unreachable,
+   * news of the other nodes therefore waits for the periodic one.
+   */
+  boolean change(CoreAction.PublishTopology next) {
+    CoreAction.PublishTopology before = topology;
+    boolean sameMaster =
+        before != null
+            && before.snapshot().master().equals(next.snapshot().master())
+            && before.process().equals(next.process());
+    boolean reachable = next.snapshot().master().filter(NodeView::reachable).isPresent();
+    changed |= !sameMaster || reachable && !next.equals(before);
+    topology = next;
+    return !sameMaster && reachable;
+  }
+
+  /**
+   * @param committing whether the core is ahead of that record. A successor may not learn its
+   *     state, so health does not improve yet
+   * @param coreReadiness is evaluated only for the periodic heartbeats, and after {@link
+   *     #refresh()}
+   */
+  void announceIfDue(
+      ElectionRecord committed,
+      boolean committing,
+      long silentMillis,
+      LeaderLinks links,
+      Supplier<Readiness> coreReadiness) {
+    CoreAction.PublishTopology current = topology;
+    if (!settled && current != null) {
+      boolean examined =
+          unexamined.isEmpty()
+              && !current.process().held()
+              && areCaughtUp(committed, current.snapshot());
+      boolean failedOver = current.snapshot().version().configEpoch() != unsettledEpoch;
+      settled = examined || failedOver || context.isDue(unsettledAt + SETTLE_MILLIS);
+      changed = true;
+      sentAt =
+          settled && !failedOver
+              ? Context.NEVER
+              : sentAt; // The first topology comes with the readiness.
+    }
+    boolean periodic = context.isDue(sentAt + Heartbeat.PERIOD_MILLIS);
+    if (periodic) {
+      sentAt = context.now();
+      participants =
+          links
+              .subscribers(committed.members())
+              .mapToLong(ElectionChannels::participants)
+              .reduce(1, Math::max);
+      if (settled || links.hasRejection()) {
+        Readiness next = withManagers(links.withAbsentMembers(coreReadiness.get(), committed));
+        boolean conclusive = settled && !committing;
+        readiness = readiness.after(next, conclusive);
+        provisional &= !conclusive;
+      }
+    }
+    if (periodic || settled && changed) {
+      changed = false;
+      Heartbeat heartbeat =
+          new Heartbeat(
+              committed,
+              ++number,
+              participants,
+              settled ? current : null,
+              readiness,
+              provisional,
+              silentMillis,
+              settings);
+      own.accept(heartbeat);
+      if (!periodic && current != null && isLost(current)) {
+        // The followers need not replace their routes for a failover that usually ends by then.
+        sentAt = Math.max(sentAt, context.now() - Heartbeat.PERIOD_MILLIS / 2);
+      } else {
+        links.publish(heartbeat);
+      }
+    }
+  }
+
+  private Readiness withManagers(Readiness others) {
+    String remark = context.managers().remark();
+    return remark.isEmpty()
+        ? others
+        : new Readiness(
+            Stream.concat(Stream.of(remark), others.obstacles().stream()).toList(),
+            others.limits(),
+            others.besides());
+  }
+
+  private static boolean isLost(CoreAction.PublishTopology topology) {
+    return !topology.process().held()
+        && topology.snapshot().master().filter(master -> !master.reachable()).isPresent();
+  }
+
+  /**
+   * With {@code copies}, only a running master can prove that its replicas have caught up. The
+   * first client of a group therefore starts after that proof, even if it exits a moment later.
+   */
+  private static boolean areCaughtUp(ElectionRecord record, TopologySnapshot snapshot) {
+    boolean provable =
+        record.copies() > 0 && snapshot.master().filter(NodeView::reachable).isPresent();
+    long linked = snapshot.replicas().stream().filter(NodeView::fitForReads).count();
+    return !provable || record.group().nodes().level().size() >= linked;
+  }
+}

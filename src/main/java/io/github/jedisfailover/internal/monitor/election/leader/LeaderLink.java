@@ -1,0 +1,287 @@
+package io.github.jedisfailover.internal.monitor.election.leader;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.KeyspaceEventsWarning;
+import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
+import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The leader's connection to one address: seizes it again after a loss, and writes its register.
+ */
+@NullMarked
+final class LeaderLink {
+  private static final long RETRY_MILLIS = 100;
+  private static final long CHECK_MILLIS = 1_000;
+  private static final List<List<String>> REWRITE = List.of(List.of("CONFIG", "REWRITE"));
+
+  /** The commit of a promotion must not wait for the node's disk. This applies if none follows. */
+  private static final long REWRITE_DELAY_MILLIS = 50;
+
+  /** A seized node joins after the next commit, which proves that no later leader exists. */
+  enum State {
+    SEIZING,
+    JOINING,
+    JOINED
+  }
+
+  /** The leader tries again to save the state if one of these changes. */
+  record SaveAttempt(
+      List<LabelledNode> labels, boolean paused, RewriteRule.Permission permission) {}
+
+  final NodeAddress address;
+  @Nullable Seizure seizure;
+  State state = State.SEIZING;
+
+  /** Why the node takes no part in commits; empty if it does, or has not been tried yet. */
+  String problem = "";
+
+  /** Why the last connection had to leave the node's register alone; otherwise empty. */
+  String foreign = "";
+
+  /** Whether the node has closed the last connection. */
+  boolean closedByNode;
+
+  /** Whether the last attempt to connect was refused. */
+  private boolean refuses;
+
+  /** The last reply to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
+  Object subscribers = List.of();
+
+  /** The last reply to {@link KeyspaceEventsWarning#READ}. */
+  Object keyspaceEvents = List.of();
+
+  /** The node ID that this leader writes; empty until the process is recorded. */
+  String label = "";
+
+  /** The last attempt to save the state, even if it was skipped; {@code null} before the first. */
+  @Nullable SaveAttempt saveAttempt;
+
+  /** Whether that attempt has succeeded; {@code null} until the node has replied. */
+  @Nullable Boolean saved;
+
+  private final Context context;
+
+  /** When the next attempt to connect is due, or when the current one began. */
+  private long connectAt;
+
+  private int failures;
+  private long stored = -1;
+  private String written = "";
+
+  /** The entries in the last write; {@code null} if the node does not have that write. */
+  private @Nullable List<LabelledNode> writtenLabels;
+
+  /** How often another client was seen to have changed the setting. */
+  private int changes;
+
+  private long writeAt;
+  private long checkAt;
+  private long rewriteAt = Long.MAX_VALUE;
+
+  LeaderLink(Context context, NodeAddress address) {
+    this.context = context;
+    this.address = address;
+    connectAt = context.now();
+    writeAt = context.now();
+    checkAt = context.now();
+  }
+
+  boolean isJoined() {
+    return state == State.JOINED;
+  }
+
+  Seizure seizure() {
+    return Objects.requireNonNull(seizure);
+  }
+
+  /** Whether the node might reject the records of a failover because of their length. */
+  boolean isNearlyFull() {
+    return isJoined()
+        && written.length() + Seizure.FAILOVER_GROWTH > seizure().report().maxLength();
+  }
+
+  boolean hasRoomFor(ElectionRecord record) {
+    return seizure()
+        .hasRoomFor(seizure().register(seizure().report().runId(), record.term(), record, label));
+  }
+
+  /** Saves the state without a role change, unless the operator forbids that. */
+  void save() {
+    if (RewriteRule.permission(seizure().report().register()) != RewriteRule.Permission.FORBIDDEN) {
+      seizure().channel.send(REWRITE, replies -> saved = NodeChannel.error(replies).isEmpty());
+    }
+  }
+
+  boolean hasStored(ElectionRecord record) {
+    return stored >= record.sequence();
+  }
+
+  /**
+   * The core detects a crash by a closed connection and two refused ones. The first attempts follow
+   * each other closely until it has that evidence, and later ones would only delay the failover.
+   */
+  void lost(ElectionInput.LinkLost loss) {
+    failures = isJoined() ? 0 : failures + 1;
+    boolean refused = loss.sign() == CoreInput.LinkDown.Sign.REFUSED;
+    if (failures >= CoreInput.LinkDown.SOON || refused && refuses) {
+      connectAt =
+          context.now()
+              + (refused || loss.sign() == CoreInput.LinkDown.Sign.CLOSED
+                  ? RETRY_MILLIS
+                  : CHECK_MILLIS);
+    } else if (failures > 0 && !refused) {
+      connectAt += CoreInput.LinkDown.SOON_MILLIS;
+    }
+    seizure = null;
+    state = State.SEIZING;
+    problem = loss.reason();
+    foreign = problem.equals(foreign) ? foreign : "";
+    refuses = refused;
+    closedByNode = loss.sign() == CoreInput.LinkDown.Sign.CLOSED;
+    subscribers = List.of();
+    keyspaceEvents = List.of();
+    label = "";
+    saveAttempt = null;
+    saved = null;
+    stored = -1;
+    written = "";
+    writtenLabels = null;
+    writeAt = context.now();
+    checkAt = context.now();
+  }
+
+  void advance(Seizure.Owner owner) {
+    if (seizure == null && context.isDue(connectAt)) {
+      connectAt = context.now();
+      seizure = new Seizure(context, address, owner);
+    }
+    if (!isJoined() || seizure().isAlias()) {
+      return;
+    }
+    if (context.isDue(rewriteAt)) {
+      rewrite();
+    }
+    if (context.isDue(checkAt)) {
+      checkAt = Long.MAX_VALUE;
+      Consumer<Object> comparison = comparison();
+      seizure()
+          .channel
+          .send(
+              List.of(
+                  NodeReport.READ, ElectionChannels.COUNT_SUBSCRIBERS, KeyspaceEventsWarning.READ),
+              replies -> {
+                checkAt = context.now() + CHECK_MILLIS;
+                subscribers = replies.get(1);
+                keyspaceEvents = replies.get(2);
+                comparison.accept(replies.get(0));
+              });
+    }
+  }
+
+  /** Takes the reply to the next read. An operator or a tool may have overwritten the setting. */
+  private Consumer<Object> comparison() {
+    String expected = written;
+    int known = changes;
+    return reply ->
+        NodeReport.setting(reply)
+            .filter(value -> !value.equals(expected) && changes == known)
+            .ifPresent(
+                value -> {
+                  seizure().reread(value);
+                  if (!expected.isEmpty()) {
+                    restore();
+                  }
+                });
+  }
+
+  private void restore() {
+    changes++;
+    stored = -1;
+    writtenLabels = null;
+    context.log(
+        CoreAction.Level.WARNING,
+        "Another client has changed '%s' on %s. The election state is restored. Exclude this setting from configuration tools"
+            .formatted(Register.SETTING, address));
+  }
+
+  /**
+   * Sends the record unless the node has it. At most one write is in flight.
+   *
+   * @param saves whether the node then saves its role and register, while the commit completes
+   */
+  void write(ElectionRecord record, boolean saves) {
+    if (hasStored(record) || !context.isDue(writeAt)) {
+      return;
+    }
+    writeAt = Long.MAX_VALUE;
+    if (writtenLabels != null && !writtenLabels.equals(record.labels())) {
+      // Labels are not urgent, and must not erase words that were added since the last check.
+      Consumer<Object> comparison = comparison();
+      seizure()
+          .channel
+          .send(List.of(NodeReport.READ), replies -> comparison.accept(replies.get(0)));
+    }
+    writtenLabels = record.labels();
+    int known = changes;
+    written =
+        seizure()
+            .write(
+                seizure().report().runId(),
+                record.term(),
+                record,
+                label,
+                error -> {
+                  stored = error.isEmpty() && changes == known ? record.sequence() : stored;
+                  written = error.isEmpty() ? written : "";
+                  problem = error.isEmpty() ? "" : "it rejects the election state: " + error;
+                  writeAt = context.now() + (error.isEmpty() ? 0 : RETRY_MILLIS);
+                });
+    if (saves) {
+      rewrite();
+    }
+  }
+
+  /** Saves the role of a promoted node that stores no register, unless that has been done. */
+  void savePromotion() {
+    if (rewriteAt != Long.MAX_VALUE) {
+      rewrite();
+    }
+  }
+
+  private void rewrite() {
+    rewriteAt = Long.MAX_VALUE;
+    seizure().channel.send(REWRITE, replies -> {});
+  }
+
+  void erase() {
+    written = "";
+    seizure().erase();
+  }
+
+  void execute(CoreAction.ToLink action) {
+    if (action instanceof CoreAction.Reconnect) {
+      seizure().channel.fail("it seems to have restarted", CoreInput.LinkDown.Sign.NONE);
+      return;
+    }
+    seizure().channel.execute(action);
+    if (action instanceof CoreAction.MakeMaster) {
+      rewriteAt = context.now() + REWRITE_DELAY_MILLIS;
+    } else if (action instanceof CoreAction.Follow follow
+        && !follow.master().equals(CoreAction.Detach.NOBODY)) {
+      rewrite(); // A node that started without a role may have no election state in its file.
+    }
+  }
+}

@@ -1,0 +1,194 @@
+package io.github.jedisfailover.internal.monitor.election.leader;
+
+import io.github.jedisfailover.internal.base.text.IpText;
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
+import io.github.jedisfailover.internal.monitor.election.identity.LabelRule;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
+import io.github.jedisfailover.internal.monitor.election.leader.RewriteRule.Permission;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.NullMarked;
+
+/** Labels the members that the record has accepted, and has them save the label with the state. */
+@NullMarked
+final class NodeLabels {
+
+  private final Context context;
+  private final LeaderLinks links;
+
+  NodeLabels(Context context, LeaderLinks links) {
+    this.context = context;
+    this.links = links;
+  }
+
+  /** A process that the record does not name yet may be a stranger, or may be detached for now. */
+  private List<LeaderLink> accepted(ElectionRecord record) {
+    return links
+        .carriers(record.members().all())
+        .filter(link -> record.addressOf(link.seizure().report().runId()).isPresent())
+        .toList();
+  }
+
+  /**
+   * A founder labels all members at once. Its addresses may be routes of its own, and other clients
+   * have no other way to recognize a member until that has replicated.
+   */
+  ElectionRecord first(ElectionRecord record) {
+    boolean founds = record.labels().isEmpty() && record.masterRunId().isEmpty();
+    return founds ? update(record, links.carriers(record.members().all()).toList()) : fit(record);
+  }
+
+  /**
+   * Adds the entries of the members that must get a label with their first register. Clients with
+   * other routes could not count that member otherwise. A node with a host name waits until it is
+   * accepted, because a stranger must not take the name.
+   */
+  ElectionRecord withNewMembers(ElectionRecord record) {
+    List<LeaderLink> unlabelled =
+        links
+            .carriers(record.members().all())
+            .filter(link -> link.label.isEmpty() && lacksEntry(link, record))
+            .toList();
+    ElectionRecord next = unlabelled.isEmpty() ? record : update(record, unlabelled);
+    return next.labels().equals(record.labels()) ? record : next;
+  }
+
+  private boolean lacksEntry(LeaderLink link, ElectionRecord record) {
+    NodeAddress member = memberAt(link, record);
+    boolean named =
+        !IpText.isIp(member.host()) || record.group().nodes().names().containsValue(member);
+    return (!named || IpText.isLoopback(member.host()))
+        && record.labelled(context.routes().map().label(link.seizure().report().runId())).isEmpty();
+  }
+
+  /** Returns the record with current entries, and prepares the labels for its commit. */
+  ElectionRecord update(ElectionRecord record) {
+    return update(record, accepted(record));
+  }
+
+  private ElectionRecord update(ElectionRecord record, List<LeaderLink> members) {
+    NodeMap map = context.routes().map();
+    List<LabelRule.Holder> holders = new ArrayList<>();
+    for (LeaderLink link : members) {
+      String runId = link.seizure().report().runId();
+      if (link.label.isEmpty()) {
+        link.label = map.label(runId).isEmpty() ? LabelledNode.idFor(runId) : map.label(runId);
+      }
+      holders.add(
+          new LabelRule.Holder(
+              record.addressOf(runId).orElseGet(() -> memberAt(link, record)),
+              link.label,
+              link.saved));
+    }
+    return fit(record.withLabels(LabelRule.next(record, holders, map.seeds().names())));
+  }
+
+  /** The connection may have been opened for another address of the member. */
+  private NodeAddress memberAt(LeaderLink link, ElectionRecord record) {
+    return record.members().all().stream()
+        .filter(member -> links.carrier(member).filter(link::equals).isPresent())
+        .findFirst()
+        .orElse(link.address);
+  }
+
+  /** Redis 6.2 limits the length of the state, and a failover matters more than the labels. */
+  ElectionRecord fit(ElectionRecord record) {
+    return links.carriers(record.members().all()).allMatch(link -> link.hasRoomFor(record))
+        ? record
+        : record.withLabels(List.of());
+  }
+
+  /** Each file gets all entries, because any of them can be the newest after a cold start. */
+  void save(ElectionRecord committed) {
+    for (LeaderLink link : accepted(committed)) {
+      NodeReport node = link.seizure().report();
+      LeaderLink.SaveAttempt attempt =
+          new LeaderLink.SaveAttempt(
+              committed.labels(), committed.paused(), RewriteRule.permission(node.register()));
+      if (link.saveAttempt == null && wasSaved(node, committed)) {
+        link.saveAttempt = attempt;
+      }
+      if (attempt.equals(link.saveAttempt) || !link.hasStored(committed)) {
+        continue;
+      }
+      link.saveAttempt = attempt;
+      if (attempt.permission() == Permission.ALLOWED || Boolean.TRUE.equals(link.saved)) {
+        link.save();
+      } else if (attempt.permission() == Permission.UNSTATED) {
+        saveIfSafe(link);
+      }
+    }
+  }
+
+  /**
+   * A rewrite adds the modules and the ACL users to the file. If they came from the command line or
+   * an included file, they are then declared twice, and the server cannot restart.
+   */
+  private void saveIfSafe(LeaderLink link) {
+    InfoReport info = link.seizure().report().info();
+    if (info.rewritesModules()) {
+      warn(link, "modules");
+      return;
+    }
+    link.seizure()
+        .channel
+        .send(
+            List.of(List.of("CONFIG", "GET", "aclfile"), NodeReport.CLIENT_ID),
+            replies -> {
+              if (NodeReport.setting(replies.get(0)).orElse("").isEmpty() && info.hasConfigFile()) {
+                saveWithoutUsers(link, replies.get(1).toString());
+              } else {
+                link.save();
+              }
+            });
+  }
+
+  /** A named user proves that users are declared, and its denied ACL LIST would be logged. */
+  private void saveWithoutUsers(LeaderLink link, String clientId) {
+    NodeChannel channel = link.seizure().channel;
+    channel.send(
+        List.of(List.of("CLIENT", "LIST", "ID", clientId)),
+        own -> {
+          if (!List.of(own.get(0).toString().split("\\s")).contains("user=default")) {
+            warn(link, "ACL users");
+            return;
+          }
+          channel.send(
+              List.of(List.of("ACL", "LIST"), List.of("CONFIG", "GET", "requirepass")),
+              replies -> {
+                if (RewriteRule.hasOnlyBuiltInUser(replies.get(0), replies.get(1))) {
+                  link.save();
+                } else {
+                  warn(link, "ACL users");
+                }
+              });
+        });
+  }
+
+  private void warn(LeaderLink link, String cause) {
+    if (context.claimRewriteWarning()) {
+      context.log(
+          CoreAction.Level.WARNING,
+          "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart of all nodes, an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
+              .formatted(link.address, cause, RewriteRule.ALLOWS, Register.SETTING));
+    }
+  }
+
+  /** Whether an earlier leader has had this process save the same entries. */
+  private static boolean wasSaved(NodeReport node, ElectionRecord committed) {
+    ElectionRecord found = node.register().record();
+    return node.isValid()
+        && found != null
+        && found.labels().equals(committed.labels())
+        && found.paused() == committed.paused()
+        && committed.labelled(node.register().label()).filter(LabelledNode::saved).isPresent();
+  }
+}
