@@ -64,6 +64,19 @@ public record NodeAddress(String host, int port) implements Comparable<NodeAddre
     }
   }
 
+  // The generated equals and hashCode use method handles, which are slow in a new JVM.
+  @Override
+  public final boolean equals(Object other) {
+    return other instanceof NodeAddress address
+        && port == address.port
+        && host.equals(address.host);
+  }
+
+  @Override
+  public final int hashCode() {
+    return 31 * host.hashCode() + port;
+  }
+
   @Override
   public int compareTo(NodeAddress other) {
     int byHost = host.compareTo(other.host);

@@ -19,6 +19,7 @@ import io.github.jedisfailover.internal.client.execution.Views;
 import io.github.jedisfailover.internal.client.execution.adapter.MasterConnectionProvider;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
+import io.github.jedisfailover.internal.client.execution.call.RetryWarmUp;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
 import io.github.jedisfailover.internal.client.execution.consistency.CausalReads;
 import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
@@ -265,6 +266,7 @@ public final class ClientRuntime implements AutoCloseable {
         addressOf(hub.current()).map(NodeAddress::toString).orElse("none"),
         config.readFrom());
     observation.begin();
+    RetryWarmUp.schedule(context, threads);
   }
 
   private void offer(TopologySnapshot snapshot) {

@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.monitor.listener.RunningCore;
 import io.github.jedisfailover.metrics.FailoverMetrics;
 import io.github.jedisfailover.metrics.MeterDefinition;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * What every monitor is made of, wherever it runs: the core's loop, the orders to it, the links and
@@ -76,19 +77,29 @@ public final class OpenMonitor implements AutoCloseable {
    * @param copies that the groups count
    */
   public void rehearse(int copies) {
-    rehearse(threads, clock, () -> CoreWarmUp.play(copies));
+    rehearse(new AtomicBoolean(), REHEARSALS, threads, clock, () -> CoreWarmUp.play(copies));
   }
 
   /** As {@link #rehearse(int)}, for a monitor without a port. */
-  public static void rehearse(DaemonThreads threads, MonotonicClock clock, Runnable failover) {
-    threads.start("rehearsal", () -> playFailovers(threads, clock, failover));
+  public static void rehearse(
+      AtomicBoolean claimed,
+      int times,
+      DaemonThreads threads,
+      MonotonicClock clock,
+      Runnable failover) {
+    RehearsalGate.runOnce(
+        claimed,
+        threads,
+        clock,
+        STARTED_MILLIS,
+        () -> playFailovers(times, threads, clock, failover));
   }
 
   private static void playFailovers(
-      DaemonThreads threads, MonotonicClock clock, Runnable failover) {
-    boolean goesOn = RehearsalGate.await(STARTED_MILLIS, clock);
+      int times, DaemonThreads threads, MonotonicClock clock, Runnable failover) {
+    boolean goesOn = true;
     long end = clock.millis() + REHEARSED_MILLIS;
-    for (int i = 0; goesOn && i < REHEARSALS; i++) {
+    for (int i = 0; goesOn && i < times; i++) {
       failover.run();
       goesOn = !threads.isClosed() && clock.millis() < end;
     }

@@ -14,7 +14,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -80,7 +79,7 @@ class StarvedStartIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"ElectionWarmUp", "CoreWarmUp"})
+  @ValueSource(strings = {"ElectionWarmUp", "CoreWarmUp", "CircuitBreakerStateMachine"})
   void theRehearsalFollowsTheStart(String rehearsal) {
     String voter = "127.0.0.1:" + servers.ports().any("127.0.0.1");
     String mode =
@@ -99,11 +98,22 @@ class StarvedStartIT {
     }
   }
 
+  @Test
+  void aClientThatClosesEarlyLeavesTheRehearsalToTheNext() {
+    try (ServingJvm application =
+        starting("election=nodes&startTimeout=0s", "election=nodes&startTimeout=1m")) {
+      group.nodes().forEach(RedisNode::thaw);
+
+      assertThat(application.request("result")).isEqualTo("OK");
+      await().until(() -> hasLoaded("ElectionWarmUp"));
+    }
+  }
+
   private boolean hasLoaded(String name) throws IOException {
     return Files.readString(loadedClasses).contains("." + name + " ");
   }
 
-  private ServingJvm starting(String settings) {
+  private ServingJvm starting(String... settings) {
     group.nodes().forEach(RedisNode::freeze);
     String nodes =
         Arrays.stream(group.addresses()).map(Object::toString).collect(Collectors.joining(","));
@@ -111,7 +121,9 @@ class StarvedStartIT {
         new ServingJvm(
             ServingJvm.java("-Xlog:class+load:file=" + loadedClasses),
             Application.class,
-            List.of("redis+failover://" + nodes + "?protocol=resp3&" + settings),
+            Arrays.stream(settings)
+                .map(query -> "redis+failover://" + nodes + "?protocol=resp3&" + query)
+                .toList(),
             directory.resolve("errors.log"),
             line -> {});
     await().until(() -> Boolean.parseBoolean(application.request("waits")));
@@ -124,13 +136,19 @@ class StarvedStartIT {
     application.thaw();
   }
 
-  /** Builds a client from a URI and writes. It reports whether it still waits, or the result. */
+  /**
+   * Builds a client from each URI, and writes with the last. It reports whether it still waits, or
+   * the result.
+   */
   public static final class Application {
     private Application() {}
 
     public static void main(String[] arguments) throws IOException {
+      int last = arguments.length - 1;
+      Arrays.stream(arguments, 0, last)
+          .forEach(uri -> RedisFailoverClient.builder().uri(uri).build().close());
       CompletableFuture<String> result = new CompletableFuture<>();
-      Thread builder = new Thread(() -> result.complete(write(arguments[0])));
+      Thread builder = new Thread(() -> result.complete(write(arguments[last])));
       builder.start();
       ServingJvm.serve(
           request ->

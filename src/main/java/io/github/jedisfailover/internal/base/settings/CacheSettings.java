@@ -54,6 +54,14 @@ final class CacheSettings {
    * @throws IllegalArgumentException if the cache has limits, but is neither enabled nor disabled
    */
   FailoverConfig.Builder applyTo(FailoverConfig given) {
+    boolean isUntouched =
+        enabled == null
+            && maxSize == null
+            && limits.isEmpty()
+            && given.cacheLimits() == CacheLimits.DEFAULT;
+    if (isUntouched && given.cacheConfig().isEmpty()) {
+      return given.toBuilder(); // A start without a cache need not load its classes.
+    }
     CacheConfig before = given.cacheConfig().orElseGet(() -> CacheConfig.builder().build());
     int size = maxSize == null ? before.getMaxSize() : maxSize;
     CacheLimits changed = given.cacheLimits();

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.startup;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.NullMarked;
 
@@ -30,11 +31,34 @@ public final class RehearsalGate {
   }
 
   /**
+   * Runs a rehearsal on a new thread when the gate opens.
+   *
+   * @param claimed is set when the rehearsal begins, so that an owner that closes earlier leaves it
+   *     to the next
+   */
+  public static void runOnce(
+      AtomicBoolean claimed,
+      DaemonThreads threads,
+      MonotonicClock clock,
+      long delayMillis,
+      Runnable rehearsal) {
+    if (!claimed.get()) {
+      threads.start(
+          "rehearsal",
+          () -> {
+            if (await(delayMillis, clock) && !claimed.getAndSet(true)) {
+              rehearsal.run();
+            }
+          });
+    }
+  }
+
+  /**
    * Waits until the JVM has run for this long, and no client has been starting for a moment.
    *
    * @return false if the thread was interrupted
    */
-  public static boolean await(long delayMillis, MonotonicClock clock) {
+  private static boolean await(long delayMillis, MonotonicClock clock) {
     RunningTime time = new RunningTime(clock);
     long opensAt = delayMillis;
     while (time.millis() < opensAt && time.elapsedMillis() < MAX_WAIT_MILLIS) {

@@ -10,7 +10,6 @@ import io.github.jedisfailover.internal.client.execution.batch.BatchExecutor;
 import io.github.jedisfailover.internal.client.execution.batch.QueuedCommand;
 import io.github.jedisfailover.internal.client.execution.batch.Transactions;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
-import io.github.jedisfailover.internal.client.execution.call.RetryWarmUp;
 import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.ViewOptions;
@@ -75,7 +74,6 @@ public final class Views {
     this.connections = connections;
     ScriptMemory scripts = new ScriptMemory(context.clock());
     this.unguarded = new RoutingExecutor(context, scripts, NOTHING);
-    RetryWarmUp.play(context);
     this.batches = new BatchExecutor(context, scripts, this::guard);
     this.transactions = new Transactions(context, scripts, connections);
   }

@@ -51,6 +51,9 @@ public final class ElectionRuntime implements AutoCloseable {
   /** Messages and hints beyond this backlog are dropped. Replies are bounded by the requests. */
   private static final int MAX_BACKLOG = 1_000;
 
+  /** The first rehearsal loads the code, and the others let the JIT compile its busiest parts. */
+  private static final int REHEARSALS = 3;
+
   private static final AtomicBoolean REHEARSED = new AtomicBoolean();
 
   private final MonitorConfig config;
@@ -123,8 +126,9 @@ public final class ElectionRuntime implements AutoCloseable {
     metrics.start(threads);
     threads.startLasting("election", this::run);
     threads.startLasting("names", watch);
-    if (config.mayLead() && !REHEARSED.getAndSet(true)) {
-      OpenMonitor.rehearse(threads, clock, () -> ElectionWarmUp.play(config.copies()));
+    if (config.mayLead()) {
+      OpenMonitor.rehearse(
+          REHEARSED, REHEARSALS, threads, clock, () -> ElectionWarmUp.play(config.copies()));
     }
   }
 

@@ -1,25 +1,33 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.route.NodeBreaker;
 import java.lang.invoke.MethodHandles;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /**
- * Loads and runs the retry code at startup, on throwaway objects. Its first use takes about 50 ms
- * of class loading and linking, which a call would otherwise spend during a failover.
+ * Loads and runs the retry code soon after the start, on throwaway objects. Its first use takes
+ * about 50 ms of class loading and linking, which a call would otherwise spend during a failover.
  */
 @NullMarked
 public final class RetryWarmUp {
-  private static final List<Class<?>> NEED_A_NODE =
-      List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class);
+
+  private static final long DELAY_MILLIS = 500;
+  private static final AtomicBoolean CLAIMED = new AtomicBoolean();
 
   private RetryWarmUp() {}
 
-  public static void play(CallContext context) {
+  public static void schedule(CallContext context, DaemonThreads threads) {
+    RehearsalGate.runOnce(CLAIMED, threads, context.clock(), DELAY_MILLIS, () -> play(context));
+  }
+
+  private static void play(CallContext context) {
     RuntimeException failure = new JedisConnectionException("rehearsal");
     FailureClassifier.classify(failure, null);
     FailureClassifier.trouble(failure);
@@ -27,7 +35,9 @@ public final class RetryWarmUp {
     NodeBreaker breaker = new NodeBreaker("rehearsal");
     breaker.failed(failure, true);
     breaker.admits();
-    NEED_A_NODE.forEach(RetryWarmUp::link);
+    // These classes cannot run without a node.
+    List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class)
+        .forEach(RetryWarmUp::link);
   }
 
   private static void link(Class<?> type) {

@@ -5,6 +5,7 @@ import io.github.resilience4j.circuitbreaker.CircuitBreaker.State;
 import io.github.resilience4j.circuitbreaker.CircuitBreakerConfig;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Keeps reads away from a sick replica: the first failure closes it off for a second, then one call
@@ -14,26 +15,33 @@ import java.util.concurrent.TimeUnit;
  * allocates on each call.
  */
 public final class NodeBreaker {
-  private static final CircuitBreakerConfig CONFIG =
-      CircuitBreakerConfig.custom()
-          .slidingWindowType(CircuitBreakerConfig.SlidingWindowType.COUNT_BASED)
-          .slidingWindowSize(4)
-          .minimumNumberOfCalls(1)
-          .failureRateThreshold(50)
-          .waitDurationInOpenState(Duration.ofSeconds(1))
-          .permittedNumberOfCallsInHalfOpenState(1)
-          .build();
+  private final String name;
 
-  private final CircuitBreaker breaker;
+  /** The first failure creates it, and then sets {@link #watched}. */
+  private final AtomicReference<CircuitBreaker> breaker = new AtomicReference<>();
+
   private volatile boolean watched;
   private volatile boolean gone;
 
   public NodeBreaker(String name) {
-    breaker = CircuitBreaker.of(name, CONFIG);
+    this.name = name;
+  }
+
+  private CircuitBreaker newBreaker() {
+    return CircuitBreaker.of(
+        name,
+        CircuitBreakerConfig.custom()
+            .slidingWindowType(CircuitBreakerConfig.SlidingWindowType.COUNT_BASED)
+            .slidingWindowSize(4)
+            .minimumNumberOfCalls(1)
+            .failureRateThreshold(50)
+            .waitDurationInOpenState(Duration.ofSeconds(1))
+            .permittedNumberOfCallsInHalfOpenState(1)
+            .build());
   }
 
   public boolean admits() {
-    return !watched || breaker.tryAcquirePermission();
+    return !watched || breaker.get().tryAcquirePermission();
   }
 
   /** Whether the last failure, if there was one, left no hope that it answers late. */
@@ -43,8 +51,8 @@ public final class NodeBreaker {
 
   void answered() {
     if (watched) {
-      breaker.onSuccess(0, TimeUnit.NANOSECONDS);
-      if (breaker.getState() == State.CLOSED) {
+      breaker.get().onSuccess(0, TimeUnit.NANOSECONDS);
+      if (breaker.get().getState() == State.CLOSED) {
         watched = false;
       }
     }
@@ -53,7 +61,7 @@ public final class NodeBreaker {
   /** One that was admitted came to nothing, through no fault of the node. */
   void released() {
     if (watched) {
-      breaker.releasePermission();
+      breaker.get().releasePermission();
     }
   }
 
@@ -61,8 +69,11 @@ public final class NodeBreaker {
    * @param isGone whether nothing is to be had there, be it slow or quick
    */
   public void failed(Throwable failure, boolean isGone) {
+    if (breaker.get() == null) {
+      breaker.compareAndSet(null, newBreaker());
+    }
     gone = isGone;
     watched = true;
-    breaker.onError(0, TimeUnit.NANOSECONDS, failure);
+    breaker.get().onError(0, TimeUnit.NANOSECONDS, failure);
   }
 }
