@@ -272,12 +272,12 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     }
   }
 
-  /** Closes the store last, because the core may save its state until its thread has ended. */
   /** Describes the threads that keep failing. */
   public List<String> threadProblems() {
     return threads.problems();
   }
 
+  /** Closes the store last, because the core may save its state until its thread has ended. */
   @Override
   public void close() {
     monitor.close();
