@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -123,10 +124,7 @@ record GivenProperty(String name, EnumerablePropertySource<?> source) {
                     ? new SystemEnvironmentPropertySource(source.getName(), only)
                     : new MapPropertySource(source.getName(), only)));
     return Stream.concat(
-            Stream.of(
-                PropertyNames.property("enabled"),
-                CacheableFallback.PROPERTY,
-                ReactiveSetting.PROPERTY),
+            Stream.of(SpringOnlyProperty.values()).map(own -> PropertyNames.property(own.key())),
             NamedSettings.table().stream().map(this::propertyOf))
         .map(ConfigurationPropertyName::of)
         .allMatch(property -> alone.getConfigurationProperty(property) == null);

@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.Setting;
 import io.github.jedisfailover.internal.base.settings.SettingUri;
+import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,9 +46,9 @@ final class JedisFailoverProperties {
       bind(binder, setting, known).ifBound(value -> values.put(setting.name(), value));
     }
     Bindable<String> text = Bindable.of(String.class);
-    binder.bind(PropertyNames.property("enabled"), text, known);
-    binder.bind(CacheableFallback.PROPERTY, text, known);
-    binder.bind(ReactiveSetting.PROPERTY, text, known);
+    for (SpringOnlyProperty own : SpringOnlyProperty.values()) {
+      binder.bind(PropertyNames.property(own.key()), text, known);
+    }
     // In YAML, a section without entries, such as "pool:", is an empty property.
     NamedSettings.names().stream()
         .filter(name -> name.contains("."))

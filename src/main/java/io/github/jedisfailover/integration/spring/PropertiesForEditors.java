@@ -2,6 +2,7 @@ package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.Setting;
+import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,25 +61,14 @@ final class PropertiesForEditors {
         hints.add(hint(name, setting.choices()));
       }
     }
-    properties.add(
-        property(
-            "jedis-failover.enabled",
-            "java.lang.Boolean",
-            "Whether to enable the auto-configuration. If false, all other jedis-failover"
-                + " properties are ignored.",
-            true));
-    properties.add(
-        property(
-            CacheableFallback.PROPERTY,
-            "java.lang.Boolean",
-            "Whether @Cacheable treats an outage as a miss and skips the put.",
-            false));
-    properties.add(
-        property(
-            ReactiveSetting.PROPERTY,
-            "java.lang.Boolean",
-            "Whether to add a reactive connection factory, with which Lettuce follows the master.",
-            false));
+    for (SpringOnlyProperty own : SpringOnlyProperty.values()) {
+      properties.add(
+          property(
+              PropertyNames.property(own.key()),
+              "java.lang.Boolean",
+              own.description(),
+              own.byDefault()));
+    }
     properties.add(
         property(
             "management.health.jedis-failover.enabled",

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli.monitor;
 import io.github.jedisfailover.internal.base.runtime.SavedText;
 import io.github.jedisfailover.internal.base.settings.NamedSettings;
 import io.github.jedisfailover.internal.base.settings.SettingMap;
+import io.github.jedisfailover.internal.base.settings.SpringOnlyProperty;
 import io.github.jedisfailover.internal.base.text.Spelling;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -22,7 +24,7 @@ import org.jspecify.annotations.NullMarked;
 final class SettingsFile {
   private static final String SECTION = "jedisfailover";
   private static final List<String> SPRING_ONLY =
-      List.of("enabled", "cacheablefallback", "reactive");
+      Stream.of(SpringOnlyProperty.values()).map(own -> Spelling.plain(own.key())).toList();
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
 
   private SettingsFile() {}

@@ -28,6 +28,8 @@ class SettingSourcesTest {
       spring.profiles.include: [{a: b}]
       jedis-failover:
         enabled: true
+        reactive: true
+        cacheable-fallback: true
         nodes:
           - a:1
           - b:2
