@@ -72,10 +72,7 @@ public final class FailoverSession extends CommonJedis {
   /** As {@link RedisFailoverClient#transaction(boolean)}. */
   @Override
   public AbstractTransaction transaction(boolean doMulti) {
-    return runtime
-        .own()
-        .transactions()
-        .open(commandObjects, doMulti, start -> connections.getConnection());
+    return runtime.own().transactions().open(commandObjects, doMulti, connections::getConnection);
   }
 
   /**

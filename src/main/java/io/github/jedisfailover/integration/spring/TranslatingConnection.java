@@ -1,6 +1,7 @@
 package io.github.jedisfailover.integration.spring;
 
 import io.github.jedisfailover.exceptions.NotAppliedException;
+import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.data.redis.connection.jedis.JedisConnection;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -39,6 +41,15 @@ class TranslatingConnection extends JedisConnection {
   @Override
   public void multi() {
     translated(super::multi);
+  }
+
+  @Override
+  @SuppressWarnings("NullAway") // Spring Data returns null if a watched key has changed.
+  public List<@Nullable Object> exec() {
+    boolean completing =
+        TransactionSynchronizationManager.isActualTransactionActive()
+            && !TransactionSynchronizationManager.isSynchronizationActive();
+    return completing ? SpringCalls.COMMIT.marked(super::exec) : super.exec();
   }
 
   @Override

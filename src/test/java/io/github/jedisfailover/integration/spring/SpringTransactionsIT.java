@@ -3,6 +3,7 @@ package io.github.jedisfailover.integration.spring;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
@@ -10,14 +11,19 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
+import io.github.jedisfailover.testsupport.Threads;
 import io.github.jedisfailover.testsupport.Waits;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -38,6 +44,7 @@ import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.util.ClassUtils;
 import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.util.SafeEncoder;
 
@@ -186,19 +193,126 @@ class SpringTransactionsIT {
   }
 
   @Test
-  void execOutlastsTheMaximumWaitOfThePool() throws Exception {
+  void execOutlastsTheMaximumWaitOfThePoolAtMaxclients() throws Exception {
     connect(ClientType.CLIENT, Map.of("pool.maxTotal", 1, "pool.maxWait", "10ms"));
     try (RedisConnection connection =
-        await().ignoreExceptions().until(this::queuedIncrement, RedisConnection::isQueueing)) {
+            await().ignoreExceptions().until(this::queuedIncrement, RedisConnection::isQueueing);
+        Jedis admin = new Jedis(stage.master.address().host(), stage.master.port())) {
       Future<List<Object>> replies;
       try (AbstractTransaction own = await().ignoreExceptions().until(client::multi, any -> true)) {
+        admin.configSet("maxclients", "1");
         replies = stage.callers.submit(connection::exec);
         await().until(() -> replies.isDone() || client.dump().contains(CallWatch.BORROW + ": "));
         own.incr("n");
         own.exec();
+      } finally {
+        admin.configSet("maxclients", "1000");
       }
       assertThat(Waits.resultOf(replies)).containsExactly(2L);
     }
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void aCommitNeedsNoFreeConnectionOfThePool(ClientType type) {
+    connect(type, Map.of("pool.maxTotal", 1));
+    for (int commits = 1; commits <= 6; commits++) {
+      boolean interrupted = commits % 2 == 1;
+      List<AbstractTransaction> holders = new ArrayList<>();
+      database.transaction(
+          () -> {
+            template.opsForValue().increment("n");
+            holders.add(client.multi());
+            InterruptFlag.restore(interrupted);
+          });
+      assertThat(Thread.interrupted()).isEqualTo(interrupted);
+      assertThat(stage.master.command("GET", "n")).isEqualTo("" + commits);
+      holders.forEach(AbstractTransaction::close);
+      assertThat(template.opsForValue().get("n")).isEqualTo("" + commits);
+    }
+  }
+
+  @Test
+  void commitsOpenFewExtraConnectionsAndCloseThem() throws Exception {
+    connect(
+        ClientType.CLIENT,
+        Map.of("pool.maxTotal", 1, "socketTimeout", Waits.DEFAULT, "callTimeout", Waits.DEFAULT));
+    List<RedisConnection> open = Stream.generate(this::queuedIncrement).limit(20).toList();
+    try (AbstractTransaction holder = client.multi()) {
+      stage.master.command("CLIENT", "PAUSE", FOREVER, "WRITE");
+      var commits =
+          open.stream()
+              .map(
+                  connection ->
+                      stage.callers.submit(
+                          () -> {
+                            try (connection) {
+                              return connection.exec();
+                            }
+                          }))
+              .toList();
+      await().during(Duration.ofMillis(500)).until(() -> connectionsWith("flags=xb") == 2);
+      stage.master.command("CLIENT", "UNPAUSE");
+      for (Future<?> commit : commits) {
+        Waits.resultOf(commit);
+      }
+      assertThat(stage.master.command("GET", "n")).isEqualTo("20");
+      await().until(() -> connectionsWith("cmd=exec") == 0);
+      holder.discard();
+    }
+  }
+
+  @Test
+  void callbacksThatKeepTheirConnectionsDoNotBlockACommit() {
+    connect(ClientType.CLIENT, Map.of("pool.maxTotal", 1));
+    List<RedisConnection> open = Stream.generate(this::queuedIncrement).limit(2).toList();
+    database.transaction(
+        () -> {
+          template.opsForValue().increment("n");
+          client.multi(); // It holds the pool's connection until the client closes.
+          open.forEach(RedisConnection::exec);
+        });
+    assertThat(stage.master.command("GET", "n")).isEqualTo("3");
+    open.forEach(RedisConnection::close);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void interruptsDuringCommitsNeitherLoseNorDoubleThem(boolean virtual) throws Exception {
+    connect(
+        ClientType.CLIENT,
+        Map.of("pool.maxTotal", 1, "retry.maxAttempts", 1, "socketTimeout", Waits.DEFAULT));
+    assumeTrue(!virtual || Threads.virtual().isPresent(), "virtual threads");
+    ThreadFactory threads = virtual ? Threads.virtual().orElseThrow() : Thread::new;
+    for (int commits = 1; commits <= 20; commits++) {
+      try (RedisConnection connection = queuedIncrement();
+          AbstractTransaction holder = commits % 5 == 0 ? client.multi() : null) {
+        // The script delays the reply, so that interrupts also arrive after EXEC was sent.
+        connection.execute("EVAL", SafeEncoder.encodeMany("for i = 1, 3e6 do end", "0"));
+        var commit = new FutureTask<>(connection::exec);
+        Thread thread = threads.newThread(commit);
+        thread.start();
+        for (int i = 0; i < 100 && thread.isAlive(); i++) {
+          thread.interrupt();
+          thread.join(2);
+        }
+        assertThat(Waits.resultOf(commit))
+            .as("full pool: %s", holder != null)
+            .first()
+            .isEqualTo((long) commits);
+      }
+    }
+    assertThat(stage.master.command("GET", "n")).isEqualTo("20");
+  }
+
+  private long connectionsWith(String field) {
+    return stage
+        .master
+        .command("CLIENT", "LIST")
+        .toString()
+        .lines()
+        .filter(line -> line.contains(field))
+        .count();
   }
 
   @Test

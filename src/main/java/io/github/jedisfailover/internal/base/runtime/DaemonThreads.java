@@ -3,6 +3,10 @@ package io.github.jedisfailover.internal.base.runtime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -145,6 +149,22 @@ public final class DaemonThreads implements AutoCloseable {
         .persistent(now)
         .ifPresent(e -> problems.add("No thread can be started (" + e + ")"));
     return problems;
+  }
+
+  /** Returns an executor whose threads have no owner, and exit after an idle second. */
+  public static Executor temporary(String role) {
+    return new ThreadPoolExecutor(
+        0,
+        Integer.MAX_VALUE,
+        1,
+        TimeUnit.SECONDS,
+        new SynchronousQueue<>(),
+        work -> {
+          Thread thread = new Thread(null, work, "ha-" + role, 0, false);
+          thread.setContextClassLoader(DaemonThreads.class.getClassLoader());
+          thread.setDaemon(true);
+          return thread;
+        });
   }
 
   /** Waits, as {@code Thread.sleep}. Returns {@code false} and keeps the flag if interrupted. */

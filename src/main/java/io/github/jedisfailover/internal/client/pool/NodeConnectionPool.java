@@ -3,6 +3,8 @@ package io.github.jedisfailover.internal.client.pool;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.commons.pool2.DestroyMode;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
 import redis.clients.jedis.Connection;
@@ -20,6 +22,7 @@ import redis.clients.jedis.ConnectionPool;
 final class NodeConnectionPool extends ConnectionPool {
   private static final Log log = Log.of(NodeConnectionPool.class);
   private final NodePool owner;
+  private final Map<Connection, Runnable> extras = new ConcurrentHashMap<>();
 
   NodeConnectionPool(
       NodePool owner, NodeConnectionFactory factory, GenericObjectPoolConfig<Connection> config) {
@@ -39,6 +42,11 @@ final class NodeConnectionPool extends ConnectionPool {
 
   Connection take(Duration maxWait) throws Exception {
     return handedOut(borrowObject(maxWait));
+  }
+
+  /** Lends a connection that the pool does not own. The action replaces its return. */
+  void lendExtra(Connection connection, Runnable onReturn) {
+    extras.put(handedOut(connection), onReturn);
   }
 
   private Connection handedOut(Connection connection) {
@@ -68,6 +76,11 @@ final class NodeConnectionPool extends ConnectionPool {
   /** Never throws: the caller's result or failure stands. */
   private void giveBack(Connection connection) {
     if (connection == null) {
+      return;
+    }
+    Runnable onReturn = extras.remove(connection);
+    if (onReturn != null) {
+      onReturn.run();
       return;
     }
     try {

@@ -197,6 +197,43 @@ public final class NodePool {
         borrowWithin(own.isNegative() || maxWait.compareTo(own) < 0 ? maxWait : own, worth));
   }
 
+  /** Returns null if the pool stays full for this long, which does not count as a timeout. */
+  public NodeConnection tryBorrow(Duration maxWait) {
+    refuseIfRetired();
+    NodeConnection lent;
+    try {
+      lent = lend(maxWait, null);
+    } catch (Exception e) {
+      if (FairLoans.isExhausted(e)) {
+        return null;
+      }
+      throw explained(e);
+    }
+    return checked(lent);
+  }
+
+  /**
+   * Opens a connection beyond the pool's limit, which is closed when it is returned.
+   *
+   * @param onReturn runs then, or if this method throws
+   */
+  public NodeConnection borrowExtra(Runnable onReturn) {
+    NodeConnection made;
+    try {
+      made = dialler.dial();
+    } catch (RuntimeException | Error e) {
+      onReturn.run();
+      throw e;
+    }
+    pool.lendExtra(
+        made,
+        () -> {
+          dialler.end(made);
+          onReturn.run();
+        });
+    return checked(made);
+  }
+
   private NodeConnection checked(NodeConnection lent) {
     if (isDemoted()) {
       requireMaster(lent);
@@ -248,6 +285,14 @@ public final class NodePool {
    */
   private NodeConnection borrowWithin(Duration maxWait, BooleanSupplier worth) {
     refuseIfRetired();
+    try {
+      return lend(maxWait, worth);
+    } catch (Exception e) {
+      throw explained(e);
+    }
+  }
+
+  private NodeConnection lend(Duration maxWait, BooleanSupplier worth) throws Exception {
     long begin = meter.begin();
     boolean entered = false;
     NodeConnection lent = null;
@@ -257,8 +302,6 @@ public final class NodePool {
       lent = take(left);
       meter.lent(lent, begin);
       return lent;
-    } catch (Exception e) {
-      throw explained(e);
     } catch (OutOfMemoryError e) {
       if (entered) {
         markDamaged();

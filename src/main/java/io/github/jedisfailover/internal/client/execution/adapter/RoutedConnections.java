@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.adapter;
 import io.github.jedisfailover.config.OnSwitch;
 import io.github.jedisfailover.internal.base.jedis.AdmittedMaster;
 import io.github.jedisfailover.internal.client.execution.call.Attempt;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CandidateRounds;
 import io.github.jedisfailover.internal.client.execution.call.NodeSearch;
@@ -76,7 +77,11 @@ public final class RoutedConnections implements ConnectionProvider {
 
   /** As {@link #getConnection()} for a call that began at this time. */
   public NodeConnection getConnection(long start) {
-    NodeConnection lent = atMaster(Attempt::borrow, start);
+    return getConnection(start, Lender.POOL);
+  }
+
+  public NodeConnection getConnection(long start, Lender lender) {
+    NodeConnection lent = atMaster((lane, rounds) -> Attempt.borrow(lane, rounds, lender), start);
     lent.held();
     return lent;
   }

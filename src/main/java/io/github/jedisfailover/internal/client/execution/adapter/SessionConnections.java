@@ -1,10 +1,12 @@
 package io.github.jedisfailover.internal.client.execution.adapter;
 
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.pool.MasterLoans;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.ConnectionPool;
@@ -29,19 +31,29 @@ public final class SessionConnections implements ConnectionProvider {
     ConnectionPool pool = loans.get();
     if (pool == null) {
       // Owns nothing and keeps nothing idle: one made in vain needs no end.
-      loans.compareAndSet(
-          null,
-          new ConnectionPool(new MasterLoans(this::lend, session::takeBack), MasterLoans.config()));
+      loans.compareAndSet(null, loansOf(master::getConnection));
       pool = loans.get();
     }
     return (NodeConnection) pool.getResource(); // It passes on what the master lends.
   }
 
-  private Connection lend() {
+  /** Borrows for a transaction that began at the given time. */
+  public NodeConnection getConnection(long start, Lender lender) {
+    return lender == Lender.POOL
+        ? getConnection()
+        : (NodeConnection) loansOf(() -> master.getConnection(start, lender)).getResource();
+  }
+
+  private ConnectionPool loansOf(Supplier<Connection> source) {
+    return new ConnectionPool(
+        new MasterLoans(() -> lend(source), session::takeBack), MasterLoans.config());
+  }
+
+  private Connection lend(Supplier<Connection> source) {
     session.lend();
     boolean lent = false;
     try {
-      Connection connection = master.getConnection();
+      Connection connection = source.get();
       lent = true;
       return connection;
     } finally {

@@ -68,6 +68,7 @@ final class PinnedTransaction extends AbstractTransaction {
   private boolean inMulti;
   private boolean watching;
   private boolean wroteOutside;
+  private boolean sentExec;
   private boolean closed;
   private NotAppliedException thrown;
 
@@ -235,6 +236,21 @@ final class PinnedTransaction extends AbstractTransaction {
     }
   }
 
+  /** Works like {@link #exec}, but a virtual thread receives the replies despite an interrupt. */
+  List<Object> execUninterruptibly() {
+    connection.socket().readUninterruptibly(true);
+    try {
+      return exec();
+    } finally {
+      connection.socket().readUninterruptibly(false);
+    }
+  }
+
+  /** Returns whether EXEC may have reached the server. */
+  boolean hasSentExec() {
+    return sentExec;
+  }
+
   /** {@code null} unless somebody observes. */
   private CallTrace trace() {
     if (!context.watch().isObserved()) {
@@ -255,6 +271,7 @@ final class PinnedTransaction extends AbstractTransaction {
       durable = write == null ? null : write.begin(node(), connection);
       List<JedisDataException> errors = queueAtNode();
       refuseIfRefused(errors);
+      sentExec = true;
       send(new CommandArguments(Command.EXEC)); // stays in the buffer until the reply is asked for
       List<?> replies = executed(errors, write);
       refuseIfDemoted(replies);

@@ -4,7 +4,9 @@ import io.github.jedisfailover.exceptions.NotAppliedException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.internal.base.jedis.ExecConnection;
 import io.github.jedisfailover.internal.base.jedis.SpringCalls;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.client.execution.adapter.RoutedConnections;
+import io.github.jedisfailover.internal.client.execution.call.Attempt.Lender;
 import io.github.jedisfailover.internal.client.execution.call.CallContext;
 import io.github.jedisfailover.internal.client.execution.call.CallRetry;
 import io.github.jedisfailover.internal.client.execution.call.RetryState;
@@ -16,12 +18,12 @@ import io.github.jedisfailover.topology.TopologySnapshot;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.LongFunction;
 import java.util.function.Supplier;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.CommandObjects;
 import redis.clients.jedis.Connection;
+import redis.clients.jedis.exceptions.JedisException;
 
 /** Opens transactions, and repeats those that were given as a function. Thread-safe. */
 public final class Transactions {
@@ -32,9 +34,26 @@ public final class Transactions {
   private final ScriptMemory scripts;
   private final RoutedConnections connections;
   private final CallRetry retry;
+  private final CommitReserve reserve;
+
+  /** Serves callers that keep the connection after EXEC, so that they cannot block commits. */
+  private final CommitReserve keptReserve;
+
+  /** Borrows a connection to the master for a call that began at the given time. */
+  @FunctionalInterface
+  public interface Master {
+    NodeConnection borrow(long start, Lender lender);
+  }
 
   public Transactions(CallContext context, ScriptMemory scripts, RoutedConnections connections) {
-    this(new CommandClassifier(), context, scripts, connections, new CallRetry(context));
+    this(
+        new CommandClassifier(),
+        context,
+        scripts,
+        connections,
+        new CallRetry(context),
+        new CommitReserve(context.clock()),
+        new CommitReserve(context.clock()));
   }
 
   private Transactions(
@@ -42,17 +61,21 @@ public final class Transactions {
       CallContext context,
       ScriptMemory scripts,
       RoutedConnections connections,
-      CallRetry retry) {
+      CallRetry retry,
+      CommitReserve reserve,
+      CommitReserve keptReserve) {
     this.classifier = classifier;
     this.context = context;
     this.scripts = scripts;
     this.connections = connections;
     this.retry = retry;
+    this.reserve = reserve;
+    this.keptReserve = keptReserve;
   }
 
   /** Shares everything but how a function is repeated. */
   public Transactions view(CallContext own, RoutedConnections theirs) {
-    return new Transactions(classifier, own, scripts, theirs, retry.of(own));
+    return new Transactions(classifier, own, scripts, theirs, retry.of(own), reserve, keptReserve);
   }
 
   /** On a connection of the current master. */
@@ -60,15 +83,11 @@ public final class Transactions {
     return open(commands, multi, connections::getConnection);
   }
 
-  /**
-   * @param master borrows a connection for a call that began at the given time
-   */
-  public AbstractTransaction open(
-      CommandObjects commands, boolean multi, LongFunction<NodeConnection> master) {
+  public AbstractTransaction open(CommandObjects commands, boolean multi, Master master) {
     if (multi && SpringCalls.MULTI.isMarked()) {
       return deferred(commands, master);
     }
-    PinnedTransaction opened = on(master.apply(context.clock().nanos()), commands);
+    PinnedTransaction opened = on(master.borrow(context.clock().nanos(), Lender.POOL), commands);
     if (multi) {
       opened.multi();
     }
@@ -80,44 +99,83 @@ public final class Transactions {
     return deferred(null, connections::getConnection);
   }
 
-  private AbstractTransaction deferred(
-      CommandObjects commands, LongFunction<NodeConnection> master) {
+  private AbstractTransaction deferred(CommandObjects commands, Master master) {
     // Spring only logs a failure of exec(). A failure here still rolls the database back.
-    master.apply(context.clock().nanos()).close();
+    master.borrow(context.clock().nanos(), Lender.POOL).close();
     return new DeferredTransaction(commands, queued -> execute(queued, master));
   }
 
-  /** Runs the commands as one transaction, and retries while certainly nothing was applied. */
-  private List<Object> execute(List<CommandObject<?>> queued, LongFunction<NodeConnection> master) {
+  /**
+   * Runs the commands as one transaction, and retries while certainly nothing was applied. The
+   * database may already have committed, so an interrupt takes effect only afterwards.
+   */
+  private List<Object> execute(List<CommandObject<?>> queued, Master master) {
     Consumer<Connection> receiver = ExecConnection.takeReceiver();
+    Lender lender = receiver == null || SpringCalls.COMMIT.isMarked() ? reserve : keptReserve;
     long start = context.clock().nanos();
+    boolean interrupted = false;
     try (RetryState state = retryState(start)) {
       while (true) {
+        interrupted |= InterruptFlag.putAside();
         TopologySnapshot.Version seen = context.routes().table().version();
-        PinnedTransaction transaction;
+        PinnedTransaction transaction = null;
         try {
-          transaction = on(master.apply(start), null);
-        } catch (PoolExhaustedException e) {
-          // A short pool.maxWait must not drop the writes after the database has committed.
-          pauseOrGiveUp(seen, state, e);
-          continue;
-        }
-        try (transaction) {
-          transaction.multi();
-          queued.forEach(transaction::executeCommand);
-          List<Object> replies = transaction.exec();
-          if (receiver != null) {
-            receiver.accept(connections.forBorrower(transaction.detach()));
-          }
-          return replies;
-        } catch (NotAppliedException e) {
-          if (!transaction.hasThrown(e)) {
-            throw e; // The durability check has refused it, which a retry does not change.
-          }
-          pauseOrGiveUp(seen, state, e);
+          transaction = on(master.borrow(start, lender), null);
+          return commit(transaction, queued, receiver);
+        } catch (JedisException e) {
+          prepareRetry(seen, state, transaction, e);
         }
       }
+    } finally {
+      InterruptFlag.restore(interrupted);
     }
+  }
+
+  private List<Object> commit(
+      PinnedTransaction transaction, List<CommandObject<?>> queued, Consumer<Connection> receiver) {
+    try (transaction) {
+      transaction.multi();
+      queued.forEach(transaction::executeCommand);
+      List<Object> replies = transaction.execUninterruptibly();
+      if (receiver != null) {
+        receiver.accept(connections.forBorrower(transaction.detach()));
+      }
+      return replies;
+    }
+  }
+
+  /**
+   * Throws unless the commit may be retried. An interrupt does not count as an attempt.
+   *
+   * @param transaction null if the attempt got no connection
+   */
+  private void prepareRetry(
+      TopologySnapshot.Version seen,
+      RetryState state,
+      PinnedTransaction transaction,
+      JedisException failure) {
+    if ((transaction == null || !transaction.hasSentExec()) && isOnlyInterrupted(state)) {
+      return;
+    }
+    // A retry would not change a refusal by the durability check.
+    if (!(failure instanceof NotAppliedException refusal)
+        || !(transaction == null
+            ? refusal instanceof PoolExhaustedException
+            : transaction.hasThrown(refusal))) {
+      throw failure;
+    }
+    try {
+      pauseOrGiveUp(seen, state, refusal);
+    } catch (JedisException e) {
+      if (!isOnlyInterrupted(state)) {
+        throw e;
+      }
+      state.close();
+    }
+  }
+
+  private static boolean isOnlyInterrupted(RetryState state) {
+    return Thread.currentThread().isInterrupted() && !state.isOver();
   }
 
   private RetryState retryState(long start) {

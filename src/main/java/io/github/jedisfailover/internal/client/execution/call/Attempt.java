@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.execution.failure.TooStaleExcepti
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.lag.Proofs;
+import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LeaseFailedException;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
@@ -21,8 +22,10 @@ import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.ReadTable;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import redis.clients.jedis.CommandObject;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
@@ -121,8 +124,23 @@ public final class Attempt {
     return late ? new CallDeadlineException(failure) : failure;
   }
 
+  /**
+   * Supplies a connection to a node, with the contract of {@link NodePool#borrow(Duration,
+   * BooleanSupplier)}.
+   */
+  @FunctionalInterface
+  public interface Lender {
+    Lender POOL = NodePool::borrow;
+
+    NodeConnection borrow(NodePool pool, Duration maxWait, @Nullable BooleanSupplier worth);
+  }
+
   /** A read that another node could serve does not wait for long to connect. */
   public static NodeConnection borrow(Lane lane, CandidateRounds rounds) {
+    return borrow(lane, rounds, Lender.POOL);
+  }
+
+  public static NodeConnection borrow(Lane lane, CandidateRounds rounds, Lender lender) {
     ReadGuard.Call guard = rounds.guard();
     int patience = guard == null ? 0 : guard.beginWait(lane);
     BooleanSupplier worth =
@@ -135,7 +153,7 @@ public final class Attempt {
     ConnectLimit.set(rounds.sendBy(), patience);
     try {
       NodeConnection connection =
-          lane.pool().borrow(rounds.remaining(), worth == null ? queued : worth);
+          lender.borrow(lane.pool(), rounds.remaining(), worth == null ? queued : worth);
       if (rounds.needsRoleCheck(lane)) {
         lane.pool().requireMaster(connection);
       } else if (rounds.needsPing(lane)) {

@@ -155,6 +155,11 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     return outer;
   }
 
+  /** See {@link WatchedSocket#readUninterruptibly}. The socket must have connected. */
+  public void readUninterruptibly(boolean enabled) {
+    socket.readUninterruptibly(enabled);
+  }
+
   /** See {@link WatchedSocket#limitWrites}. */
   void limitWrites(int millis) {
     WatchedSocket made = socket;

@@ -43,6 +43,7 @@ public final class WatchedSocket extends Socket {
   private volatile long stepsEnd; // 0 without a limit.
   private volatile int stepMillis; // 0 without a limit.
   private volatile boolean reading;
+  private volatile boolean uninterruptible;
 
   public WatchedSocket(TimeoutWatch watch, Runnable onInput) {
     this.onInput = onInput;
@@ -119,6 +120,11 @@ public final class WatchedSocket extends Socket {
   @Override
   public InputStream getInputStream() throws IOException {
     return new WatchedStream(super.getInputStream());
+  }
+
+  /** Sets whether a virtual thread's reads outlast an interrupt. Timeouts still apply. */
+  public void readUninterruptibly(boolean enabled) {
+    uninterruptible = enabled;
   }
 
   /** Limits how long a write may be blocked; 0 restores the usual limit. */
@@ -270,7 +276,7 @@ public final class WatchedSocket extends Socket {
       int count;
       reading = true;
       try {
-        count = in.read(into, offset, length);
+        count = receive(into, offset, length);
       } catch (IOException e) {
         throw readTimedOut() ? new SocketTimeoutException("Read timed out") : e;
       } finally {
@@ -283,6 +289,12 @@ public final class WatchedSocket extends Socket {
         throw new SocketTimeoutException("Read timed out");
       }
       return count;
+    }
+
+    private int receive(byte[] into, int offset, int length) throws IOException {
+      return uninterruptible
+          ? UninterruptibleReads.read(in, into, offset, length)
+          : in.read(into, offset, length);
     }
 
     private boolean readTimedOut() {
@@ -299,7 +311,7 @@ public final class WatchedSocket extends Socket {
         try {
           RetainedInput input = retained;
           int count =
-              input == null ? in.read(into, offset, length) : input.read(into, offset, length);
+              input == null ? receive(into, offset, length) : input.read(into, offset, length);
           if (count > 0 && !isClosed()) { // Retained bytes do not show that the node responds.
             onInput.run();
           }
