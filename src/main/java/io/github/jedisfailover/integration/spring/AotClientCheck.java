@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullMarked;
 import org.springframework.aot.AotDetector;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.SpringApplication;
 import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -30,10 +31,22 @@ final class AotClientCheck implements SpringApplicationRunListener {
     OptionalModules.makeReadable();
   }
 
+  /** Boot 2 requires these parameters, and later versions accept them. */
+  @SuppressWarnings("PMD.UnusedFormalParameter")
+  AotClientCheck(SpringApplication application, String... arguments) {}
+
   @Override
   public void contextPrepared(ConfigurableApplicationContext context) {
-    if (AotDetector.useGeneratedArtifacts()) {
+    if (usesAotArtifacts()) {
       context.addBeanFactoryPostProcessor(beans -> check(context.getEnvironment(), beans));
+    }
+  }
+
+  private static boolean usesAotArtifacts() {
+    try {
+      return AotDetector.useGeneratedArtifacts();
+    } catch (NoClassDefFoundError e) {
+      return false; // Boot 2 has no AOT processing.
     }
   }
 

@@ -69,11 +69,14 @@ final class BypassWarnings implements BeanPostProcessor, SmartInitializingSingle
     }
   }
 
-  /** A bean that cannot be inspected, such as a mock, must not stop the application. */
+  /**
+   * Neither a bean that cannot be inspected, such as a mock, nor an unsupported version of Spring
+   * may stop the application.
+   */
   private static void guarded(Runnable check) {
     try {
       check.run();
-    } catch (RuntimeException e) {
+    } catch (RuntimeException | LinkageError e) {
       log.debug("Cannot check whether a bean bypasses the failover", e);
     }
   }

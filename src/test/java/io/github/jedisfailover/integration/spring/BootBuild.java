@@ -90,10 +90,11 @@ record BootBuild(Path directory, String classPath) {
   }
 
   /** Compiles a file or a directory tree. A relative path starts at {@code src/applications}. */
-  BootBuild compile(String sources) throws IOException {
+  BootBuild compile(String sources, String... options) throws IOException {
     List<String> javac =
         new ArrayList<>(
             List.of("-parameters", "-proc:none", "-d", classes().toString(), "-cp", classPath));
+    javac.addAll(List.of(options));
     try (Stream<Path> files = Files.walk(Path.of("src", "applications").resolve(sources))) {
       files.map(Path::toString).filter(file -> file.endsWith(".java")).forEach(javac::add);
     }
