@@ -37,7 +37,7 @@ abstract class CommonJedis extends UnifiedJedis {
     JedisFeatures.treatAsConfigured(this, config);
   }
 
-  /** A connection for one subscription, connected; to be closed when it ends. */
+  /** A connection for one subscription; to be closed when it ends. */
   private Connection subscription(Object listener) {
     return Subscription.open(context, listener);
   }

@@ -20,6 +20,7 @@ final class Channels {
   private final Set<Channel> wanted = new LinkedHashSet<>();
   private final Set<Channel> believed = new LinkedHashSet<>();
   private final Set<Channel> unconfirmed = new LinkedHashSet<>();
+  private Channel first; // Null until the listener subscribes.
 
   private enum Kind {
     CHANNEL(Command.SUBSCRIBE, Command.UNSUBSCRIBE),
@@ -43,12 +44,18 @@ final class Channels {
     for (Kind kind : Kind.values()) {
       if (command.getCommand() == kind.begin) {
         names(command).forEach(name -> wanted.add(new Channel(kind, name)));
+        first = first == null ? wanted.stream().findFirst().orElse(null) : first;
       } else if (command.getCommand() == kind.end && command.size() == 1) {
         wanted.removeIf(c -> c.kind() == kind);
       } else if (command.getCommand() == kind.end) {
         names(command).forEach(name -> wanted.remove(new Channel(kind, name)));
       }
     }
+  }
+
+  static boolean subscribesToNothing(CommandArguments command) {
+    return command.size() == 1
+        && Arrays.stream(Kind.values()).anyMatch(kind -> command.getCommand() == kind.begin);
   }
 
   static List<String> names(CommandArguments command) {
@@ -149,6 +156,9 @@ final class Channels {
   private List<Object> farewellsExcept(Set<Channel> kept) {
     List<Channel> left = new ArrayList<>(believed);
     left.removeAll(kept);
+    if (left.isEmpty() && kept.isEmpty() && first != null) {
+      left.add(first); // The listener left before any confirmation, and only a reply ends its loop.
+    }
     List<Object> replies = new ArrayList<>();
     long count = kept.size() + left.size();
     for (Channel channel : left) {

@@ -46,7 +46,16 @@ final class Conversation {
         farewellsDue = false;
         ownReplies.addAll(channels.farewellsOfRenewal());
       }
-      Object reply = ownReplies.poll();
+      if (ownReplies.isEmpty()) {
+        return null;
+      }
+      // A pong before the first confirmation would end the listener's loop.
+      Object reply =
+          ownReplies.stream()
+              .filter(own -> !channels.believesNothing() || PubSubReplies.isEvent(own))
+              .findFirst()
+              .orElse(null);
+      ownReplies.remove(reply);
       channels.told(reply);
       return reply;
     } finally {

@@ -13,12 +13,15 @@ import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol;
+import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.authentication.AuthXManager;
 import redis.clients.jedis.exceptions.JedisConnectionException;
 import redis.clients.jedis.exceptions.JedisDataException;
+import redis.clients.jedis.exceptions.JedisException;
 
 /**
  * One subscription, as long as the application wants it: looks like a connection to Jedis' listener
@@ -43,6 +46,7 @@ public final class Subscription extends Connection {
   private final Conversation conversation = new Conversation();
   private volatile boolean hearsMaster; // by what it listens to
   private volatile boolean moves;
+  private volatile boolean started;
   // Of the reading thread:
   private final Backlog backlog = new Backlog();
   private Lane lane;
@@ -57,22 +61,27 @@ public final class Subscription extends Connection {
     this.search = new NodeSearch(context);
     this.listener = listener;
     this.byReadFrom = context.config().subscribeByReadFrom();
+    // Jedis checks the protocol before it is negotiated, so start() repeats that check.
+    this.protocol = RedisProtocol.RESP3;
   }
 
   private CommandIntent intent() {
     return byReadFrom && !hearsMaster ? CommandIntent.ANY_NODE : CommandIntent.MASTER_ONLY;
   }
 
-  /** Connects, within the deadline of a call. */
+  /** The listener's first read connects, so that it can unsubscribe while there is no master. */
   public static Connection open(CallContext context, Object listener) {
-    Subscription made = new Subscription(context, listener);
-    made.search.run(
-        BORROW,
-        made.intent(),
-        made.turn,
-        context.clock().nanos(),
-        (lane, rounds) -> made.connect(lane));
-    return made;
+    return new Subscription(context, listener);
+  }
+
+  /** Unlike a reconnection, the first connection has the deadline of a call. */
+  private void start(BooleanSupplier cancelled) {
+    started = true;
+    search.runUnless(cancelled, BORROW, intent(), turn, (node, rounds) -> connect(node));
+    if (protocol != RedisProtocol.RESP3 && isTokenBasedAuthenticationEnabled()) {
+      throw new JedisException(
+          "Subscriptions with token-based authentication are not supported with RESP2. Set the protocol to RESP3");
+    }
   }
 
   private void use(Lane node, PubSubLink made) {
@@ -126,6 +135,9 @@ public final class Subscription extends Connection {
   /** The next reply or message, from whichever node it comes. */
   @Override
   public Object getUnflushedObject() {
+    if (!started) {
+      start(conversation::wantsNothing);
+    }
     tellGap();
     while (true) {
       PubSubLink link = conversation.link();
@@ -278,6 +290,9 @@ public final class Subscription extends Connection {
 
   @Override
   public void sendCommand(CommandArguments command) {
+    if (!started && Channels.subscribesToNothing(command)) {
+      start(() -> false); // The server rejects the command.
+    }
     PubSubLink before = conversation.link();
     if (byReadFrom && !hearsMaster && MasterOnlyChannels.isAskedFor(command)) {
       hearsMaster = true;

@@ -11,6 +11,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import java.time.Duration;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.exceptions.JedisConnectionException;
@@ -22,6 +23,8 @@ import redis.clients.jedis.exceptions.JedisException;
  * of a call. Thread-safe.
  */
 public final class NodeSearch {
+  private static final long CANCELLATION_CHECK_NANOS = 200_000_000;
+
   private final CallContext context;
   private final CallRetry retry;
 
@@ -60,10 +63,33 @@ public final class NodeSearch {
     } finally {
       search.rounds.end();
     }
-    if (context.closed().getAsBoolean()) {
-      throw RoutingExecutor.closedClient(context);
+    throw failureOf(search);
+  }
+
+  /** Works like {@link #run}, but returns without a node once the caller has cancelled. */
+  public void runUnless(
+      BooleanSupplier cancelled,
+      CommandArguments command,
+      CommandIntent intent,
+      int turn,
+      BiFunction<Lane, CandidateRounds, ?> step) {
+    Search<?> search = new Search<>(command, intent, turn, context.clock().nanos(), step);
+    try {
+      if (search.among(() -> search.nextUnless(cancelled), search.rounds::failed) != null) {
+        return;
+      }
+    } finally {
+      search.rounds.end();
     }
-    throw context.watch().refused(CallWatch.BORROW, search.unavailable());
+    if (!cancelled.getAsBoolean()) {
+      throw failureOf(search);
+    }
+  }
+
+  private RuntimeException failureOf(Search<?> search) {
+    return context.closed().getAsBoolean()
+        ? RoutingExecutor.closedClient(context)
+        : context.watch().refused(CallWatch.BORROW, search.unavailable());
   }
 
   /**
@@ -139,6 +165,17 @@ public final class NodeSearch {
         lane = result == null && rounds.refusal() == null ? nodes.get() : null;
       }
       return result;
+    }
+
+    Lane nextUnless(BooleanSupplier cancelled) {
+      while (!cancelled.getAsBoolean() && !rounds.isOver()) {
+        Lane lane = rounds.candidate();
+        if (lane != null) {
+          return lane;
+        }
+        rounds.awaitNews(CANCELLATION_CHECK_NANOS);
+      }
+      return null;
     }
 
     private R tryAt(Lane lane, Booking failures) {
