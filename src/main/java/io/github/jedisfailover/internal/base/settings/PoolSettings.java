@@ -15,6 +15,7 @@ final class PoolSettings {
 
   private PoolSettings() {}
 
+  @SuppressWarnings("deprecation") // Boot 2.7 selects Commons Pool 2.11, without the newer setter.
   static List<Setting> all() {
     return List.of(
         pool(
@@ -70,7 +71,7 @@ final class PoolSettings {
                 "minEvictableIdleDuration",
                 Duration.class,
                 PoolSettings::idleTime,
-                GenericObjectPoolConfig::setMinEvictableIdleDuration)
+                GenericObjectPoolConfig::setMinEvictableIdleTime)
             .about("Idle time after which a connection is closed.", "60s"),
         pool(
                 "numTestsPerEvictionRun",
