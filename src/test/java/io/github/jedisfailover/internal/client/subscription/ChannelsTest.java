@@ -92,6 +92,6 @@ class ChannelsTest {
     ask(Command.SUBSCRIBE, "a");
     ask(Command.UNSUBSCRIBE, "a");
     assertThat(channels.wantsNothing()).isTrue();
-    assertThat(farewells()).containsExactly("unsubscribe - 0");
+    assertThat(farewells()).containsExactly("unsubscribe a 0");
   }
 }
