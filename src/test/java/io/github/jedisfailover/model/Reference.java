@@ -46,7 +46,11 @@ final class Reference {
         DefaultJedisClientConfig.builder().protocol(setup.protocol()).timeoutMillis(30_000).build();
     if (setup.client() == Setup.ClientType.JEDIS_POOL) {
       return new Client(
-          () -> new BorrowingSession(() -> new Jedis(server, config)), () -> "", () -> 0, () -> {});
+          () -> new BorrowingSession(() -> new Jedis(server, config)),
+          () -> "",
+          () -> 0,
+          () -> 0,
+          () -> {});
     }
     return Client.of(RedisClient.builder().hostAndPort(server).clientConfig(config).build());
   }
