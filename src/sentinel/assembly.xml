@@ -23,6 +23,7 @@
         <include>io/github/jedisfailover/internal/monitor/**</include>
         <include>io/github/jedisfailover/internal/program/sentinel/**</include>
         <include>io/github/jedisfailover/internal/base/runtime/**</include>
+        <include>io/github/jedisfailover/internal/base/startup/**</include>
         <include>io/github/jedisfailover/internal/base/text/**</include>
         <include>io/github/jedisfailover/internal/base/tls/**</include>
       </includes>
