@@ -210,14 +210,16 @@ public final class FailoverConnectionFactory extends JedisConnectionFactory {
     return false;
   }
 
-  /** Returns a factory that reads from the master, or this one if its client has no views. */
+  /**
+   * Returns a factory that Spring does not stop. It reads from the master if its client has views.
+   */
   RedisConnectionFactory forSessions() {
     if (client instanceof RedisFailoverClient own) {
       return new FailoverConnectionFactory(own.reading(ReadFrom.MASTER));
     }
     return client instanceof FailoverView view
         ? new FailoverConnectionFactory(view.reading(ReadFrom.MASTER))
-        : this;
+        : new FailoverConnectionFactory(client);
   }
 
   private Optional<FactorySettings> settings() {
