@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -42,7 +43,7 @@ record CacheWriterRouting(
           () -> ClassUtils.getMethod(RedisCacheWriter.class, "remove", String.class, byte[].class));
 
   RedisCacheWriter asWriter() {
-    return Proxies.of(
+    return InterfaceProxy.of(
         RedisCacheWriter.class, (self, method, arguments) -> route(method, arguments));
   }
 

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
@@ -31,7 +32,7 @@ final class CacheWriters {
         hasOwnReactiveFactory
             ? "Remove your own ReactiveRedisConnectionFactory bean, because it overrides "
             : "Set ";
-    return Proxies.of(
+    return InterfaceProxy.of(
         RedisCacheWriter.class,
         (self, method, arguments) ->
             switch (CacheWriterMethod.of(method)) {

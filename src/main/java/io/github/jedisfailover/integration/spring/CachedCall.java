@@ -1,5 +1,6 @@
 package io.github.jedisfailover.integration.spring;
 
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +64,7 @@ final class CachedCall {
       return cache;
     }
     usesRedis = true;
-    return Proxies.of(
+    return InterfaceProxy.of(
         Cache.class,
         (self, method, arguments) -> {
           Supplier<@Nullable Object> operation =

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
@@ -328,7 +329,8 @@ class ReactiveCacheIT {
         .withBean(
             ReactiveRedisConnectionFactory.class,
             () ->
-                Proxies.of(ReactiveRedisConnectionFactory.class, (self, method, arguments) -> null))
+                InterfaceProxy.of(
+                    ReactiveRedisConnectionFactory.class, (self, method, arguments) -> null))
         .run(
             context ->
                 assertThatThrownBy(() -> context.getBean(Prices.class).mono(Mono.empty()).block())

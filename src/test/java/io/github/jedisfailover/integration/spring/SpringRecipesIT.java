@@ -8,6 +8,7 @@ import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.Callers;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.ReadFrom;
+import io.github.jedisfailover.integration.spring.internal.InterfaceProxy;
 import io.github.jedisfailover.testing.Access;
 import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
@@ -217,7 +218,7 @@ class SpringRecipesIT {
     return runner.withBean(
         "service-connection",
         type,
-        () -> Proxies.of(type, details),
+        () -> InterfaceProxy.of(type, details),
         new ContainerImageMetadata("redis")::addTo);
   }
 
