@@ -18,6 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
+import org.springframework.dao.TransientDataAccessResourceException;
 
 /**
  * Orders the writes to each cache key, and merges those that wait. A null key stands for the whole
@@ -41,6 +42,12 @@ final class CacheWriteQueue {
     void fail(Throwable failure) {
       outcomes.forEach(outcome -> outcome.completeExceptionally(failure));
     }
+
+    void reject(OutOfMemoryError cause) {
+      fail(
+          new TransientDataAccessResourceException(
+              "The cache write failed for lack of memory or threads", cause));
+    }
   }
 
   /** The writes to one key that have arrived before their turn. */
@@ -56,6 +63,13 @@ final class CacheWriteQueue {
 
     Batch(@Nullable Batch previous) {
       backlogSinceNanos = previous == null ? createdNanos : previous.createdNanos;
+    }
+
+    /** Closes the batch to further writes, and returns whether it was still open. */
+    boolean claim() {
+      boolean open = acceptsWrites;
+      acceptsWrites = false;
+      return open;
     }
 
     void add(CacheWrite write, CompletableFuture<?> outcome) {
@@ -86,33 +100,45 @@ final class CacheWriteQueue {
       // A clear must not overtake the writes that have followed the previous clear.
       boolean wouldOvertake = write.key() == null && batches.size() > 1;
       if (batch == null || !batch.acceptsWrites || wouldOvertake) {
-        batch = append(write.cache(), write.key(), batches);
+        append(write, outcome, batches);
+      } else {
+        batch.add(write, outcome);
       }
-      batch.add(write, outcome);
     } finally {
       lock.unlock();
     }
   }
 
-  private Batch append(
-      String cache, @Nullable ByteBuffer key, Map<@Nullable ByteBuffer, Batch> batches) {
+  private void append(
+      CacheWrite write, CompletableFuture<?> outcome, Map<@Nullable ByteBuffer, Batch> batches) {
+    String cache = write.cache();
+    ByteBuffer key = write.key();
     Batch batch = new Batch(last(cache, key));
-    settled(cache, key).thenRun(() -> writers.execute(() -> send(cache, key, batch)));
+    batch.add(write, outcome);
+    CompletableFuture<?> turn = settled(cache, key);
     if (key == null) {
       batches.clear();
     }
     batches.put(key, batch);
-    return batch;
+    turn.thenRun(() -> start(cache, key, batch));
   }
 
-  private void send(String cache, @Nullable ByteBuffer key, Batch batch) {
+  private void start(String cache, @Nullable ByteBuffer key, Batch batch) {
     try {
-      locked(
-              () -> {
-                batch.acceptsWrites = false;
-                return batch.entries;
-              })
-          .forEach(sender);
+      writers.execute(() -> finish(cache, key, batch, sender));
+    } catch (OutOfMemoryError e) {
+      finish(cache, key, batch, entry -> entry.reject(e));
+    }
+  }
+
+  private void finish(String cache, @Nullable ByteBuffer key, Batch batch, Consumer<Entry> action) {
+    if (!locked(batch::claim)) {
+      return; // An executor can queue a task and still throw.
+    }
+    try {
+      batch.entries.forEach(action);
+    } catch (OutOfMemoryError e) {
+      batch.entries.forEach(entry -> entry.reject(e));
     } finally {
       locked(
           () ->
