@@ -12,6 +12,8 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.AbstractTransaction;
@@ -91,6 +93,20 @@ class PendingSubscriptionIT {
     listener.ping();
     stage.switchToOne();
     await().untilAsserted(() -> assertThat(events).containsExactly("+b", "pong"));
+    listener.unsubscribe();
+    Waits.resultOf(call);
+  }
+
+  @Test
+  void theAttemptsKeepTheirBackoff() throws Exception {
+    client.settings().change("retry.maxAttempts", "5");
+    client.settings().change("retry.maxBackoff", "10s");
+    client.settings().change("retry.initialBackoff", "10s");
+    stage.master.kill();
+    Future<?> call = waiting(() -> client.subscribe(listener, "a"));
+    assertThatThrownBy(() -> call.get(2, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+    stage.switchToOne();
+    await().untilAsserted(() -> assertThat(events).containsExactly("+a"));
     listener.unsubscribe();
     Waits.resultOf(call);
   }

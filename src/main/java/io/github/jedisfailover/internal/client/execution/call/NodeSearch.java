@@ -173,7 +173,9 @@ public final class NodeSearch {
         if (lane != null) {
           return lane;
         }
-        rounds.awaitNews(CANCELLATION_CHECK_NANOS);
+        // With a candidate, the backoff limits the wait. A shorter one would use up the attempts.
+        boolean backsOff = rounds.round().candidates(rounds.intent()) > 0;
+        rounds.awaitNews(backsOff ? Long.MAX_VALUE : CANCELLATION_CHECK_NANOS);
       }
       return null;
     }
