@@ -80,22 +80,12 @@ public record ElectionRecord(
   }
 
   public ElectionRecord withLabels(List<LabelledNode> changed) {
-    return changed.equals(labels)
-        ? this
-        : new ElectionRecord(
-            groupId,
-            term,
-            sequence,
-            members,
-            copies,
-            downAfterMillis,
-            suspect,
-            confirmed,
-            currentEpoch,
-            group,
-            promotions,
-            changed,
-            paused);
+    if (changed.equals(labels)) {
+      return this;
+    }
+    Copy copy = new Copy(this);
+    copy.labels = changed;
+    return copy.build();
   }
 
   /** All nodes that the record names. */
@@ -129,89 +119,42 @@ public record ElectionRecord(
   }
 
   public ElectionRecord next() {
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence + 1,
-        members,
-        copies,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        currentEpoch,
-        group,
-        promotions,
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.sequence = sequence + 1;
+    return copy.build();
   }
 
   public ElectionRecord with(Members changed) {
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        changed,
-        copies,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        currentEpoch,
-        group,
-        promotions,
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.members = changed;
+    return copy.build();
+  }
+
+  public ElectionRecord with(PersistentState.Group changed) {
+    Copy copy = new Copy(this);
+    copy.group = changed;
+    return copy.build();
   }
 
   /** Clients use a lower value at once, so the same commit lowers what a failover relies on. */
   public ElectionRecord withCopies(int changed) {
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        members,
-        changed,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        currentEpoch,
-        group.with(group.nodes().withAtMostCopies(changed)),
-        promotions,
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.copies = changed;
+    copy.group = group.with(group.nodes().withAtMostCopies(changed));
+    return copy.build();
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        members,
-        copies,
-        downAfterMillis,
-        isSuspect,
-        isConfirmed,
-        currentEpoch,
-        group,
-        promotions,
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.suspect = isSuspect;
+    copy.confirmed = isConfirmed;
+    return copy.build();
   }
 
   public ElectionRecord withPaused(boolean isPaused) {
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        members,
-        copies,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        currentEpoch,
-        group,
-        promotions,
-        labels,
-        isPaused);
+    Copy copy = new Copy(this);
+    copy.paused = isPaused;
+    return copy.build();
   }
 
   /** Adds the promotion if it is new and descends from the master's replication ID. */
@@ -225,20 +168,9 @@ public record ElectionRecord(
         || promotions.size() >= MAX_PROMOTIONS) {
       return this;
     }
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        members,
-        copies,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        currentEpoch,
-        group,
-        Stream.concat(promotions.stream(), Stream.of(seen)).toList(),
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.promotions = Stream.concat(promotions.stream(), Stream.of(seen)).toList();
+    return copy.build();
   }
 
   public ElectionRecord with(PersistentState state) {
@@ -254,19 +186,58 @@ public record ElectionRecord(
             Optional.empty(),
             g.nodes(),
             g.attached());
-    return new ElectionRecord(
-        groupId,
-        term,
-        sequence,
-        members,
-        copies,
-        downAfterMillis,
-        suspect,
-        confirmed,
-        state.currentEpoch(),
-        stored,
-        g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of(),
-        labels,
-        paused);
+    Copy copy = new Copy(this);
+    copy.currentEpoch = state.currentEpoch();
+    copy.group = stored;
+    copy.promotions = g.nodes().levelId().equals(group.nodes().levelId()) ? promotions : List.of();
+    return copy.build();
+  }
+
+  /**
+   * Holds the fields that can change within a term, so that a method names only those it changes.
+   */
+  private static final class Copy {
+    private final ElectionRecord original;
+    long sequence;
+    Members members;
+    int copies;
+    boolean suspect;
+    boolean confirmed;
+    long currentEpoch;
+    PersistentState.Group group;
+    List<Promotion> promotions;
+    List<LabelledNode> labels;
+    boolean paused;
+
+    Copy(ElectionRecord original) {
+      this.original = original;
+      sequence = original.sequence;
+      members = original.members;
+      copies = original.copies;
+      suspect = original.suspect;
+      confirmed = original.confirmed;
+      currentEpoch = original.currentEpoch;
+      group = original.group;
+      promotions = original.promotions;
+      labels = original.labels;
+      paused = original.paused;
+    }
+
+    ElectionRecord build() {
+      return new ElectionRecord(
+          original.groupId,
+          original.term,
+          sequence,
+          members,
+          copies,
+          original.downAfterMillis,
+          suspect,
+          confirmed,
+          currentEpoch,
+          group,
+          promotions,
+          labels,
+          paused);
+    }
   }
 }
