@@ -29,7 +29,7 @@ import org.jspecify.annotations.NullMarked;
 
 /** The leader's connections to the members and to all nodes that its core watches. */
 @NullMarked
-final class LeaderLinks implements Seizure.Owner {
+final class LeaderLinks implements Seizure.Owner, Commits.Store {
   /** A node that has not answered for this long no longer counts for the leader's majority. */
   private static final long UNRESPONSIVE_MILLIS = 3_000;
 
@@ -183,12 +183,8 @@ final class LeaderLinks implements Seizure.Owner {
     return nodes.stream().flatMap(node -> carrier(node).stream()).distinct();
   }
 
-  /**
-   * @param holders the record's members, with the addresses of this term
-   * @param newMaster whether the record gives the master another address or name than the last
-   *     committed one
-   */
-  void write(ElectionRecord record, Members holders, boolean newMaster) {
+  @Override
+  public void write(ElectionRecord record, Members holders, boolean newMaster) {
     LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;
     List<LeaderLink> members = carriers(holders.all()).toList();
     members.forEach(link -> link.write(record, link == saving));
@@ -197,8 +193,9 @@ final class LeaderLinks implements Seizure.Owner {
     }
   }
 
-  boolean isCommitted(ElectionRecord record, Members holders) {
-    return holders.hasMajority(joined(link -> link.hasStored(record)));
+  @Override
+  public List<NodeReport> acknowledging(ElectionRecord record) {
+    return joined(link -> link.hasStored(record));
   }
 
   /** The nodes that have joined and answer. */
