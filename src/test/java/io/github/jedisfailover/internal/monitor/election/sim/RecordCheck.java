@@ -1,7 +1,9 @@
 package io.github.jedisfailover.internal.monitor.election.sim;
 
+import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.wire.NodeLines;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashMap;
@@ -140,8 +142,16 @@ final class RecordCheck {
         .allMatch(set -> 2 * set.stream().filter(nodes::contains).count() > set.size());
   }
 
+  /** The sets and maps of the nodes have another order in each JVM, unlike their stored lines. */
+  private static String describe(ElectionRecord record) {
+    PersistentState.Nodes nodes = record.group().nodes();
+    return record
+        .toString()
+        .replace(nodes.toString(), NodeLines.encode(record.master(), nodes).toString());
+  }
+
   private void commit(ElectionRecord record) {
-    world.log("committed: %s", record);
+    world.log("committed: %s", describe(record));
     ElectionRecord before = committed;
     check(
         before == null || continues(record, before) || continues(before, record),
