@@ -11,7 +11,9 @@ import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.follower.Follower;
-import io.github.jedisfailover.internal.monitor.election.follower.NeverLeadingRule;
+import io.github.jedisfailover.internal.monitor.election.follower.InfoAccess;
+import io.github.jedisfailover.internal.monitor.election.follower.NodeAccess;
+import io.github.jedisfailover.internal.monitor.election.follower.RegisterAccess;
 import io.github.jedisfailover.internal.monitor.election.follower.Survey;
 import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict;
 import io.github.jedisfailover.internal.monitor.election.follower.SurveyVerdict.Kind;
@@ -27,6 +29,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -56,9 +59,14 @@ public final class Participant {
   /** How long nodes must be missing before an operator is advised to give them up. */
   private static final long SHORTAGE_MILLIS = 10_000;
 
+  private static final String NO_ORDERS =
+      "ERR this client cannot change the group, because 'mayLead' is false. Use jedis-failover switchover";
+
   private final Context context;
   private final Follower follower;
   private final ElectionHealth health;
+  private final Consumer<Survey> onSurvey;
+  private final Consumer<ElectionInput.Operator> onOrder;
   private final FoundingRule founding = new FoundingRule();
   private final Deque<ElectionInput.Operator> orders = new ArrayDeque<>();
   private @Nullable Candidate candidate;
@@ -76,11 +84,23 @@ public final class Participant {
 
   /**
    * @param settings of the group, with a quorum of 1
+   * @param mayLead {@code false} for a client that only follows, with an application's permissions
    * @param random supplies all randomness
    */
-  public Participant(MasterSettings settings, Departures departures, LongSupplier random) {
-    context = new Context(settings, departures, random);
-    follower = new Follower(context);
+  public Participant(
+      MasterSettings settings, boolean mayLead, Departures departures, LongSupplier random) {
+    NodeAccess access;
+    if (mayLead) {
+      access = new RegisterAccess(settings);
+      onSurvey = this::decide;
+      onOrder = orders::add;
+    } else {
+      access = new InfoAccess();
+      onSurvey = this::follow;
+      onOrder = order -> refuse(order, NO_ORDERS);
+    }
+    context = new Context(settings, departures, random, access);
+    follower = new Follower(context, access);
     health = new ElectionHealth(context, follower);
   }
 
@@ -115,7 +135,7 @@ public final class Participant {
     stand();
     lead();
     if (leader == null && candidate == null) {
-      follower.survey().ifPresent(context.settings().mayLead() ? this::decide : this::follow);
+      follower.survey().ifPresent(onSurvey);
       context.routes().identifySubscribed();
     }
     follower.advance();
@@ -174,10 +194,7 @@ public final class Participant {
       own.ifPresent(
           l -> l.feed(new CoreInput.Hint(context.settings().name(), context.addressOf(in.node()))));
     } else if (input instanceof ElectionInput.Operator in) {
-      orders.add(in);
-      if (!context.settings().mayLead()) {
-        refuseOrders(NeverLeadingRule.NO_ORDERS);
-      }
+      onOrder.accept(in);
     } else if (input instanceof ElectionInput.Cancel in) {
       orders.removeIf(order -> order.ticket() == in.ticket());
       own.ifPresent(l -> l.cancel(in.ticket()));
@@ -317,7 +334,7 @@ public final class Participant {
     firstSurveyAt = Math.min(firstSurveyAt, context.now());
     boolean waited = context.now() - firstSurveyAt >= Follower.PATIENCE_MILLIS;
     verdict =
-        NeverLeadingRule.verdict(
+        SurveyVerdict.ofNeverLeading(
             survey,
             context.seeds(),
             follower.otherName(),
@@ -343,11 +360,12 @@ public final class Participant {
   }
 
   private void refuseOrders(String text) {
-    orders.forEach(
-        order ->
-            context.tell(
-                new CoreAction.AnswerOperator(order.ticket(), new OrderResult.Refused(text))));
+    orders.forEach(order -> refuse(order, text));
     orders.clear();
     orderAttempts = 0;
+  }
+
+  private void refuse(ElectionInput.Operator order, String text) {
+    context.tell(new CoreAction.AnswerOperator(order.ticket(), new OrderResult.Refused(text)));
   }
 }

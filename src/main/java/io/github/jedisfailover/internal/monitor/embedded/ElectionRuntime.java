@@ -163,7 +163,11 @@ public final class ElectionRuntime implements AutoCloseable {
 
   private final class Steps implements MonitorLoop.Machine<ElectionInput> {
     private final Participant participant =
-        new Participant(settings, DepartureSwitches.without(config.without()), Entropy.generator());
+        new Participant(
+            settings,
+            config.mayLead(),
+            DepartureSwitches.without(config.without()),
+            Entropy.generator());
     private long wakeAt = clock.millis();
 
     @Override

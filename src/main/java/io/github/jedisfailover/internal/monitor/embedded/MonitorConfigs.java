@@ -24,7 +24,6 @@ public final class MonitorConfigs {
             config.parallelSyncs())
         .with(MasterOption.REBOOT_DOWN_AFTER, config.masterRebootDownAfterPeriod().toMillis())
         .with(MasterOption.REBOOT_PERIOD_CHOSEN, config.hasMasterRebootDownAfterPeriod() ? 1 : 0)
-        .with(MasterOption.NEVER_LEADS, config.mayLead() ? 0 : 1)
         .with(MasterOption.COPIES, config.copies())
         .with(
             MasterOption.PROMOTE_UNCERTAIN, config.whenUncertain() == WhenUncertain.PROMOTE ? 1 : 0)

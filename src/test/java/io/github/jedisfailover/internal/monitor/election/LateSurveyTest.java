@@ -17,7 +17,7 @@ class LateSurveyTest {
   private static final String BLAME = "reaches no node";
 
   private final Participant participant =
-      new Participant(new MasterSettings("group", 1), Departures.ALL, () -> 0);
+      new Participant(new MasterSettings("group", 1), true, Departures.ALL, () -> 0);
 
   @BeforeEach
   void beginSurvey() {

@@ -39,9 +39,6 @@ public enum MasterOption {
   /** If 1, the operator has chosen {@link #REBOOT_DOWN_AFTER}, even if it equals the default. */
   REBOOT_PERIOD_CHOSEN("reboot-period-chosen", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
 
-  /** If 1, a participant in node election only follows the leader. */
-  NEVER_LEADS("never-leads", Kind.TIME_OR_OFF, 0, Place.NOWHERE),
-
   /**
    * How long the master's kernel may be silent with node election; 0 if only {@code downAfter}
    * applies.

@@ -103,10 +103,6 @@ public record MasterSettings(
     return restartGraceMillis() > 0 || number(MasterOption.REBOOT_PERIOD_CHOSEN) != 0;
   }
 
-  public boolean mayLead() {
-    return number(MasterOption.NEVER_LEADS) == 0;
-  }
-
   /** For the master and its replicas. */
   public Login login() {
     return new Login(text(MasterOption.AUTH_USER), text(MasterOption.AUTH_PASS));

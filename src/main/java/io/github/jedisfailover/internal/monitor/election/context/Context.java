@@ -51,12 +51,13 @@ public final class Context {
   private String usedWithoutLeader = "";
   private long lastLink;
 
-  public Context(MasterSettings settings, Departures departures, LongSupplier random) {
+  public Context(
+      MasterSettings settings, Departures departures, LongSupplier random, Routes.Probe probe) {
     this.settings = settings;
     this.departures = departures;
     this.random = random;
     this.id = Long.toHexString(random.getAsLong() | Long.MIN_VALUE);
-    routes = new Routes(this, settings.name());
+    routes = new Routes(this, settings.name(), probe);
   }
 
   public MasterSettings settings() {

@@ -15,6 +15,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -24,7 +25,14 @@ import org.jspecify.annotations.Nullable;
 public final class Routes {
   private static final long PROBE_MILLIS = 250;
 
+  /** Reads which process answers on a connection, with the commands that the client may use. */
+  @FunctionalInterface
+  public interface Probe {
+    void identify(NodeChannel channel, Consumer<Optional<NodeReport>> result);
+  }
+
   private final Context context;
+  private final Probe probe;
   private final Map<NodeAddress, NodeReport> seen = new TreeMap<>();
   private final Map<NodeAddress, NodeChannel> probes = new TreeMap<>();
   private final Map<NodeAddress, Long> probedAt = new TreeMap<>();
@@ -34,8 +42,9 @@ public final class Routes {
   private @Nullable NodeAddress forced;
   private boolean outdated;
 
-  Routes(Context context, String name) {
+  Routes(Context context, String name, Probe probe) {
     this.context = context;
+    this.probe = probe;
     lookup = new Lookup(new CoreInput.Seeds(name, List.of(), Map.of()), Map.of());
     map = new NodeMap(lookup);
   }
@@ -146,22 +155,7 @@ public final class Routes {
     NodeChannel channel = context.connect(route, route, loss -> probes.remove(route));
     probes.put(route, channel);
     probedAt.put(route, context.now());
-    if (!context.settings().mayLead()) {
-      channel.send(
-          List.of(NodeReport.INFO),
-          replies -> endProbe(channel, NodeReport.ofInfo(route, replies.get(0))));
-      return;
-    }
-    channel.send(
-        List.of(NodeReport.INFO, NodeReport.READ, NodeReport.CLIENT_ID),
-        replies ->
-            channel.send(
-                List.of(List.of("CLIENT", "LIST", "ID", replies.get(2).toString())),
-                clients ->
-                    endProbe(
-                        channel,
-                        NodeReport.of(route, replies.get(0), replies.get(1))
-                            .map(node -> node.withLocal(clients.get(0), replies.get(2))))));
+    probe.identify(channel, report -> endProbe(channel, report));
   }
 
   private void endProbe(NodeChannel channel, Optional<NodeReport> report) {

@@ -53,9 +53,9 @@ public final class Follower {
   private final LeasePoll lease;
   private final MasterSilence silence = new MasterSilence();
   private final Context context;
+  private final NodeAccess access;
   private final OtherManagers managers;
   private final Readers readers;
-  private final SettingsWarning settingsWarning;
   private @Nullable ElectionRecord known;
   private @Nullable Heartbeat last;
   private @Nullable Survey survey;
@@ -79,13 +79,13 @@ public final class Follower {
   /** The master name in the heartbeats of this client's nodes, if it is not the configured one. */
   private String otherName = "";
 
-  public Follower(Context context) {
+  public Follower(Context context, NodeAccess access) {
     this.context = context;
+    this.access = access;
     managers = context.managers();
     readers = new Readers(context);
-    settingsWarning = new SettingsWarning(context.settings());
-    subscriptions = new HeartbeatSubscriptions(context);
-    lease = new LeasePoll(context, readers);
+    subscriptions = new HeartbeatSubscriptions(context, access);
+    lease = new LeasePoll(context, access, readers);
     published =
         new CoreAction.PublishTopology(
             context.settings().name(), TopologySnapshot.UNKNOWN, MasterProcess.ANY, "");
@@ -214,7 +214,8 @@ public final class Follower {
         last != null
             && last.record().term() == record.term()
             && last.number() >= heartbeat.number();
-    if (admitted && !context.settings().mayLead() && introducesGroup(record)) {
+    if (admitted
+        && access.introducesGroup(record, before, heartbeat().isPresent(), context.routes())) {
       otherName =
           record.group().name().equals(context.settings().name()) ? "" : record.group().name();
       if (otherName.isEmpty()) {
@@ -226,26 +227,15 @@ public final class Follower {
         || !before.groupId().equals(record.groupId())
         || repeated
         || ElectionRecord.AGE.compare(record, before) < 0) {
-      return false; // Only the registers show which group the nodes belong to.
+      return false;
     }
     accept(heartbeat);
     return true;
   }
 
-  /** A client that reads no registers recognizes its group by the processes in the record. */
-  private boolean introducesGroup(ElectionRecord record) {
-    ElectionRecord before = known;
-    boolean holds =
-        before != null
-            && (heartbeat().isPresent()
-                || before.groupId().equals(record.groupId())
-                    && context.routes().areMostlyIn(before));
-    return !holds && context.routes().areMostlyIn(record);
-  }
-
-  /** Without a leader, a client that never leads cannot tell whether other monitors are at work. */
+  /** Whether leases and {@code copies} may be derived from the known record. */
   public boolean mayRelyOnRecord() {
-    return context.settings().mayLead() || heartbeat().isPresent();
+    return access.reliesOnRecordWithoutLeader() || heartbeat().isPresent();
   }
 
   /** Takes a heartbeat that is known to be this group's. */
@@ -258,9 +248,8 @@ public final class Follower {
     surveyedCopies = 0;
     last = heartbeat;
     silence.heard(heartbeat, context.now());
-    settingsWarning
-        .check(heartbeat.settings(), context.now())
-        .filter(any -> context.settings().mayLead())
+    access
+        .settingsWarning(heartbeat, context.now())
         .ifPresent(text -> context.log(CoreAction.Level.WARNING, text));
     heardAt = context.now();
     judgeManagers();
@@ -337,7 +326,7 @@ public final class Follower {
       Set<NodeAddress> nodes = routes();
       Optional.ofNullable(managers.latest())
           .ifPresent(hello -> nodes.add(context.route(context.asConfigured(hello.master()))));
-      survey = new Survey(context, readers, nodes, known, !admitted);
+      survey = new Survey(context, access, readers, nodes, known, !admitted);
       surveyAt = Long.MAX_VALUE;
     }
     Survey running = survey;
@@ -351,7 +340,7 @@ public final class Follower {
         Math.max(
             surveyedCopies, running.registers().newest().map(ElectionRecord::copies).orElse(0));
     // A committed record counts even if it is older, which shows that all registers were lost.
-    new SurveyTopology(context, running)
+    new SurveyTopology(context, access, running)
         .committed(known)
         .filter(any -> heardAt < running.startedAt())
         .ifPresent(
@@ -393,7 +382,7 @@ public final class Follower {
 
   /** Gives the client what the survey shows, unless a leader has told it more. */
   public void show(Survey ended) {
-    SurveyTopology topology = new SurveyTopology(context, ended);
+    SurveyTopology topology = new SurveyTopology(context, access, ended);
     topology
         .choose(published, known, managers, heartbeat().isPresent())
         .map(next -> topology.withBusyReplicas(next, published))

@@ -20,11 +20,13 @@ public final class HeartbeatSubscriptions {
   private static final long SILENCE_MILLIS = 5_000;
 
   private final Context context;
+  private final NodeAccess access;
   private final Map<NodeAddress, Long> heardAt = new TreeMap<>();
   private final Map<NodeAddress, String> errors = new TreeMap<>();
 
-  HeartbeatSubscriptions(Context context) {
+  HeartbeatSubscriptions(Context context, NodeAccess access) {
     this.context = context;
+    this.access = access;
   }
 
   void keep(Set<NodeAddress> nodes) {
@@ -59,10 +61,7 @@ public final class HeartbeatSubscriptions {
   void addProblems(Map<NodeAddress, String> problems) {
     errors.forEach(
         (node, error) -> {
-          String problem =
-              context.settings().mayLead()
-                  ? PermissionCheck.problem("SUBSCRIBE or PSUBSCRIBE", error)
-                  : NeverLeadingRule.problem("PSUBSCRIBE", error);
+          String problem = access.subscriptionProblem(error);
           if (!problem.isEmpty()) {
             problems.putIfAbsent(node, problem);
           }

@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
-import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
@@ -28,6 +27,7 @@ public final class LeasePoll {
   private static final long FIRST_RETRY_MILLIS = 10;
 
   private final Context context;
+  private final NodeAccess access;
   private final Readers readers;
   private @Nullable NodeAddress master;
   private MasterProcess process = MasterProcess.HELD;
@@ -37,8 +37,9 @@ public final class LeasePoll {
   private long polledAt = Context.NEVER;
   private long retryMillis = FIRST_RETRY_MILLIS;
 
-  LeasePoll(Context context, Readers readers) {
+  LeasePoll(Context context, NodeAccess access, Readers readers) {
     this.context = context;
+    this.access = access;
     this.readers = readers;
   }
 
@@ -130,8 +131,7 @@ public final class LeasePoll {
 
   private Object checked(Object reply) {
     String error = NodeChannel.error(List.of(reply));
-    boolean denied = !context.settings().mayLead() && ServerError.of(error) == ServerError.NOPERM;
-    denial = denied && until < context.now() ? NeverLeadingRule.NO_LEASE : "";
+    denial = until < context.now() ? access.leaseDenial(error) : "";
     return reply;
   }
 

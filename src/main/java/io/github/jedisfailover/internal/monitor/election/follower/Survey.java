@@ -3,16 +3,12 @@ package io.github.jedisfailover.internal.monitor.election.follower;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
-import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
-import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
-import io.github.jedisfailover.internal.monitor.election.register.LeaderConnection;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -46,12 +42,6 @@ public final class Survey {
   private static final long LATE_MILLIS = 100;
 
   private static final int MAX_NODES = 128;
-  private static final List<List<String>> QUESTIONS =
-      List.of(
-          NodeReport.INFO,
-          NodeReport.READ,
-          ElectionChannels.COUNT_SUBSCRIBERS,
-          NodeReport.CLIENT_ID);
 
   private final long startedAt;
 
@@ -65,6 +55,7 @@ public final class Survey {
 
   private final Map<NodeAddress, NodeReport> answers = new TreeMap<>();
   private final Context context;
+  private final NodeAccess access;
   private final Readers readers;
   private final @Nullable ElectionRecord known;
   private final boolean checksPermissions;
@@ -80,11 +71,13 @@ public final class Survey {
 
   Survey(
       Context context,
+      NodeAccess access,
       Readers readers,
       Collection<NodeAddress> nodes,
       @Nullable ElectionRecord known,
       boolean checksPermissions) {
     this.context = context;
+    this.access = access;
     this.readers = readers;
     this.known = known;
     this.checksPermissions = checksPermissions;
@@ -111,79 +104,52 @@ public final class Survey {
     asked.put(node, reader);
     if (!reader.isBusy()) {
       pending.put(node, reader);
-      if (context.settings().mayLead()) {
-        send(reader, QUESTIONS, replies -> read(reader, replies));
-      } else {
-        reader.channel.send(List.of(NodeReport.INFO), replies -> readInfo(node, replies));
-      }
+      access.ask(this, reader);
     }
   }
 
-  private void send(
-      Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
+  /** Replies that arrive after the end of the survey are ignored. */
+  void send(Readers.Reader reader, List<List<String>> commands, Consumer<List<Object>> next) {
     reader.channel.send(
         commands,
         replies -> {
           if (!ended) {
-            noteProblem(reader.channel.node(), PermissionCheck.problem(commands, replies));
             next.accept(replies);
           }
         });
   }
 
-  private void noteProblem(NodeAddress node, String problem) {
+  boolean checksPermissions() {
+    return checksPermissions;
+  }
+
+  void includeRelated(NodeReport node) {
+    related(node).forEach(this::include);
+  }
+
+  void answered(NodeReport node) {
+    answers.put(node.address(), node);
+    registers = null;
+    pending.remove(node.address());
+  }
+
+  void failed(NodeAddress node, String reason) {
+    failures.put(node, reason);
+    pending.remove(node);
+  }
+
+  void noteLeader(NodeAddress node) {
+    led.add(node);
+  }
+
+  void noteManager(NodeAddress node) {
+    managed.add(node);
+  }
+
+  void noteProblem(NodeAddress node, String problem) {
     if (!problem.isEmpty()) {
       problems.putIfAbsent(node, problem);
     }
-  }
-
-  private void read(Readers.Reader reader, List<Object> replies) {
-    NodeAddress node = reader.channel.node();
-    NodeReport report = NodeReport.of(node, replies.get(0), replies.get(1)).orElse(null);
-    if (report == null) {
-      failures.put(node, NodeChannel.error(replies));
-      pending.remove(node);
-      return;
-    }
-    reader.report = report;
-    if (ElectionChannels.showsManager(replies.get(2))) {
-      managed.add(node);
-    }
-    related(report).forEach(this::include);
-    List<List<String>> commands = new ArrayList<>();
-    commands.add(
-        List.of("CLIENT", "LIST", "ID", Long.toString(Math.max(1, report.register().clientId()))));
-    commands.add(
-        List.of("CLIENT", "LIST", "ID", replies.get(3) instanceof Long id ? id.toString() : "1"));
-    commands.addAll(checksPermissions ? PermissionCheck.commands(report) : List.of());
-    send(
-        reader,
-        commands,
-        more -> {
-          if (more.get(0) instanceof String clients
-              && LeaderConnection.activeIn(clients).isPresent()) {
-            led.add(node);
-          }
-          answers.put(node, report.withLocal(more.get(1), replies.get(3)));
-          registers = null;
-          pending.remove(node);
-        });
-  }
-
-  private void readInfo(NodeAddress node, List<Object> replies) {
-    if (ended) {
-      return;
-    }
-    pending.remove(node);
-    noteProblem(node, NeverLeadingRule.problem("INFO", NodeChannel.error(replies)));
-    NodeReport.ofInfo(node, replies.get(0))
-        .ifPresentOrElse(
-            report -> {
-              related(report).forEach(this::include);
-              answers.put(node, report);
-              registers = null;
-            },
-            () -> failures.put(node, NodeChannel.error(replies)));
   }
 
   /** The configured nodes are only where the search begins. */
@@ -217,8 +183,7 @@ public final class Survey {
             (node, reader) -> {
               ElectionInput.LinkLost loss = reader.loss;
               if (loss != null) {
-                pending.remove(node);
-                failures.put(node, loss.reason());
+                failed(node, loss.reason());
                 noteProblem(node, PermissionCheck.problem("AUTH", loss.reason()));
                 if (loss.sign() == CoreInput.LinkDown.Sign.CLOSED && retried.add(node)) {
                   ask(node); // A change of its role closes the connections of a node's clients.
@@ -226,7 +191,7 @@ public final class Survey {
               }
             });
     boolean awaits = answers.keySet().stream().anyMatch(isAwaited);
-    if (!awaits && hasMajority()) {
+    if (!awaits && access.hasMajority(this)) {
       deadline = Math.min(deadline, context.now() + GRACE_MILLIS);
     } else if (!pending.isEmpty() && context.now() - deadline >= LATE_MILLIS) {
       deadline = context.now() + TIMEOUT_MILLIS;
@@ -235,10 +200,8 @@ public final class Survey {
     return ended;
   }
 
-  private boolean hasMajority() {
-    return context.settings().mayLead()
-        ? registers().proven().isPresent()
-        : 2 * seeds.stream().filter(answers::containsKey).count() > seeds.size();
+  boolean hasAnswered(NodeAddress route) {
+    return answers.containsKey(route);
   }
 
   /** The record that identifies the nodes. Copied election state does not count. */

@@ -16,6 +16,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,11 +35,13 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 final class SurveyTopology {
   private final Context context;
+  private final NodeAccess access;
   private final Survey survey;
   private final Registers registers;
 
-  SurveyTopology(Context context, Survey survey) {
+  SurveyTopology(Context context, NodeAccess access, Survey survey) {
     this.context = context;
+    this.access = access;
     this.survey = survey;
     registers = survey.registers();
   }
@@ -56,9 +59,9 @@ final class SurveyTopology {
       OtherManagers managers,
       boolean led) {
     Optional<NodeAddress> used = current.snapshot().master().map(NodeView::address);
-    if (!context.settings().mayLead() && !led) {
+    if (!led && !access.reliesOnRecordWithoutLeader()) {
       int nodes = Math.max(context.seeds().size(), known == null ? 0 : known.members().size());
-      return NeverLeadingRule.masterWithMajority(registers.own(), context.seeds(), nodes)
+      return masterWithMajority(registers.own(), context.seeds(), nodes)
           .map(this::of)
           .or(() -> used.map(same -> of(same, current.process(), 0)));
     } else if (managers.chooseMaster()) {
@@ -79,6 +82,29 @@ final class SurveyTopology {
           .map(r -> of(r, mayBeUncommittedRenewal(r) ? 0 : r.group().configEpoch()));
     }
     return masterByRoles().filter(node -> !isOrphan(node)).map(this::of);
+  }
+
+  /**
+   * The master that forms a majority with its linked replicas. At most one can, and a master that
+   * was replaced or has restarted alone cannot.
+   *
+   * @param known the number of nodes that the group is known to have
+   */
+  private static Optional<NodeReport> masterWithMajority(
+      List<NodeReport> reports, List<NodeAddress> seeds, int known) {
+    long nodes = Math.max(known, reports.stream().map(NodeReport::runId).distinct().count());
+    return reports.stream()
+        .filter(node -> node.info().master() && 2 * (1 + linkedTo(node, reports)) > nodes)
+        .min(Comparator.comparing(node -> !seeds.contains(node.address())));
+  }
+
+  private static long linkedTo(NodeReport master, List<NodeReport> reports) {
+    return reports.stream()
+        .filter(node -> !node.info().master() && node.info().linkUp())
+        .filter(node -> node.info().data().sameHistory(master.info().data()))
+        .map(NodeReport::runId)
+        .distinct()
+        .count();
   }
 
   private boolean showsIntactMaster(ElectionRecord record) {
@@ -221,8 +247,8 @@ final class SurveyTopology {
                     .replicas()
                     .forEach(
                         a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false))));
-    if (registers.newest().isEmpty() && !context.settings().mayLead()) {
-      context.seeds().stream()
+    if (registers.newest().isEmpty()) {
+      access.presumedReplicas(context.seeds()).stream()
           .filter(a -> !survey.reports.containsKey(a))
           .forEach(a -> nodes.put(a, new NodeView(a, NodeRole.REPLICA, false, false, false)));
     }

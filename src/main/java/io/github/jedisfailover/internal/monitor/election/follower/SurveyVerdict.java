@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
   public static final SurveyVerdict FOLLOW = new SurveyVerdict(Kind.FOLLOW, "", false);
   private static final int FEWEST_NODES = 3;
+  private static final String NO_LEADER =
+      "No failover is possible, because no client leads node election and 'mayLead' is false. Start an application that may lead, or jedis-failover monitor";
 
   public enum Kind {
     STAND,
@@ -70,6 +72,29 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
             && survey.registers().proven().filter(ElectionRecord::suspect).isPresent();
     boolean stands = order == null ? survey.isVacant() && !yields : !interferes;
     return stands ? new SurveyVerdict(Kind.STAND, "", false) : FOLLOW;
+  }
+
+  /**
+   * The verdict of a client with {@code mayLead: false}, which is never to stand.
+   *
+   * @param otherName the master name that the nodes' leader uses, if it is not the configured one
+   * @param leaderless whether heartbeats are overdue
+   */
+  public static SurveyVerdict ofNeverLeading(
+      Survey survey, List<NodeAddress> seeds, String otherName, boolean leaderless) {
+    Map<NodeAddress, String> problems = new TreeMap<>(survey.problems);
+    problems.keySet().retainAll(seeds);
+    if (!otherName.isEmpty()) {
+      String text = "The nodes belong to the master name '%s'. Correct 'masterName' or 'nodes'";
+      return new SurveyVerdict(Kind.REFUSED, text.formatted(otherName), false);
+    } else if (2 * problems.size() >= seeds.size()) {
+      return new SurveyVerdict(Kind.REFUSED, describe(problems), false);
+    } else if (leaderless && survey.reports.isEmpty()) {
+      String text = "This client reaches no node (%s: %s). Check the nodes and the network";
+      NodeAddress first = seeds.get(0);
+      return new SurveyVerdict(Kind.FOLLOW, text.formatted(first, survey.failure(first)), true);
+    }
+    return leaderless ? new SurveyVerdict(Kind.FOLLOW, NO_LEADER, true) : FOLLOW;
   }
 
   /** Two candidates often collide once, which is no reason for a report. */
@@ -115,7 +140,7 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
     return problems;
   }
 
-  static String describe(Map<NodeAddress, String> problems) {
+  private static String describe(Map<NodeAddress, String> problems) {
     Map.Entry<NodeAddress, String> first = problems.entrySet().iterator().next();
     return "Node " + first.getKey() + " " + first.getValue();
   }

@@ -62,6 +62,7 @@ public final class ElectionWarmUp {
     Participant participant =
         new Participant(
             new MasterSettings(GROUP, 1).with(MasterOption.COPIES, copies),
+            true,
             Departures.ALL,
             () -> now);
     inputs.clear();

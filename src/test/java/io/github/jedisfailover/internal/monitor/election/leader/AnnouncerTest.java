@@ -27,7 +27,8 @@ class AnnouncerTest implements LeaderLinks.Listener {
 
   @Test
   void anOrderWaitsForTheReplicasThatALateReplyOfTheMasterOutdates() {
-    Context context = new Context(new MasterSettings("g", 1), Departures.ALL, () -> 1);
+    Context context =
+        new Context(new MasterSettings("g", 1), Departures.ALL, () -> 1, (channel, result) -> {});
     PersistentState.Group group =
         new PersistentState.Group("g", MASTER.address(), 0, 0, List.of(), List.of());
     Members members = Members.of(Set.of(MASTER.address(), REPLICA.address()));

@@ -102,8 +102,8 @@ final class SimClient extends Host {
                 .setup
                 .settings(copies, world.downAfter)
                 .with(MasterOption.PROMOTE_UNCERTAIN, world.promotesUncertain ? 1 : 0)
-                .with(MasterOption.NEVER_LEADS, mayLead ? 0 : 1)
                 .with(MasterOption.UNREACHABLE_AFTER, unreachableAfter),
+            mayLead,
             Departures.ALL,
             clock.random.split()::nextLong);
   }
