@@ -1,11 +1,13 @@
 /**
  * Node election: the monitors agree through the Redis nodes, so they need no address and no disk.
  * The package is pure. {@link io.github.jedisfailover.internal.monitor.election.Participant} is its
- * only entry point.
+ * only entry point. It combines the packages {@code leader} and {@code follower}, which do not use
+ * each other and share a {@code Context}.
  *
  * <p>The protocol is single-register Paxos. Each node holds a {@code Register} in a configuration
  * setting. Redis has no compare-and-set for it, so a new leader closes its predecessor's connection
- * where a Paxos acceptor would compare ballots. The same step fences the predecessor's commands.
+ * where a Paxos acceptor would compare ballots. The same step fences the predecessor's commands, as
+ * the documentation of {@code leader} explains.
  *
  * <ol>
  *   <li>A {@code Follower} receives the leader's {@code Heartbeat}. Without one, it runs a {@code
@@ -13,7 +15,8 @@
  *   <li>A {@code Candidate} takes each node with a {@code Seizure}, reads the newest record that a
  *       majority proves ({@code Registers}), and writes its term to a majority as a promise.
  *   <li>The {@code Leader} commits the record in its term, and runs the same core as a voter. A
- *       commit on a majority takes the place of the voter's disk.
+ *       commit on a majority takes the place of the voter's disk, and precedes the core's actions
+ *       ({@code Commits}).
  *   <li>{@code LeaderLinks} lets a node join only after a commit on the others, and {@code
  *       MembershipRule} changes the members in two commits.
  *   <li>{@code LeasePoll} gets the lease for fenced writes from the registers, without the leader.
