@@ -123,6 +123,20 @@ class CancelledCallsIT {
     }
   }
 
+  /** The pause holds the pop for longer than its own timeout. */
+  @Test
+  void aCancelledPopThatMayBeRetriedDoesNotReportAnEmptyList() throws Exception {
+    Map<String, String> settings = Map.of("retry.repeats", "read,blockingPop");
+    try (RedisFailoverClient redis = stage.client(b -> b.settings(settings))) {
+      redis.rpush("jobs", "first");
+      stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
+
+      Throwable failure = cancel(() -> redis.blpop(0.01, "jobs"), this::masterBlocksAClient);
+
+      assertThat(failure).isInstanceOf(OutcomeUnknownException.class);
+    }
+  }
+
   @Test
   void aCancelledBorrowerReportsNoFailureOfTheNode() throws Exception {
     try (JedisFailoverPool pool = stage.pool()) {

@@ -306,6 +306,13 @@ public final class CandidateRounds {
     return interrupt != null;
   }
 
+  /** Ends a call whose connection an interrupt has closed. */
+  void throwIfInterrupted() {
+    if (interrupt != null) {
+      throw interrupt;
+    }
+  }
+
   /** Counts the retry that follows {@link #failed}. */
   public void countRetry(String reason, String category) {
     if (interrupt == null) {
@@ -465,9 +472,7 @@ public final class CandidateRounds {
    * @param mostNanos longest wait, beside the deadline
    */
   void awaitNews(long mostNanos) {
-    if (interrupt != null) {
-      throw interrupt;
-    }
+    throwIfInterrupted();
     String rejection = round.master() == null ? context.watch().rejectedLogin() : "";
     if (!rejection.isEmpty()) {
       refuse(rejection, null);

@@ -92,6 +92,7 @@ final class RepeatedCall<T> {
 
   private T tried() {
     while (true) {
+      rounds.throwIfInterrupted();
       if (isOver()) {
         return blocked.get().nothing();
       }
