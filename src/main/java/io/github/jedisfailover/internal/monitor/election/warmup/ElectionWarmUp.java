@@ -37,6 +37,9 @@ public final class ElectionWarmUp {
       IntStream.of(1, 2, 3).mapToObj(i -> new NodeAddress("10.0.0." + i, 6_379)).toList();
   private static final long TERM_MILLIS = 600;
 
+  /** After this time, a leader that has replaced the master only repeats its checks. */
+  private static final long AFTERMATH_MILLIS = 50;
+
   private final Map<NodeAddress, String> registers = new HashMap<>();
   private final Map<NodeAddress, NodeAddress> upstreams = new HashMap<>();
   private final Map<Long, NodeAddress> links = new HashMap<>();
@@ -55,7 +58,11 @@ public final class ElectionWarmUp {
     play.lead(copies);
     play.crashed = NODES.get(0);
     play.lead(copies);
-    return play.announced != null && !NODES.get(0).equals(play.announced);
+    return play.isMasterReplaced();
+  }
+
+  private boolean isMasterReplaced() {
+    return announced != null && !NODES.get(0).equals(announced);
   }
 
   private void lead(int copies) {
@@ -75,6 +82,9 @@ public final class ElectionWarmUp {
         inputs.add(new ElectionInput.Tick());
       }
       participant.step(inputs.remove(), now).forEach(this::carryOut);
+      if (isMasterReplaced()) {
+        end = Math.min(end, now + AFTERMATH_MILLIS);
+      }
     }
   }
 
