@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.identity.Lookup;
+import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
@@ -99,8 +100,13 @@ public final class Context {
     return routes.lookup().seeds().seeds();
   }
 
-  public NodeAddress route(NodeAddress node) {
+  public Optional<NodeAddress> route(NodeAddress node) {
     return routes.map().route(node);
+  }
+
+  /** See {@link NodeMap#dialAddress}. */
+  public NodeAddress dialAddress(NodeAddress node) {
+    return routes.map().dialAddress(node);
   }
 
   public NodeAddress addressOf(NodeAddress route) {

@@ -143,8 +143,7 @@ public final class Follower {
 
   private Set<NodeAddress> routes(Set<NodeAddress> nodes) {
     Set<NodeAddress> routes = new TreeSet<>();
-    nodes.forEach(node -> routes.add(context.route(node)));
-    routes.remove(CoreAction.Detach.NOBODY);
+    nodes.forEach(node -> context.route(node).ifPresent(routes::add));
     return routes;
   }
 
@@ -167,7 +166,7 @@ public final class Follower {
   /** A record can know a node by a forwarded port, while servers and Sentinels use its address. */
   private NodeAddress asRecorded(NodeAddress told) {
     NodeAddress node = context.asConfigured(told);
-    NodeAddress alias = context.addressOf(context.route(node));
+    NodeAddress alias = context.route(node).map(context::addressOf).orElse(node);
     return !nodes().contains(node) && nodes().contains(alias) ? alias : node;
   }
 
@@ -187,8 +186,8 @@ public final class Follower {
 
   private void poll(ManagerCheck check, ElectionRecord record) {
     for (NodeAddress node : check.poll(context.now())) {
-      NodeAddress route = context.route(node);
-      if (!CoreAction.Detach.NOBODY.equals(route) && !readers.of(route).isBusy()) {
+      NodeAddress route = context.route(node).orElse(null);
+      if (route != null && !readers.of(route).isBusy()) {
         readers
             .of(route)
             .channel
@@ -325,7 +324,8 @@ public final class Follower {
     if (survey == null && context.isDue(surveyAt)) {
       Set<NodeAddress> nodes = routes();
       Optional.ofNullable(managers.latest())
-          .ifPresent(hello -> nodes.add(context.route(context.asConfigured(hello.master()))));
+          .flatMap(hello -> context.route(context.asConfigured(hello.master())))
+          .ifPresent(nodes::add);
       survey = new Survey(context, access, readers, nodes, known, !admitted);
       surveyAt = Long.MAX_VALUE;
     }
@@ -433,15 +433,16 @@ public final class Follower {
     if (routedWith.routes().isEmpty()) {
       return snapshot.nodes();
     }
-    Set<NodeAddress> used = new HashSet<>(Set.of(CoreAction.Detach.NOBODY));
+    Set<NodeAddress> used = new HashSet<>();
     return snapshot.nodes().stream()
+        .filter(n -> n.role() == NodeRole.MASTER || routedWith.route(n.address()).isPresent())
         .sorted(
             Comparator.comparing((NodeView n) -> n.role() != NodeRole.MASTER)
                 .thenComparing(n -> !n.fitForReads()))
         .map(
             n ->
                 new NodeView(
-                    routedWith.route(n.address()),
+                    routedWith.dialAddress(n.address()),
                     n.role(),
                     n.reachable(),
                     n.linkUp(),

@@ -70,7 +70,7 @@ public final class HeartbeatSubscriptions {
 
   /** Heartbeats are expected from every member except the master. */
   void replaceSilent(ElectionRecord record) {
-    heard(context.route(record.master()));
+    context.route(record.master()).ifPresent(this::heard);
     replaceSilent(record.members().all());
   }
 
@@ -82,8 +82,9 @@ public final class HeartbeatSubscriptions {
   /** A subscription can be half-open after a node's host has restarted. */
   private void replaceSilent(Collection<NodeAddress> members) {
     for (NodeAddress member : members) {
-      NodeAddress node = context.route(member);
-      if (context.now() - heardAt.getOrDefault(node, context.now()) > SILENCE_MILLIS) {
+      NodeAddress node = context.route(member).orElse(null);
+      if (node != null
+          && context.now() - heardAt.getOrDefault(node, context.now()) > SILENCE_MILLIS) {
         heard(node);
         context.emit(new ElectionAction.Resubscribe(node));
       }

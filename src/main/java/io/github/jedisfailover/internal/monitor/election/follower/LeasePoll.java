@@ -88,7 +88,7 @@ public final class LeasePoll {
     List<NodeReport> reports = new ArrayList<>();
     for (NodeAddress member : known.members().all()) {
       read(
-          readers.of(context.route(member)),
+          readers.of(context.dialAddress(member)),
           report -> {
             reports.add(report.at(member));
             new Registers(reports, context.settings().name(), context.seeds(), known)

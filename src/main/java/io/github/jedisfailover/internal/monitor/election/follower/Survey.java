@@ -13,6 +13,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -163,6 +164,7 @@ public final class Survey {
       return ours
           ? Stream.concat(record.members().all().stream(), Stream.of(record.master()))
               .map(context::route)
+              .flatMap(Optional::stream)
           : Stream.empty();
     }
     return known != null
@@ -248,7 +250,10 @@ public final class Survey {
 
   /** Whether the survey has ended too soon to show that this node has failed. */
   boolean mayBeBusy(NodeAddress node) {
-    NodeAddress route = context.route(node);
+    return context.route(node).filter(this::mayBeBusyAt).isPresent();
+  }
+
+  private boolean mayBeBusyAt(NodeAddress route) {
     Readers.Reader reader = asked.get(route);
     return reader != null
         && !answers.containsKey(route)
@@ -259,13 +264,14 @@ public final class Survey {
 
   /** Why a node has not answered. */
   String failure(NodeAddress node) {
-    String failure = failures.getOrDefault(context.route(node), "");
+    String failure = context.route(node).map(failures::get).orElse("");
     return failure.isEmpty() ? "no reply" : failure;
   }
 
   /** Whether no leader is at work. A stale answer is harmless, because the election is safe. */
   boolean isVacant() {
-    Predicate<NodeReport> isLed = node -> led.contains(context.route(node.address()));
+    Predicate<NodeReport> isLed =
+        node -> context.route(node.address()).filter(led::contains).isPresent();
     List<NodeReport> free = registers().where(node -> node.isValid() && !isLed.test(node));
     return registers()
         .proven()
@@ -275,6 +281,9 @@ public final class Survey {
 
   /** Whether a Sentinel or voter subscribes on one of these nodes. */
   boolean showsManagerOn(Collection<NodeAddress> members) {
-    return members.stream().map(context::route).anyMatch(managed::contains);
+    return members.stream()
+        .map(context::route)
+        .flatMap(Optional::stream)
+        .anyMatch(managed::contains);
   }
 }

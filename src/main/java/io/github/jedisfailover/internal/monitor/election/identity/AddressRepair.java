@@ -51,32 +51,25 @@ public final class AddressRepair {
   private ElectionRecord record(ElectionRecord r) {
     PersistentState.Group g = r.group();
     NodeAddress master = of(g.master());
-    return new ElectionRecord(
-        r.groupId(),
-        r.term(),
-        r.sequence(),
-        new Members(Set.copyOf(of(r.members().current())), Set.copyOf(of(r.members().next()))),
-        r.copies(),
-        r.downAfterMillis(),
-        r.suspect(),
-        r.confirmed(),
-        r.currentEpoch(),
-        new PersistentState.Group(
-            g.name(),
-            master,
-            g.configEpoch(),
-            g.leaderEpoch(),
-            of(g.replicas()).stream().filter(replica -> !replica.equals(master)).toList(),
-            g.peers(),
-            g.settings(),
-            nodes(g.nodes()),
-            of(g.attached())),
-        r.promotions(),
-        r.labels().stream()
-            .map(
-                node -> new LabelledNode(node.id(), of(node.address()), node.saved(), node.names()))
-            .toList(),
-        r.paused());
+    return r.with(
+            new Members(Set.copyOf(of(r.members().current())), Set.copyOf(of(r.members().next()))))
+        .with(
+            new PersistentState.Group(
+                g.name(),
+                master,
+                g.configEpoch(),
+                g.leaderEpoch(),
+                of(g.replicas()).stream().filter(replica -> !replica.equals(master)).toList(),
+                g.peers(),
+                g.settings(),
+                nodes(g.nodes()),
+                of(g.attached())))
+        .withLabels(
+            r.labels().stream()
+                .map(
+                    node ->
+                        new LabelledNode(node.id(), of(node.address()), node.saved(), node.names()))
+                .toList());
   }
 
   private PersistentState.Nodes nodes(PersistentState.Nodes before) {

@@ -212,18 +212,40 @@ public final class NodeMap {
   }
 
   /**
-   * Where this client connects for the address. If the address would lead it to another node, or is
-   * only its own port for one, the result is one at which nothing listens.
+   * Returns where this client connects for the address. There is no route if the address leads this
+   * client to one node, and means something else to the group.
    */
-  public NodeAddress route(NodeAddress address) {
-    boolean misleads =
-        record != null
-            && routes.containsValue(address)
-            && (address.equals(record.master())
-                || lookup.isLoopback(address) && !isAddress(address)
-                || namesOtherProcess(record, address)
-                || record.labels().stream().anyMatch(node -> node.address().equals(address)));
-    return routes.getOrDefault(address, misleads ? CoreAction.Detach.NOBODY : forwarded(address));
+  public Optional<NodeAddress> route(NodeAddress address) {
+    NodeAddress identified = routes.get(address);
+    if (identified != null) {
+      return Optional.of(identified);
+    }
+    boolean leadsToOtherNode = routes.containsValue(address);
+    if (record != null && leadsToOtherNode && isNoAlias(record, address)) {
+      return Optional.empty();
+    }
+    return Optional.of(forwarded(address));
+  }
+
+  /** Whether one node's route must not count as a second address of that node. */
+  private boolean isNoAlias(ElectionRecord known, NodeAddress route) {
+    boolean namesMaster = route.equals(known.master());
+    boolean privatePort = lookup.isLoopback(route) && !isAddress(route);
+    boolean namesLabel = known.labels().stream().anyMatch(node -> node.address().equals(route));
+    return namesMaster || privatePort || namesOtherProcess(known, route) || namesLabel;
+  }
+
+  /**
+   * Works like {@link #route} for a node that cannot be skipped. Without a route, the result
+   * refuses connections, so that the node counts as down.
+   */
+  public NodeAddress dialAddress(NodeAddress address) {
+    return route(address).orElse(CoreAction.Detach.NOBODY);
+  }
+
+  /** Whether this client reaches the address at this route. */
+  public boolean hasRoute(NodeAddress address, NodeAddress route) {
+    return route(address).filter(route::equals).isPresent();
   }
 
   /** A member that is recorded by a forwarded port can also be recorded by its own address. */
@@ -281,7 +303,7 @@ public final class NodeMap {
       NodeAddress route = node.address();
       boolean member = record != null && record.members().all().contains(route);
       Stream.of(addressOf(route), member ? route : addressOf(route))
-          .filter(address -> route(address).equals(route) && !rejections.containsKey(route))
+          .filter(address -> hasRoute(address, route) && !rejections.containsKey(route))
           .forEach(address -> translated.put(address, node.at(address)));
     }
     return List.copyOf(translated.values());

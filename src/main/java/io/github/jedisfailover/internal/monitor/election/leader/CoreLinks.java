@@ -161,7 +161,7 @@ final class CoreLinks {
   }
 
   void feedSubscription(NodeAddress node) {
-    IdleConnection state = context.subscription(context.route(node));
+    IdleConnection state = context.subscription(context.dialAddress(node));
     if (state != null) {
       inbox.feed(new CoreInput.IdleChanged(target(node), state));
     }
@@ -174,8 +174,8 @@ final class CoreLinks {
 
   /** This client cannot tell a lost host from a busy master until it reaches the master again. */
   void forgetSubscriptionLoss(NodeAddress master) {
-    if (context.subscription(context.route(master)) != IdleConnection.OPEN) {
-      context.noteSubscription(context.route(master), IdleConnection.UNKNOWN);
+    if (context.subscription(context.dialAddress(master)) != IdleConnection.OPEN) {
+      context.noteSubscription(context.dialAddress(master), IdleConnection.UNKNOWN);
       feedSubscription(master);
     }
   }

@@ -314,7 +314,7 @@ public final class Leader implements LeaderLinks.Listener {
       announcer.awaitNode(open.target().address());
       coreLinks.open(open.target().address());
     } else if (action instanceof CoreAction.Dial dial) {
-      context.emit(new ElectionAction.Dial(dial, context.route(dial.target().address())));
+      context.emit(new ElectionAction.Dial(dial, context.dialAddress(dial.target().address())));
     } else if (action instanceof CoreAction.CloseLink close) {
       coreLinks.close(close.target().address());
     } else if (action instanceof CoreAction.CutLink cut) {

@@ -127,7 +127,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
       }
     }
     for (Seizure seizure : seizures()) {
-      if (!seizure.channel.route().equals(context.route(seizure.channel.node()))) {
+      if (!seizure.channel.route().equals(context.dialAddress(seizure.channel.node()))) {
         seizure.channel.fail("its route has changed", CoreInput.LinkDown.Sign.NONE);
       }
     }
@@ -135,7 +135,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
     // The core does not watch a configured route that leads to another node or may be private.
     for (NodeAddress route : context.seedRoutes()) {
       NodeAddress node = context.addressOf(route);
-      if (!nodes.contains(node) || !context.route(node).equals(route)) {
+      if (!nodes.contains(node) || !context.routes().map().hasRoute(node, route)) {
         context.routes().probe(route, PROBE_MILLIS);
       }
     }

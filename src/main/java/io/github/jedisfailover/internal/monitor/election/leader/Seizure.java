@@ -62,7 +62,7 @@ final class Seizure {
   Seizure(Context context, NodeAddress node, Owner owner) {
     this.context = context;
     this.owner = owner;
-    channel = context.connect(node, context.route(node), this::lost);
+    channel = context.connect(node, context.dialAddress(node), this::lost);
     channel.send(List.of(NodeReport.INFO, NodeReport.READ), this::identify);
   }
 

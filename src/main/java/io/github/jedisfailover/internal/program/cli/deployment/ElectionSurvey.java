@@ -207,7 +207,7 @@ final class ElectionSurvey {
         registers.required(new CoreInput.Seeds(name, recorded(known), map.seeds().names()));
     registers.own().forEach(node -> required.remove(node.address()));
     return required.stream()
-        .map(node -> map.route(node).equals(node) ? node : located.current(node))
+        .map(node -> map.hasRoute(node, node) ? node : located.current(node))
         .sorted()
         .toList();
   }

@@ -203,13 +203,13 @@ final class RecordedNodes {
         bound.keySet().stream().filter(name -> address.equals(bound.get(name))).toList();
     Optional<NodeAddress> now =
         names.stream().filter(located::containsKey).map(located::get).findFirst();
-    NodeAddress route = map.route(now.orElse(address));
+    Optional<NodeAddress> route = map.route(now.orElse(address));
     boolean taken =
         now.isEmpty()
             && !names.isEmpty()
             && bound.keySet().stream().map(located::get).anyMatch(address::equals);
-    if (!taken && !route.equals(NodeFacts.NOBODY)) {
-      return route;
+    if (!taken && route.isPresent()) {
+      return route.get();
     }
     NodeAddress name = names.isEmpty() ? NodeFacts.NOBODY : names.get(0);
     displaced.put(

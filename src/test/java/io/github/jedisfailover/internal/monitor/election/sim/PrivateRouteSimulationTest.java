@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -188,7 +189,8 @@ class PrivateRouteSimulationTest {
         new NodeMap(
             lookup, recordedByPort(node, node.runId), List.of(report), null, new NodeMap(lookup));
 
-    assertThat(List.of(map.route(PORT), map.route(node.address))).containsOnly(node.address);
+    assertThat(List.of(map.route(PORT), map.route(node.address)))
+        .containsOnly(Optional.of(node.address));
   }
 
   private static SimNode recordedNode() {
