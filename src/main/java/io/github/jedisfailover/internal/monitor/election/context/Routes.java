@@ -80,7 +80,7 @@ public final class Routes {
   public void use(ElectionRecord next) {
     ElectionRecord before = record;
     record = next;
-    if (before != next) {
+    if (!next.equals(before)) {
       outdated = true;
       Set<NodeAddress> wanted = next.nodes();
       wanted.addAll(lookup.seeds().seeds());
