@@ -123,7 +123,7 @@ public final class Participant {
     if (!context.awaitsSettle()) {
       context.routes().force(null);
     }
-    orders.forEach(order -> context.awaits(order.order()));
+    orders.forEach(order -> context.noteUnanswered(order.order()));
     if (context.seedRoutes().isEmpty()) {
       return List.of(); // The host names are not resolved yet.
     }
@@ -254,7 +254,7 @@ public final class Participant {
       if (!orders.isEmpty() && ++orderAttempts >= ORDER_ATTEMPTS) {
         refuseOrders("NOQUORUM " + standing.failure());
       }
-      context.isDue(orderAt);
+      context.wakeBy(orderAt);
       retry();
     }
   }

@@ -220,6 +220,7 @@ public final class Context {
     return result;
   }
 
+  /** The monotonic time in milliseconds, which is not comparable between participants. */
   public long now() {
     return now;
   }
@@ -230,14 +231,19 @@ public final class Context {
 
   /** Whether the time has come. If it has not, the participant is woken then. */
   public boolean isDue(long time) {
-    if (now < time) {
-      wakeAt = Math.min(wakeAt, time);
-    }
+    wakeBy(time);
     return now >= time;
   }
 
+  /** Wakes the participant at this time, if that is in the future. */
+  public void wakeBy(long time) {
+    if (now < time) {
+      wakeAt = Math.min(wakeAt, time);
+    }
+  }
+
   /** Called for each command that has not been answered yet. */
-  public void awaits(Order order) {
+  public void noteUnanswered(Order order) {
     if (order instanceof Order.Settle settle) {
       settlesUntil = now + SETTLE_RETRY_MILLIS;
       routes.force(asRoute(settle.node()));
@@ -250,7 +256,7 @@ public final class Context {
   }
 
   /** Called when an operator's command has succeeded. */
-  public void orderDone() {
+  public void stopAwaitingSettle() {
     settlesUntil = NEVER;
   }
 

@@ -202,7 +202,7 @@ public final class Follower {
                 });
       }
     }
-    context.isDue(check.pollAt());
+    context.wakeBy(check.pollAt());
   }
 
   /** Returns whether the heartbeat is the newest one of this group. */
@@ -278,7 +278,7 @@ public final class Follower {
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */
   public void surveyIn(long millis) {
     surveyAt = Math.min(surveyAt, context.now() + millis + spread());
-    context.isDue(surveyAt); // The current step may not check the time again.
+    context.wakeBy(surveyAt); // The current step may not check the time again.
   }
 
   /**

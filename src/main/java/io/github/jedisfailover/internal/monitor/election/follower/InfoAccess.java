@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The access of a client with {@code mayLead: false}. Its surveys read only {@code INFO}, so it
- * learns the record from heartbeats, and has nothing but the nodes' roles without a leader.
+ * learns the record from heartbeats, and has nothing but the nodes' roles without a leader. Only a
+ * {@link LeasePoll} reads the registers.
  */
 @NullMarked
 public final class InfoAccess extends NodeAccess {

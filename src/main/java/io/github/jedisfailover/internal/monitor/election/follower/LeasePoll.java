@@ -84,7 +84,7 @@ public final class LeasePoll {
     long askedAt = context.now();
     polledAt = askedAt;
     retryMillis = Math.min(period, 2 * retryMillis);
-    context.isDue(askedAt + retryMillis);
+    context.wakeBy(askedAt + retryMillis);
     List<NodeReport> reports = new ArrayList<>();
     for (NodeAddress member : known.members().all()) {
       read(

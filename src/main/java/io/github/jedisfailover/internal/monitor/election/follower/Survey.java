@@ -92,6 +92,7 @@ public final class Survey {
     return startedAt;
   }
 
+  /** Ignores the address that a detached replica reports as its master. */
   private void include(NodeAddress node) {
     if (asked.size() < MAX_NODES
         && !CoreAction.Detach.NOBODY.equals(node)

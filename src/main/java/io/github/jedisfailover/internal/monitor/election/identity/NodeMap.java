@@ -221,14 +221,14 @@ public final class NodeMap {
       return Optional.of(identified);
     }
     boolean leadsToOtherNode = routes.containsValue(address);
-    if (record != null && leadsToOtherNode && isNoAlias(record, address)) {
+    if (record != null && leadsToOtherNode && meansAnotherNode(record, address)) {
       return Optional.empty();
     }
     return Optional.of(forwarded(address));
   }
 
   /** Whether one node's route must not count as a second address of that node. */
-  private boolean isNoAlias(ElectionRecord known, NodeAddress route) {
+  private boolean meansAnotherNode(ElectionRecord known, NodeAddress route) {
     boolean namesMaster = route.equals(known.master());
     boolean privatePort = lookup.isLoopback(route) && !isAddress(route);
     boolean namesLabel = known.labels().stream().anyMatch(node -> node.address().equals(route));

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 final class Announcer {
-  private static final long SETTLE_MILLIS = 1_000;
+  private static final long EXAMINE_MILLIS = 1_000;
   private static final long ORDER_MILLIS = 3_000;
 
   private final Context context;
@@ -38,10 +38,10 @@ final class Announcer {
   private CoreAction.@Nullable PublishTopology topology;
   private Readiness readiness = Readiness.FULL;
   private boolean provisional = true;
-  private boolean settled;
+  private boolean examined;
   private boolean changed;
-  private long unsettledAt;
-  private long unsettledEpoch;
+  private long examiningSince;
+  private long examinedEpoch;
   private long sentAt = Context.NEVER;
   private long number;
   private long participants = 1;
@@ -52,16 +52,16 @@ final class Announcer {
     this.own = own;
     // Only the command line forces a master, and it may not know the clients' settings.
     settings = context.awaitsSettle() ? Map.of() : AnnouncedSettings.of(context.settings());
-    unsettle(first);
+    reexamine(first);
   }
 
-  boolean isSettled() {
-    return settled;
+  boolean hasExaminedNodes() {
+    return examined;
   }
 
   /** An operator's command waits longer than the clients, because the core would reject it. */
   boolean isReadyForOrders() {
-    return settled && (unexamined.isEmpty() || context.now() - unsettledAt >= ORDER_MILLIS);
+    return examined && (unexamined.isEmpty() || context.now() - examiningSince >= ORDER_MILLIS);
   }
 
   long participants() {
@@ -69,10 +69,10 @@ final class Announcer {
   }
 
   /** The core knows nothing about the nodes but this record. */
-  void unsettle(ElectionRecord record) {
-    settled = false;
-    unsettledAt = context.now();
-    unsettledEpoch = record.group().configEpoch();
+  void reexamine(ElectionRecord record) {
+    examined = false;
+    examiningSince = context.now();
+    examinedEpoch = record.group().configEpoch();
     unexamined.add(record.master());
   }
 
@@ -82,7 +82,7 @@ final class Announcer {
   }
 
   void awaitNode(NodeAddress node) {
-    if (!settled || context.now() - unsettledAt < ORDER_MILLIS) {
+    if (!examined || context.now() - examiningSince < ORDER_MILLIS) {
       unexamined.add(node);
     }
   }
@@ -129,16 +129,16 @@ final class Announcer {
       LeaderLinks links,
       Supplier<Readiness> coreReadiness) {
     CoreAction.PublishTopology current = topology;
-    if (!settled && current != null) {
-      boolean examined =
+    if (!examined && current != null) {
+      boolean complete =
           unexamined.isEmpty()
               && !current.process().held()
               && areCaughtUp(committed, current.snapshot());
-      boolean failedOver = current.snapshot().version().configEpoch() != unsettledEpoch;
-      settled = examined || failedOver || context.isDue(unsettledAt + SETTLE_MILLIS);
+      boolean failedOver = current.snapshot().version().configEpoch() != examinedEpoch;
+      examined = complete || failedOver || context.isDue(examiningSince + EXAMINE_MILLIS);
       changed = true;
       sentAt =
-          settled && !failedOver
+          examined && !failedOver
               ? Context.NEVER
               : sentAt; // The first topology comes with the readiness.
     }
@@ -150,21 +150,21 @@ final class Announcer {
               .subscribers(committed.members())
               .mapToLong(ElectionChannels::participants)
               .reduce(1, Math::max);
-      if (settled || links.hasRejection()) {
+      if (examined || links.hasRejection()) {
         Readiness next = withManagers(links.withAbsentMembers(coreReadiness.get(), committed));
-        boolean conclusive = settled && !committing;
+        boolean conclusive = examined && !committing;
         readiness = readiness.after(next, conclusive);
         provisional &= !conclusive;
       }
     }
-    if (periodic || settled && changed) {
+    if (periodic || examined && changed) {
       changed = false;
       Heartbeat heartbeat =
           new Heartbeat(
               committed,
               ++number,
               participants,
-              settled ? current : null,
+              examined ? current : null,
               readiness,
               provisional,
               silentMillis,

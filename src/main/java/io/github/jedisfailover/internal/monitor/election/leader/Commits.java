@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>One proposal is pending at a time. A deposed leader's proposal stays pending for good, because
  * its successor has closed its connections to a majority (see {@link Seizure}). The actions that
- * depend on that proposal are therefore never released.
+ * depend on that proposal are therefore never released. A step that leaves the record unchanged
+ * acts at once, and only the seizure fences it.
  */
 @NullMarked
 final class Commits {
@@ -27,10 +28,10 @@ final class Commits {
      * Sends the record to the holders that lack it.
      *
      * @param holders the record's members, with the addresses of this term
-     * @param newMaster whether the record gives the master another address or name than the last
-     *     committed one
+     * @param masterMustSave whether the master must rewrite its configuration file, because the
+     *     record gives the master another address or name than the last committed one
      */
-    void write(ElectionRecord record, Members holders, boolean newMaster);
+    void write(ElectionRecord record, Members holders, boolean masterMustSave);
 
     /** The nodes that have acknowledged the record, over connections that are still open. */
     List<NodeReport> acknowledging(ElectionRecord record);
@@ -152,7 +153,7 @@ final class Commits {
     store.write(
         latest,
         withAddressesInUse().members(),
-        committed != null && beforeRepair == null && renamesMaster(committed));
+        committed != null && beforeRepair == null && masterMustSave(committed));
   }
 
   /** Commits the pending proposal if a majority has stored it. Each commit is returned once. */
@@ -175,7 +176,7 @@ final class Commits {
   }
 
   /** A promoted node saves the record again if its host name becomes known after the promotion. */
-  private boolean renamesMaster(ElectionRecord before) {
+  private boolean masterMustSave(ElectionRecord before) {
     return !before.master().equals(latest.master())
         || isPending()
             && latest.group().configEpoch() > 0

@@ -96,7 +96,7 @@ final class GroupMaintenance {
       commits.propose(labelled);
       return;
     }
-    labels.save(record);
+    labels.saveToConfigFiles(record);
     Map<NodeAddress, NodeAddress> repairs = addresses.repairs(record, links.responsive());
     if (!repairs.isEmpty()) {
       commits.proposeRepair(AddressRepair.apply(record, repairs));

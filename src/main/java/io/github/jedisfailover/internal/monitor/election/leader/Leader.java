@@ -30,7 +30,7 @@ import org.jspecify.annotations.NullMarked;
  * for its disk. The core is discarded when the leader resigns.
  *
  * <p>Safety does not depend on a timely resignation. The package's documentation explains why a
- * deposed leader cannot promote a replica.
+ * deposed leader cannot replace the master.
  */
 @NullMarked
 public final class Leader implements LeaderLinks.Listener {
@@ -179,7 +179,7 @@ public final class Leader implements LeaderLinks.Listener {
     } else if (!commits.withAddressesInUse().members().hasMajority(links.responsive())) {
       resign(links.whyNoMajority());
     }
-    orders.noteQueued();
+    orders.extendSettleWait();
     coreLinks.feedNodes();
     boolean more = true;
     while (more && resignation.isEmpty()) {
@@ -217,7 +217,7 @@ public final class Leader implements LeaderLinks.Listener {
     } else if (!inbox.isEmpty()) {
       inbox.runNext();
     } else {
-      context.isDue(nextTickAt()); // The steps above may have postponed it.
+      context.wakeBy(nextTickAt()); // The steps above may have postponed it.
       return false;
     }
     return true;
@@ -231,12 +231,12 @@ public final class Leader implements LeaderLinks.Listener {
   private long nextTickAt() {
     boolean idle =
         orders.areAllAnswered()
-            && announcer.isSettled()
+            && announcer.hasExaminedNodes()
             && !commits.latest().members().isChanging();
     return idle ? tickDueAt() : tickedAt + SentinelCore.TICK_MILLIS;
   }
 
-  /** Commits the last state of a step before any of its actions, also before a new topology. */
+  /** If a step changes the record, its actions and its topology wait for that commit. */
   private void step(CoreInput input) {
     ElectionRecord next = commits.latest();
     if (input instanceof CoreInput.Detached detached) { // A second promotion may follow.
@@ -370,19 +370,19 @@ public final class Leader implements LeaderLinks.Listener {
     if (record.members().isChanging()) {
       maintenance.finishMemberChange();
     } else if (orders.peek() instanceof Order.Pause pause) {
-      if (orders.storePause(pause, announcer.isSettled())) {
-        // The command line exits now, and leaves the group to a leader that keeps running.
+      if (orders.storePause(pause, announcer.hasExaminedNodes())) {
+        // Only the command line orders a pause. It is about to exit, so another client must lead.
         yieldLead("it has " + (pause.paused() ? "paused" : "resumed") + " failovers");
       }
     } else if (announcer.isReadyForOrders() && orders.hasQueued()) {
       step(orders.take());
-    } else if (announcer.isSettled() && !record.suspect() && !orders.hasUnfinished()) {
+    } else if (announcer.hasExaminedNodes() && !record.suspect() && !orders.hasUnfinished()) {
       maintenance.advance().ifPresent(this::resetCore);
     }
   }
 
   private void resetCore(CoreInput reset) {
-    announcer.unsettle(commits.latest());
+    announcer.reexamine(commits.latest());
     step(reset);
   }
 

@@ -84,7 +84,10 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
     return false;
   }
 
-  /** A deposed leader would otherwise reconnect at once, and close its successor's connection. */
+  /**
+   * Resigns if the node knows a later term. A deposed leader would otherwise reconnect at once, and
+   * close its successor's connection.
+   */
   @Override
   public String objection(NodeReport node) {
     String foreign = Registers.whyForeign(node, first.group().name(), first.groupId());
@@ -184,8 +187,8 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
   }
 
   @Override
-  public void write(ElectionRecord record, Members holders, boolean newMaster) {
-    LeaderLink saving = newMaster ? carrier(record.master()).orElse(null) : null;
+  public void write(ElectionRecord record, Members holders, boolean masterMustSave) {
+    LeaderLink saving = masterMustSave ? carrier(record.master()).orElse(null) : null;
     List<LeaderLink> members = carriers(holders.all()).toList();
     members.forEach(link -> link.write(record, link == saving));
     if (saving != null && !members.contains(saving)) {

@@ -107,7 +107,7 @@ final class NodeLabels {
   }
 
   /** Each file gets all entries, because any of them can be the newest after a cold start. */
-  void save(ElectionRecord committed) {
+  void saveToConfigFiles(ElectionRecord committed) {
     for (LeaderLink link : accepted(committed)) {
       NodeReport node = link.seizure().report();
       LeaderLink.SaveAttempt attempt =

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Tracks the operators' commands until they are answered. The core executes a switchover or a
  * settle. A pause of failovers is only a change of the record, which this class makes.
+ *
+ * <p>A command is first queued, then running, then finished with a result, and finally answered.
  */
 @NullMarked
 final class OperatorOrders {
@@ -58,8 +60,8 @@ final class OperatorOrders {
   }
 
   /** Keeps {@link Context#awaitsSettle()} true while a settle is queued. */
-  void noteQueued() {
-    queue.forEach(order -> context.awaits(order.order()));
+  void extendSettleWait() {
+    queue.forEach(order -> context.noteUnanswered(order.order()));
   }
 
   boolean hasQueued() {
@@ -106,7 +108,7 @@ final class OperatorOrders {
       commits.proposeFitted(record.withPaused(pause.paused()));
       return false;
     }
-    labels.save(record);
+    labels.saveToConfigFiles(record);
     boolean complete = links.areIdle() && announced || context.now() - lastOrderAt >= SAVE_MILLIS;
     if (complete) {
       finish(new CoreAction.AnswerOperator(queue.remove().ticket(), new OrderResult.Done()));
@@ -118,7 +120,7 @@ final class OperatorOrders {
     if (tickets.remove(answer.ticket())) {
       answers.add(answer);
       if (answer.result() instanceof OrderResult.Done) {
-        context.orderDone();
+        context.stopAwaitingSettle();
       }
     }
   }

@@ -22,9 +22,9 @@ import org.jspecify.annotations.Nullable;
  * Takes one node from all other participants, and is afterwards the only way to write to it.
  *
  * <p>The connection first names itself, then lists the connections, then closes the others with
- * such a name, and only then reads the register. Of two participants, the later one to list sees
- * the other. So at most one connection is left, and whatever succeeds on it precedes the next
- * leader's first read.
+ * such a name, and then reads the register again. Only that read counts. Of two participants, the
+ * later one to list sees the other. So at most one connection is left, and whatever succeeds on it
+ * precedes the next leader's first read.
  */
 @NullMarked
 final class Seizure {

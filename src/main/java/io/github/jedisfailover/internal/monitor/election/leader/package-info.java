@@ -2,7 +2,11 @@
  * Wins an election and leads for one term. Only this package changes registers and roles on the
  * nodes.
  *
- * <h2>Why a deposed leader cannot promote a replica</h2>
+ * <p>A term counts leaders, a sequence counts one leader's commits, and an epoch counts failover
+ * attempts. A command passes from {@code CoreLinks} through {@code LeaderLinks} to the node's
+ * {@code LeaderLink}, whose {@code Seizure} owns the {@code NodeChannel}.
+ *
+ * <h2>Why a deposed leader cannot replace the master</h2>
  *
  * <p>A leader may not know that it was deposed, for example after a long garbage collection. Three
  * rules stop it, and none depends on a clock.
@@ -20,8 +24,9 @@
  *       never moves a command to a new connection.
  * </ol>
  *
- * <p>A failover that began before the takeover can still send its promotion to a node that the
- * successor has not seized. That node does not become the group's master, because the leader must
- * commit a new master before {@code Announcer} publishes it or a lease is granted for it.
+ * <p>A command that needs no further commit can still reach a node that the successor has not
+ * seized, such as the promotion of a failover that began before the takeover. That node does not
+ * become the group's master, because the leader must commit a new master before {@code Announcer}
+ * publishes it or a lease is granted for it.
  */
 package io.github.jedisfailover.internal.monitor.election.leader;

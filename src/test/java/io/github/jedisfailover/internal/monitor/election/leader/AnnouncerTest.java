@@ -41,7 +41,7 @@ class AnnouncerTest implements LeaderLinks.Listener {
         new CoreAction.PublishTopology("g", TopologySnapshot.UNKNOWN, MasterProcess.ANY, ""));
     context.beginStep(1_100, Long.MAX_VALUE);
     announcer.announceIfDue(record, false, 0, links, () -> Readiness.FULL);
-    assertThat(announcer.isSettled()).isTrue();
+    assertThat(announcer.hasExaminedNodes()).isTrue();
 
     announcer.noteStep(reply(MASTER), List.of(new CoreAction.AskInfo(REPLICA)));
     assertThat(announcer.isReadyForOrders()).isFalse();

@@ -42,9 +42,9 @@ class CommitsTest {
     boolean masterSaves;
 
     @Override
-    public void write(ElectionRecord record, Members holders, boolean newMaster) {
+    public void write(ElectionRecord record, Members holders, boolean masterMustSave) {
       reachable.stream().filter(holders.all()::contains).forEach(node -> stored.put(node, record));
-      masterSaves = newMaster;
+      masterSaves = masterMustSave;
     }
 
     @Override
