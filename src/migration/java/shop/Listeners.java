@@ -7,6 +7,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.connection.stream.Consumer;
 import org.springframework.data.redis.connection.stream.ReadOffset;
 import org.springframework.data.redis.connection.stream.StreamOffset;
@@ -14,6 +15,7 @@ import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.data.redis.listener.ChannelTopic;
 import org.springframework.data.redis.listener.RedisMessageListenerContainer;
 import org.springframework.data.redis.stream.StreamMessageListenerContainer;
+import org.springframework.data.redis.stream.StreamMessageListenerContainer.StreamReadRequest;
 import org.springframework.session.events.SessionDeletedEvent;
 
 /**
@@ -39,9 +41,8 @@ class Listeners {
     String group = UUID.randomUUID().toString();
     redis.opsForStream().createGroup("jobs", group);
     var container = StreamMessageListenerContainer.create(factory);
-    container.receive(
-        Consumer.from(group, "one"),
-        StreamOffset.create("jobs", ReadOffset.lastConsumed()),
+    container.register(
+        request(factory, group, false),
         entry -> {
           if (entry.getValue().get("text").startsWith("stall")) {
             pauseWrites(redis);
@@ -50,11 +51,27 @@ class Listeners {
           received.add("entry " + entry.getValue().get("text"));
         });
     redis.opsForStream().createGroup("jobs", group + "-auto");
-    container.receiveAutoAck(
-        Consumer.from(group + "-auto", "one"),
-        StreamOffset.create("jobs", ReadOffset.lastConsumed()),
+    container.register(
+        request(factory, group + "-auto", true),
         entry -> received.add("auto " + entry.getValue().get("text")));
     return container;
+  }
+
+  /**
+   * By default, any error ends a listener, and this library must work with that. Lettuce fails a
+   * read if Sentinel's {@code CLIENT KILL} resets its connection, so its listeners continue after
+   * errors.
+   */
+  private static StreamReadRequest<String> request(
+      RedisConnectionFactory factory, String group, boolean autoAck) {
+    var request =
+        StreamReadRequest.builder(StreamOffset.create("jobs", ReadOffset.lastConsumed()))
+            .consumer(Consumer.from(group, "one"))
+            .autoAcknowledge(autoAck);
+    if (factory instanceof LettuceConnectionFactory) {
+      request.cancelOnError(error -> false);
+    }
+    return request.build();
   }
 
   /** The pause is longer than Jedis' default socket timeout. */
