@@ -77,7 +77,8 @@ public final class Observation implements AutoCloseable {
             new CallWatch.Listener() {
               @Override
               public void resumed(NodeAddress from, NodeAddress to, long gapNanos) {
-                writesResumed(from, to, Duration.ofNanos(gapNanos));
+                Duration gap = Duration.ofNanos(gapNanos);
+                parts.topology().inStep(now -> writesResumed(now, from, to, gap));
               }
 
               @Override
@@ -151,8 +152,10 @@ public final class Observation implements AutoCloseable {
     return snapshot.master().filter(NodeView::reachable).map(NodeView::address);
   }
 
-  private void writesResumed(NodeAddress from, NodeAddress to, Duration gap) {
-    long epoch = figures.topology().version().configEpoch();
+  /** Runs under the hub's lock, because a write can succeed before the change is complete. */
+  private void writesResumed(
+      TopologySnapshot topology, NodeAddress from, NodeAddress to, Duration gap) {
+    long epoch = topology.version().configEpoch();
     narrator.resumed(to, gap);
     events.publish(new FailoverEvent.WritesResumed(client, clock.wallNow(), from, to, epoch, gap));
   }

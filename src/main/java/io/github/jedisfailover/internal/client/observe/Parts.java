@@ -1,12 +1,12 @@
 package io.github.jedisfailover.internal.client.observe;
 
 import io.github.jedisfailover.config.FailoverConfig;
+import io.github.jedisfailover.internal.base.runtime.TopologyHub;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
 import io.github.jedisfailover.internal.client.pool.NodePools;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.topology.TopologySource;
-import io.github.jedisfailover.topology.TopologyView;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public record Parts(
     Supplier<FailoverConfig> settings,
-    TopologyView topology,
+    TopologyHub topology,
     TopologySource source,
     NodePools pools,
     Probes probes,
