@@ -13,8 +13,11 @@ import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
+import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.internal.monitor.election.register.SavedMajority;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -33,6 +36,7 @@ public final class Context {
   public static final long NEVER = Long.MIN_VALUE / 4;
 
   private static final long SETTLE_RETRY_MILLIS = 5_000;
+  private static final int MAX_SAVE_HISTORIES = 64;
 
   private final MasterSettings settings;
   private final Departures departures;
@@ -41,6 +45,7 @@ public final class Context {
   private final List<ElectionAction> actions = new ArrayList<>();
   private final Map<Long, NodeChannel> channels = new TreeMap<>();
   private final Map<NodeAddress, IdleConnection> subscriptions = new TreeMap<>();
+  private final Map<String, SaveHistory> saveHistories = new LinkedHashMap<>(16, 0.75f, true);
   private final Routes routes;
   private final OtherManagers managers = new OtherManagers();
   private final KeyspaceEventsWarning keyspaceEvents = new KeyspaceEventsWarning();
@@ -276,6 +281,28 @@ public final class Context {
 
   public void noteUseWithoutLeader(String runId) {
     usedWithoutLeader = runId;
+  }
+
+  /** Only the histories of the most recently seized processes are kept. */
+  public SaveHistory saveHistory(String runId) {
+    SaveHistory history = saveHistories.computeIfAbsent(runId, any -> new SaveHistory());
+    if (saveHistories.size() > MAX_SAVE_HISTORIES) {
+      saveHistories.remove(saveHistories.keySet().iterator().next());
+    }
+    return history;
+  }
+
+  /**
+   * Empty after Sentinels or voters have managed the group, because no file has their decisions.
+   */
+  public Optional<SavedMajority> savedMajority(Registers registers) {
+    return SavedMajority.of(
+            registers,
+            nodes(),
+            settings.copies(),
+            settings.promotesUncertain(),
+            node -> subscription(node) == IdleConnection.CLOSED)
+        .filter(any -> managers.latest() == null);
   }
 
   /** Returns true only once, so that later terms do not warn again of unsaved state. */

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.follower;
 
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
-import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.context.AbsenceCause;
@@ -55,7 +54,7 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       boolean yields,
       boolean lasting) {
     String refusal = refusal(survey, context.seeds());
-    String shortage = shortage(survey, context.nodes(), lasting);
+    String shortage = shortage(survey, context, lasting);
     if (!refusal.isEmpty()) {
       return new SurveyVerdict(Kind.REFUSED, refusal, !managed && !shortage.isEmpty());
     } else if (managed || order instanceof Order.Settle) {
@@ -146,14 +145,14 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
   }
 
   /** Why too few nodes can take part in an election; empty if enough can. */
-  private static String shortage(Survey survey, CoreInput.Seeds seeds, boolean lasting) {
+  private static String shortage(Survey survey, Context context, boolean lasting) {
     Registers registers = survey.registers();
-    if (registers.proven().isPresent()) {
+    if (registers.proven().isPresent() || context.savedMajority(registers).isPresent()) {
       return "";
     }
     Map<NodeAddress, String> problems = problems(survey, registers);
     List<String> missing = new ArrayList<>();
-    for (NodeAddress node : registers.required(seeds)) {
+    for (NodeAddress node : registers.required(context.nodes())) {
       if (problems.containsKey(node)) {
         missing.add(node + " " + ReadinessFields.parse(problems.get(node)).text());
       } else if (!survey.reports.containsKey(node)) {

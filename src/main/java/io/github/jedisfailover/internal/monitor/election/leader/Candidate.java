@@ -9,12 +9,14 @@ import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.FoundingRule;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.DecisiveState;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.Members;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.internal.monitor.election.register.SavedMajority;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collection;
 import java.util.HashSet;
@@ -41,9 +43,6 @@ public final class Candidate implements Seizure.Owner {
   private static final long PHASE_MILLIS = 1_500;
 
   private static final int MAX_DOUBLINGS = 2;
-
-  /** A term that begins without some members must exceed those that they may have seen. */
-  private static final long TERM_GAP = 1_000;
 
   private final Context context;
   private final Mandate mandate;
@@ -158,10 +157,17 @@ public final class Candidate implements Seizure.Owner {
             context.settings().name(),
             context.seeds(),
             mandate.known());
-    needsAll = registers.proven().isEmpty();
+    boolean recovers = registers.proven().isEmpty();
+    Optional<SavedMajority> saved =
+        context.savedMajority(registers).filter(any -> forcedMaster().isEmpty());
+    needsAll = recovers && saved.isEmpty();
     Optional<ElectionRecord> previous = registers.proven().or(registers::newest);
     Optional<Members> members =
-        registers.proven().map(ElectionRecord::members).or(() -> recoveredMembers(registers));
+        registers
+            .proven()
+            .map(ElectionRecord::members)
+            .or(() -> saved.map(SavedMajority::members))
+            .or(() -> recoveredMembers(registers));
     Optional<PersistentState.Group> group = members.flatMap(any -> group(previous, registers));
     if (members.isEmpty() || group.isEmpty()) {
       failure = failure.isEmpty() ? "too few nodes could be taken over" + lastLoss : failure;
@@ -181,31 +187,27 @@ public final class Candidate implements Seizure.Owner {
       }
     }
     boolean continues = previous.filter(p -> p.group().equals(group.get())).isPresent();
-    boolean omits =
-        needsAll
-            && (forcedMaster().isPresent()
-                || previous
-                    .filter(p -> !members.get().all().containsAll(p.members().all()))
-                    .isPresent());
+    boolean skipsTerms = recovers && (forcedMaster().isPresent() || previous.isPresent());
     long term =
         Math.max(
                 context.outbidBy(),
                 Math.max(registers.highestTerm(), mandate.surveyed().highestTerm()))
-            + (omits ? TERM_GAP : 1);
+            + (skipsTerms ? DecisiveState.TERM_GAP : 1);
     inheritedLeaseMillis = previous.map(ElectionRecord::leaseMillis).orElse(0L);
+    int copies = previous.map(p -> copies(p, registers)).orElse(possibleCopies());
     first =
         new ElectionRecord(
             previous.map(ElectionRecord::groupId).orElse(context.id()),
             term,
             0,
             members.get(),
-            previous.map(p -> copies(p, registers)).orElse(possibleCopies()),
+            copies,
             context.settings().downAfterMillis(),
             previous.filter(ElectionRecord::suspect).isPresent(),
-            continues && !needsAll && previous.orElseThrow().confirmed(),
+            continues && !recovers && previous.orElseThrow().confirmed(),
             Math.max(
                 group.get().configEpoch(), previous.map(ElectionRecord::currentEpoch).orElse(0L)),
-            group.get(),
+            saved.isPresent() && copies > 0 ? withAllAttached(group.get()) : group.get(),
             continues ? previous.orElseThrow().promotions() : List.of(),
             continues ? previous.orElseThrow().labels() : List.of(),
             previous.filter(ElectionRecord::paused).isPresent());
@@ -213,7 +215,8 @@ public final class Candidate implements Seizure.Owner {
       if (!seizure.isSeized()
           || !members.get().all().contains(seizure.channel.node())
               && !carriesMember(seizure, members.get())
-          || !needsAll && !seizure.report().isValid()) {
+          || saved.filter(majority -> !majority.includes(seizure.report())).isPresent()
+          || !recovers && !seizure.report().isValid()) {
         seizure.channel.close(); // The leader lets it join later.
       } else if (!seizure.isAlias()) {
         // The previous run ID stays, because a promise must not make a blank register count.
@@ -234,13 +237,22 @@ public final class Candidate implements Seizure.Owner {
    * copies.
    */
   private int copies(ElectionRecord previous, Registers registers) {
-    boolean mayBeOutdated = needsAll || !previous.confirmed() || mandate.lastHello() != null;
+    boolean mayBeOutdated =
+        registers.proven().isEmpty() || !previous.confirmed() || mandate.lastHello() != null;
     boolean masterRuns =
         !registers
             .where(n -> n.info().master() && n.runId().equals(previous.masterRunId()))
             .isEmpty();
     int raised = masterRuns ? previous.copiesFor(context.settings().copies()) : 0;
     return Math.max(previous.copies(), mayBeOutdated ? possibleCopies() : raised);
+  }
+
+  /** No file has the commit that allowed a replica to acknowledge writes. */
+  private static PersistentState.Group withAllAttached(PersistentState.Group group) {
+    Set<NodeAddress> all = new TreeSet<>(group.attached());
+    all.addAll(group.replicas());
+    all.remove(group.master());
+    return group.withAttached(List.copyOf(all));
   }
 
   /** For an impossible setting, one copy protects earlier writes and blocks no other client. */
@@ -271,7 +283,10 @@ public final class Candidate implements Seizure.Owner {
     }
   }
 
-  /** Without a proven record, all required nodes are needed, unless an operator overrules that. */
+  /**
+   * Without a valid or saved majority, all required nodes are needed, unless an operator overrules
+   * that.
+   */
   private Optional<Members> recoveredMembers(Registers registers) {
     Set<NodeAddress> seized = addresses(registers.own());
     Set<NodeAddress> members = registers.required(context.nodes());

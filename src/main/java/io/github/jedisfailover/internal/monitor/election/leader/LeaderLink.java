@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.context.KeyspaceEventsWarning;
-import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
@@ -25,9 +24,8 @@ import org.jspecify.annotations.Nullable;
 final class LeaderLink {
   private static final long RETRY_MILLIS = 100;
   private static final long CHECK_MILLIS = 1_000;
-  private static final List<List<String>> REWRITE = List.of(List.of("CONFIG", "REWRITE"));
 
-  /** The commit of a promotion must not wait for the node's disk. This applies if none follows. */
+  /** A promoted node saves its role with the commit that follows, or else after this time. */
   private static final long REWRITE_DELAY_MILLIS = 50;
 
   /** A seized node joins after the next commit, which proves that no later leader exists. */
@@ -36,10 +34,6 @@ final class LeaderLink {
     JOINING,
     JOINED
   }
-
-  /** The leader tries again to save the state if one of these changes. */
-  record SaveAttempt(
-      List<LabelledNode> labels, boolean paused, RewriteRule.Permission permission) {}
 
   final NodeAddress address;
   @Nullable Seizure seizure;
@@ -65,12 +59,6 @@ final class LeaderLink {
 
   /** The node ID that this leader writes; empty until the process is recorded. */
   String label = "";
-
-  /** The last attempt to save the state, even if it was skipped; {@code null} before the first. */
-  @Nullable SaveAttempt saveAttempt;
-
-  /** Whether that attempt has succeeded; {@code null} until the node has replied. */
-  @Nullable Boolean saved;
 
   private final Context context;
 
@@ -118,13 +106,6 @@ final class LeaderLink {
         .hasRoomFor(seizure().register(seizure().report().runId(), record.term(), record, label));
   }
 
-  /** Saves the state without a role change, unless the operator forbids that. */
-  void save() {
-    if (RewriteRule.permission(seizure().report().register()) != RewriteRule.Permission.FORBIDDEN) {
-      seizure().channel.send(REWRITE, replies -> saved = NodeChannel.error(replies).isEmpty());
-    }
-  }
-
   boolean hasStored(ElectionRecord record) {
     return stored >= record.sequence();
   }
@@ -154,8 +135,6 @@ final class LeaderLink {
     subscribers = List.of();
     keyspaceEvents = List.of();
     label = "";
-    saveAttempt = null;
-    saved = null;
     stored = -1;
     written = "";
     writtenLabels = null;
@@ -209,6 +188,7 @@ final class LeaderLink {
 
   private void restore() {
     changes++;
+    seizure().file().overwritten(seizure().report().register());
     stored = -1;
     writtenLabels = null;
     context.log(
@@ -220,7 +200,7 @@ final class LeaderLink {
   /**
    * Sends the record unless the node has it. At most one write is in flight.
    *
-   * @param saves whether the node then saves its role and register, while the commit completes
+   * @param saves whether the node saves its role and register even if the commit needs no rewrite
    */
   void write(ElectionRecord record, boolean saves) {
     if (hasStored(record) || !context.isDue(writeAt)) {
@@ -250,7 +230,8 @@ final class LeaderLink {
                   writeAt = context.now() + (error.isEmpty() ? 0 : RETRY_MILLIS);
                 });
     if (saves) {
-      rewrite();
+      rewriteAt = Long.MAX_VALUE;
+      seizure().file().saveLastWrite();
     }
   }
 
@@ -263,7 +244,7 @@ final class LeaderLink {
 
   private void rewrite() {
     rewriteAt = Long.MAX_VALUE;
-    seizure().channel.send(REWRITE, replies -> {});
+    seizure().file().rewrite();
   }
 
   void erase() {

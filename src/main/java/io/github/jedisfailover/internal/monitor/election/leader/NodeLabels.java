@@ -1,17 +1,11 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
 import io.github.jedisfailover.internal.base.text.IpText;
-import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
-import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
-import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
 import io.github.jedisfailover.internal.monitor.election.identity.LabelRule;
 import io.github.jedisfailover.internal.monitor.election.identity.NodeMap;
-import io.github.jedisfailover.internal.monitor.election.leader.RewriteRule.Permission;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.LabelledNode;
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
-import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -86,7 +80,7 @@ final class NodeLabels {
           new LabelRule.Holder(
               record.addressOf(runId).orElseGet(() -> memberAt(link, record)),
               link.label,
-              link.saved));
+              link.seizure().file().isSaved()));
     }
     return fit(record.withLabels(LabelRule.next(record, holders, map.seeds().names())));
   }
@@ -109,86 +103,9 @@ final class NodeLabels {
   /** Each file gets all entries, because any of them can be the newest after a cold start. */
   void saveToConfigFiles(ElectionRecord committed) {
     for (LeaderLink link : accepted(committed)) {
-      NodeReport node = link.seizure().report();
-      LeaderLink.SaveAttempt attempt =
-          new LeaderLink.SaveAttempt(
-              committed.labels(), committed.paused(), RewriteRule.permission(node.register()));
-      if (link.saveAttempt == null && wasSaved(node, committed)) {
-        link.saveAttempt = attempt;
-      }
-      if (attempt.equals(link.saveAttempt) || !link.hasStored(committed)) {
-        continue;
-      }
-      link.saveAttempt = attempt;
-      if (attempt.permission() == Permission.ALLOWED || Boolean.TRUE.equals(link.saved)) {
-        link.save();
-      } else if (attempt.permission() == Permission.UNSTATED) {
-        saveIfSafe(link);
+      if (link.hasStored(committed)) {
+        link.seizure().file().maintain();
       }
     }
-  }
-
-  /**
-   * A rewrite adds the modules and the ACL users to the file. If they came from the command line or
-   * an included file, they are then declared twice, and the server cannot restart.
-   */
-  private void saveIfSafe(LeaderLink link) {
-    InfoReport info = link.seizure().report().info();
-    if (info.rewritesModules()) {
-      warn(link, "modules");
-      return;
-    }
-    link.seizure()
-        .channel
-        .send(
-            List.of(List.of("CONFIG", "GET", "aclfile"), NodeReport.CLIENT_ID),
-            replies -> {
-              if (NodeReport.setting(replies.get(0)).orElse("").isEmpty() && info.hasConfigFile()) {
-                saveWithoutUsers(link, replies.get(1).toString());
-              } else {
-                link.save();
-              }
-            });
-  }
-
-  /** A named user proves that users are declared, and its denied ACL LIST would be logged. */
-  private void saveWithoutUsers(LeaderLink link, String clientId) {
-    NodeChannel channel = link.seizure().channel;
-    channel.send(
-        List.of(List.of("CLIENT", "LIST", "ID", clientId)),
-        own -> {
-          if (!List.of(own.get(0).toString().split("\\s")).contains("user=default")) {
-            warn(link, "ACL users");
-            return;
-          }
-          channel.send(
-              List.of(List.of("ACL", "LIST"), List.of("CONFIG", "GET", "requirepass")),
-              replies -> {
-                if (RewriteRule.hasOnlyBuiltInUser(replies.get(0), replies.get(1))) {
-                  link.save();
-                } else {
-                  warn(link, "ACL users");
-                }
-              });
-        });
-  }
-
-  private void warn(LeaderLink link, String cause) {
-    if (context.claimRewriteWarning()) {
-      context.log(
-          CoreAction.Level.WARNING,
-          "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart of all nodes, an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
-              .formatted(link.address, cause, RewriteRule.ALLOWS, Register.SETTING));
-    }
-  }
-
-  /** Whether an earlier leader has had this process save the same entries. */
-  private static boolean wasSaved(NodeReport node, ElectionRecord committed) {
-    ElectionRecord found = node.register().record();
-    return node.isValid()
-        && found != null
-        && found.labels().equals(committed.labels())
-        && found.paused() == committed.paused()
-        && committed.labelled(node.register().label()).filter(LabelledNode::saved).isPresent();
   }
 }

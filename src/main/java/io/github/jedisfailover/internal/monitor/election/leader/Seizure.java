@@ -55,9 +55,9 @@ final class Seizure {
   private final Context context;
   private Owner owner;
   private @Nullable NodeReport report;
+  private @Nullable ConfigFile file;
   private Seizure carrier = this;
   private long clientId;
-  private boolean seized;
 
   Seizure(Context context, NodeAddress node, Owner owner) {
     this.context = context;
@@ -160,7 +160,7 @@ final class Seizure {
             : owner.objection(read.get());
     if (objection.isEmpty()) {
       report = read.orElseThrow();
-      seized = true;
+      file = new ConfigFile(context, channel, report);
       if (report.register().kind() == Register.Kind.DAMAGED) {
         context.log(
             CoreAction.Level.WARNING,
@@ -183,13 +183,18 @@ final class Seizure {
   }
 
   boolean isSeized() {
-    return carrier.seized && carrier.channel.isOpen() && channel.isOpen();
+    return carrier.file != null && carrier.channel.isOpen() && channel.isOpen();
   }
 
   /** What the node held when it was seized. */
   NodeReport report() {
     NodeReport read = Objects.requireNonNull(carrier.report);
     return isAlias() ? read.at(channel.node()) : read;
+  }
+
+  /** Available once the node is seized. */
+  ConfigFile file() {
+    return Objects.requireNonNull(carrier.file);
   }
 
   /** Takes over the operator's words from a later read of the setting. */
@@ -223,9 +228,7 @@ final class Seizure {
           "ERR the value has more than %d characters, the limit for this version of Redis. Upgrade to Redis 7 or later, or use fewer replicas"
               .formatted(report().maxLength()));
     } else {
-      channel.send(
-          List.of(List.of("CONFIG", "SET", Register.SETTING, value)),
-          replies -> callback.accept(NodeChannel.error(replies)));
+      file().store(register, value, callback);
     }
     return value;
   }
@@ -250,13 +253,8 @@ final class Seizure {
 
   /** Removes the register and the label, so that the node can join another group. */
   void erase() {
-    channel.send(
-        List.of(
-            List.of(
-                "CONFIG",
-                "SET",
-                Register.SETTING,
-                report().register().withLabel("").operatorWords())),
-        replies -> {});
+    String words = report().register().withLabel("").operatorWords();
+    file().overwritten(Register.parse(words));
+    channel.send(List.of(List.of("CONFIG", "SET", Register.SETTING, words)), replies -> {});
   }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param id the node ID in the label
  * @param address where the node's last recorded process was known
- * @param saved whether the label is in the node's configuration file
+ * @param saved whether the node's configuration file has the label and the {@link DecisiveState}
  * @param names the host names that stand for the node
  */
 @NullMarked

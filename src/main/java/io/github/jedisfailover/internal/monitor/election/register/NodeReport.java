@@ -66,7 +66,10 @@ public record NodeReport(
     return info.runId();
   }
 
-  /** Whether the register was written to this very process. Only then it counts for a majority. */
+  /**
+   * Whether the register was written to this very process. Otherwise it counts only in a {@link
+   * SavedMajority}.
+   */
   public boolean isValid() {
     return register.runId().equals(runId());
   }

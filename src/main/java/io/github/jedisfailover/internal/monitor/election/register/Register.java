@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param operatorWords the rest of the setting, which every write preserves, and the node's label
  * @param runId the process to which the register was written. In any other process the register
- *     comes from an older configuration file, and is only a hint
+ *     comes from an older configuration file, and lacks later commits
  * @param clientId the connection that wrote it
  * @param promised the highest term that a leader or candidate has written
  * @param record {@code null} if there is none, or if it cannot be read
@@ -123,6 +123,13 @@ public record Register(
                     : Stream.of(LABEL + record.groupId() + "/" + nodeId))
             .collect(Collectors.joining(" "));
     return new Register(kind, words, runId, clientId, promised, record);
+  }
+
+  /** Whether the leaders have this node save each change of its {@link DecisiveState}. */
+  public boolean isMarkedSaved() {
+    return record != null
+        && record.labelled(label()).filter(LabelledNode::saved).isPresent()
+        && RewriteRule.permission(this) != RewriteRule.Permission.FORBIDDEN;
   }
 
   public boolean hasWord(String word) {

@@ -1,7 +1,5 @@
-package io.github.jedisfailover.internal.monitor.election.leader;
+package io.github.jedisfailover.internal.monitor.election.register;
 
-import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
-import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -15,15 +13,15 @@ import org.jspecify.annotations.NullMarked;
  * them too ({@code ACLAppendUserForLoading} in acl.c). No command shows where a user was declared.
  */
 @NullMarked
-final class RewriteRule {
-  static final String ALLOWS = "jedis-failover-rewrite=yes";
+public final class RewriteRule {
+  public static final String ALLOWS = "jedis-failover-rewrite=yes";
   private static final String FORBIDS = "jedis-failover-rewrite=no";
 
   /** Only some versions list these rules for the built-in user. */
   private static final Set<String> IMPLIED = Set.of("sanitize-payload", "alldbs");
 
   /** What the operator's words in {@link Register#SETTING} declare. */
-  enum Permission {
+  public enum Permission {
     ALLOWED,
     FORBIDDEN,
     UNSTATED
@@ -31,7 +29,7 @@ final class RewriteRule {
 
   private RewriteRule() {}
 
-  static Permission permission(Register register) {
+  public static Permission permission(Register register) {
     if (register.hasWord(FORBIDS)) {
       return Permission.FORBIDDEN;
     }
@@ -45,7 +43,7 @@ final class RewriteRule {
    * @param users the reply to {@code ACL LIST}
    * @param requirepass the reply to {@code CONFIG GET requirepass}
    */
-  static boolean hasOnlyBuiltInUser(Object users, Object requirepass) {
+  public static boolean hasOnlyBuiltInUser(Object users, Object requirepass) {
     if (!(users instanceof List<?> lines
         && lines.size() == 1
         && lines.get(0) instanceof String line)) {

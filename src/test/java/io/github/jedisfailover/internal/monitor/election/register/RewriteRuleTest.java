@@ -1,9 +1,8 @@
-package io.github.jedisfailover.internal.monitor.election.leader;
+package io.github.jedisfailover.internal.monitor.election.register;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
-import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

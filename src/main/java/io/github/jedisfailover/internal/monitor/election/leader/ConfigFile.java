@@ -1,0 +1,215 @@
+package io.github.jedisfailover.internal.monitor.election.leader;
+
+import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
+import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.election.context.Context;
+import io.github.jedisfailover.internal.monitor.election.context.NodeChannel;
+import io.github.jedisfailover.internal.monitor.election.context.SaveHistory;
+import io.github.jedisfailover.internal.monitor.election.context.SaveHistory.Content;
+import io.github.jedisfailover.internal.monitor.election.register.DecisiveState;
+import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule.Permission;
+import java.util.List;
+import java.util.function.Consumer;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+
+/** Keeps the register of one seized node in its configuration file, and reports failures. */
+@NullMarked
+final class ConfigFile {
+  private static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
+
+  private final Context context;
+  private final NodeChannel channel;
+  private final InfoReport info;
+  private final SaveHistory history;
+
+  /** The node's register, once it has run all commands that were sent. */
+  private Register held;
+
+  /** Without {@link Permission#ALLOWED}, this content needs no further attempt. */
+  private @Nullable Content handled;
+
+  private boolean lastWriteSaved;
+
+  ConfigFile(Context context, NodeChannel channel, NodeReport node) {
+    this.context = context;
+    this.channel = channel;
+    info = node.info();
+    history = context.saveHistory(node.runId());
+    held = node.register();
+    if (held.isMarkedSaved()) {
+      history.noteRewritable();
+      handled = node.isValid() ? Content.of(held) : null;
+    }
+  }
+
+  /** The setting was replaced without {@link #store}. */
+  void overwritten(Register found) {
+    held = found;
+  }
+
+  /**
+   * Sets the register. If its {@link DecisiveState} changes, the callback waits for the rewrite. An
+   * error of the rewrite is not passed on, because a full disk must not prevent a failover.
+   *
+   * @param value the register's text
+   * @param callback receives the error, which is empty if the node has stored the value
+   */
+  void store(Register next, String value, Consumer<String> callback) {
+    Register before = held;
+    held = next;
+    boolean saves = isRewritable() && !DecisiveState.of(before).equals(DecisiveState.of(next));
+    List<String> set = List.of("CONFIG", "SET", Register.SETTING, value);
+    lastWriteSaved = saves;
+    if (saves) {
+      noteAttempt();
+    }
+    channel.send(
+        saves ? List.of(set, REWRITE) : List.of(set),
+        replies -> {
+          String error = NodeChannel.error(replies.subList(0, 1));
+          if (!error.isEmpty()) {
+            held = before;
+          } else if (saves) {
+            noteReply(replies);
+          }
+          callback.accept(error);
+        });
+  }
+
+  /** Saves a changed role with the register, whatever the operator's words say. */
+  void rewrite() {
+    noteAttempt();
+    channel.send(List.of(REWRITE), this::noteReply);
+  }
+
+  /** Like {@link #rewrite()}, unless the last write has included a rewrite. */
+  void saveLastWrite() {
+    if (!lastWriteSaved) {
+      rewrite();
+    }
+  }
+
+  /**
+   * Saves changed labels, and retries a rewrite that has failed or got no reply. With {@link
+   * Permission#ALLOWED} it also saves after a takeover, because earlier releases save fewer
+   * commits.
+   */
+  void maintain() {
+    if (permission() == Permission.FORBIDDEN) {
+      return;
+    }
+    Content content = Content.of(held);
+    boolean changed =
+        !history.hasAttempted(content)
+            && (permission() == Permission.ALLOWED || !content.equals(handled));
+    boolean retries =
+        history.mayRetry(context.now()) && (history.hasFailed() || !held.isMarkedSaved());
+    if (retries || changed && (permission() == Permission.ALLOWED || isRewritable())) {
+      rewrite();
+    } else if (changed) {
+      handled = content;
+      rewriteIfSafe();
+    }
+  }
+
+  /** Whether the file follows the decisive commits; {@code null} if the record knows best. */
+  @Nullable Boolean isSaved() {
+    return permission() == Permission.FORBIDDEN ? Boolean.FALSE : history.result();
+  }
+
+  private Permission permission() {
+    return RewriteRule.permission(held);
+  }
+
+  private boolean isRewritable() {
+    return permission() != Permission.FORBIDDEN && (history.isRewritable() || held.isMarkedSaved());
+  }
+
+  private void rewriteUnlessForbidden() {
+    if (permission() != Permission.FORBIDDEN) {
+      rewrite();
+    }
+  }
+
+  private void noteAttempt() {
+    handled = null;
+    history.noteAttempt(Content.of(held), context.now());
+  }
+
+  private void noteReply(List<Object> replies) {
+    String error = NodeChannel.error(replies);
+    boolean hasNoFile = error.contains("without a config file");
+    if (error.isEmpty() || hasNoFile) {
+      history.stopRetrying();
+    }
+    if (error.isEmpty() && history.hasFailed()) {
+      context.log(
+          CoreAction.Level.NOTICE, "The election state is saved again on " + channel.node());
+    } else if (!error.isEmpty() && !history.hasFailed()) {
+      context.log(
+          hasNoFile ? CoreAction.Level.NOTICE : CoreAction.Level.WARNING,
+          "CONFIG REWRITE failed on %s (%s). After a restart, the node lacks its current role and election state, so an operator may have to choose the master%s"
+              .formatted(
+                  channel.node(),
+                  error,
+                  history.isRewritable()
+                      ? ", or the outdated file may undo a failover. Correct the cause before you restart the node"
+                      : ". Give the server a configuration file that it can rewrite"));
+    }
+    history.noteResult(error.isEmpty());
+  }
+
+  /**
+   * A rewrite adds the modules and the ACL users to the file. If they came from the command line or
+   * an included file, they are then declared twice, and the server cannot restart.
+   */
+  private void rewriteIfSafe() {
+    if (info.rewritesModules()) {
+      warn("modules");
+      return;
+    }
+    channel.send(
+        List.of(List.of("CONFIG", "GET", "aclfile"), NodeReport.CLIENT_ID),
+        replies -> {
+          if (NodeReport.setting(replies.get(0)).orElse("").isEmpty() && info.hasConfigFile()) {
+            rewriteWithoutUsers(replies.get(1).toString());
+          } else {
+            rewriteUnlessForbidden();
+          }
+        });
+  }
+
+  /** A named user proves that users are declared, and its denied ACL LIST would be logged. */
+  private void rewriteWithoutUsers(String clientId) {
+    channel.send(
+        List.of(List.of("CLIENT", "LIST", "ID", clientId)),
+        own -> {
+          if (!List.of(own.get(0).toString().split("\\s")).contains("user=default")) {
+            warn("ACL users");
+            return;
+          }
+          channel.send(
+              List.of(List.of("ACL", "LIST"), List.of("CONFIG", "GET", "requirepass")),
+              replies -> {
+                if (RewriteRule.hasOnlyBuiltInUser(replies.get(0), replies.get(1))) {
+                  rewriteUnlessForbidden();
+                } else {
+                  warn("ACL users");
+                }
+              });
+        });
+  }
+
+  private void warn(String cause) {
+    if (context.claimRewriteWarning()) {
+      context.log(
+          CoreAction.Level.WARNING,
+          "The election state is not saved on %s before its first role change, because CONFIG REWRITE can prevent a server with %s from restarting. After a restart, the node cannot vote while another one is down, and an operator may have to choose the master. If only the main configuration file declares them, add the word %s to the setting '%s'"
+              .formatted(channel.node(), cause, RewriteRule.ALLOWS, Register.SETTING));
+    }
+  }
+}
