@@ -22,9 +22,9 @@
  *   <li>{@code LeasePoll} gets the lease for fenced writes from the registers, without the leader.
  * </ol>
  *
- * <p>A restart empties a register or restores an older one, which the run ID reveals. The protocol
- * assumes that a majority of the members never lacks a valid register at the same time. Beyond
- * that, all members together recover from the newest record that is left, and the core judges the
- * restarted nodes by their data.
+ * <p>A restart empties a register or restores an older one, which the run ID reveals. Without a
+ * majority of valid registers, a {@code SavedMajority} may elect, which assumes that its files have
+ * every decisive commit. Otherwise all members together recover from the newest record that is
+ * left. In both cases the core judges the restarted nodes by their data.
  */
 package io.github.jedisfailover.internal.monitor.election;

@@ -25,14 +25,15 @@ import org.jspecify.annotations.Nullable;
 @NullMarked
 record ElectionStatus(Facts facts, ElectionFacts election) {
   Table table() {
-    Table table = new Table(3, "NODE", "REGISTER", "MEMBER");
+    Table table = new Table(4, "NODE", "REGISTER", "MEMBER", "SAVED");
     for (NodeFacts node : facts.nodes()) {
       NodeAddress address = node.address();
       String member = election.members().contains(address) ? "yes" : "no";
       table.row(
           address.toString(),
           election.state(address).word(),
-          election.stored().isEmpty() ? "-" : member);
+          election.stored().isEmpty() ? "-" : member,
+          election.saved(address).map(saved -> saved ? "yes" : "no").orElse("-"));
     }
     return table;
   }
@@ -91,6 +92,9 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     Map<NodeAddress, String> registers = new TreeMap<>();
     facts.nodes().forEach(n -> registers.put(n.address(), election.state(n.address()).word()));
     all.put("registers", registers);
+    Map<NodeAddress, @Nullable Boolean> saved = new TreeMap<>();
+    registers.keySet().forEach(node -> saved.put(node, election.saved(node).orElse(null)));
+    all.put("saved", saved);
     all.put("leaderActive", election.leader().active().orElse(null));
     all.put("leader", election.leader().address().orElse(null));
     all.put("settings", election.leader().settings());

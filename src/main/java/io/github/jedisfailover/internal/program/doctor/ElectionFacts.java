@@ -62,9 +62,15 @@ public record ElectionFacts(
    * @param host the node's IP address, so that two names of one host are recognized
    * @param whyForeign empty unless the state is {@link State#FOREIGN}
    * @param origin relevant only if the state is {@link State#FOREIGN}
+   * @param saved whether the node's configuration file lets it vote after a restart
    */
   public record NodeRegister(
-      NodeAddress node, String host, State state, String whyForeign, Origin origin) {}
+      NodeAddress node,
+      String host,
+      State state,
+      String whyForeign,
+      Origin origin,
+      boolean saved) {}
 
   /** Where a node's election state comes from. */
   public enum Origin {
@@ -122,6 +128,14 @@ public record ElectionFacts(
         .map(NodeRegister::state)
         .findFirst()
         .orElse(State.UNKNOWN);
+  }
+
+  /** Empty if the node's register could not be read. */
+  public Optional<Boolean> saved(NodeAddress node) {
+    return registers.stream()
+        .filter(register -> register.node().equals(node) && register.state() != State.UNKNOWN)
+        .map(NodeRegister::saved)
+        .findFirst();
   }
 
   /** Whether a client leads, or would do so if enough nodes answered. */

@@ -97,6 +97,23 @@ class NodeElectionCommandsIT {
   }
 
   @Test
+  void statusShowsWhichNodesSaveTheirState() {
+    second.command("CONFIG", "SET", "ignore-warnings", "jedis-failover-rewrite=no");
+    stage.awaitHealthy(stage.client(ORDERS));
+
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(run(first, "status").out())
+                    .containsPattern(first + " +valid +yes +yes")
+                    .containsPattern(second + " +valid +yes +no"));
+    JsonObject saved =
+        run(first, "status --json").json().getAsJsonObject("election").getAsJsonObject("saved");
+    assertThat(saved.get(first.toString()).getAsBoolean()).isTrue();
+    assertThat(saved.get(second.toString()).getAsBoolean()).isFalse();
+  }
+
+  @Test
   void theLeadersSettingsAreShownAndOnlyAClientWithOthersCausesAWarning() {
     try (LogLines log = LogLines.from(Level.WARN)) {
       stage.awaitHealthy(

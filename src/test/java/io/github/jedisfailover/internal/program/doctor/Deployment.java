@@ -71,7 +71,8 @@ final class Deployment {
           hosts.getOrDefault(node, node),
           registers.getOrDefault(node, ElectionFacts.State.VALID),
           "",
-          origin);
+          origin,
+          true);
     }
   }
 

@@ -77,11 +77,16 @@ public record SavedMajority(Members members, List<NodeReport> voters) {
     if (node.isValid()) {
       return Optional.of(node.address());
     }
-    return newest
-        .labelled(node.register().label())
-        .filter(entry -> entry.saved() && node.register().isMarkedSaved())
+    return savedEntry(node, newest)
         .filter(entry -> node.info().data().startup().uptimeSeconds() >= UPTIME_SECONDS)
         .map(LabelledNode::address);
+  }
+
+  /** The node's entry, if both its own record and the newest one mark it as saved. */
+  public static Optional<LabelledNode> savedEntry(NodeReport node, ElectionRecord newest) {
+    return newest
+        .labelled(node.register().label())
+        .filter(entry -> entry.saved() && node.register().isMarkedSaved());
   }
 
   /**

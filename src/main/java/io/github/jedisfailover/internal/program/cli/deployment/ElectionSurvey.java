@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.monitor.election.register.Heartbeat;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
+import io.github.jedisfailover.internal.monitor.election.register.SavedMajority;
 import io.github.jedisfailover.internal.program.cli.deployment.ElectionQuestions.Answer;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts;
 import io.github.jedisfailover.internal.program.doctor.ElectionFacts.Origin;
@@ -203,8 +204,11 @@ final class ElectionSurvey {
     if (registers.proven().isPresent() || own.stream().anyMatch(a -> a.report().isEmpty())) {
       return List.of();
     }
-    Set<NodeAddress> required =
-        registers.required(new CoreInput.Seeds(name, recorded(known), map.seeds().names()));
+    CoreInput.Seeds seeds = new CoreInput.Seeds(name, recorded(known), map.seeds().names());
+    if (SavedMajority.of(registers, seeds, 0, false, node -> false).isPresent()) {
+      return List.of();
+    }
+    Set<NodeAddress> required = registers.required(seeds);
     registers.own().forEach(node -> required.remove(node.address()));
     return required.stream()
         .map(node -> map.hasRoute(node, node) ? node : located.current(node))
@@ -223,7 +227,12 @@ final class ElectionSurvey {
             ? answer.report().map(ElectionSurvey::state).orElse(State.UNKNOWN)
             : State.FOREIGN,
         foreign,
-        answer.report().map(this::origin).orElse(Origin.NONE));
+        answer.report().map(this::origin).orElse(Origin.NONE),
+        foreign.isEmpty()
+            && answer
+                .report()
+                .flatMap(node -> record.flatMap(r -> SavedMajority.savedEntry(node, r)))
+                .isPresent());
   }
 
   private Origin origin(NodeReport node) {
