@@ -7,6 +7,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Ports that are free now, and that no other JVM with this kit is given before this one ends; those
@@ -16,7 +17,20 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class FreePorts {
   private static final int FIRST = 12_000;
-  private static final int LAST = 32_000;
+
+  /** A prime number, so that any step visits all ports before it repeats one. */
+  private static final int COUNT = 19_997;
+
+  private static final int LAST = FIRST + COUNT - 1;
+  private static final int STEP = (int) Entropy.between(1, COUNT - 1);
+
+  /**
+   * The clients of a JVM share their write times by the master's address. With a reused port, a
+   * test would inherit those of an earlier one, and its reads would avoid the replicas.
+   */
+  private static final AtomicInteger CURSOR =
+      new AtomicInteger((int) Entropy.between(0, COUNT - 1));
+
   private static final int TRIES = 1_000;
 
   private final Set<Integer> given = ConcurrentHashMap.newKeySet();
@@ -33,7 +47,7 @@ public final class FreePorts {
    */
   public int any(String host) {
     for (int i = 0; i < TRIES; i++) {
-      int port = (int) Entropy.between(FIRST, LAST);
+      int port = FIRST + CURSOR.updateAndGet(last -> (last + STEP) % COUNT);
       if (take(host, port)) {
         return port;
       }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.DatagramSocket;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class FreePortsTest {
@@ -17,6 +19,16 @@ class FreePortsTest {
     assertThat(new FreePorts().preferably(HOST, port)).isNotEqualTo(port);
     ports.giveBack();
     assertThat(new FreePorts().preferably(HOST, port)).isEqualTo(port);
+  }
+
+  @Test
+  void aReleasedPortIsNotAllocatedAgainSoon() {
+    List<Integer> allocated = new ArrayList<>();
+    for (int i = 0; i < 1_000; i++) {
+      allocated.add(ports.any(HOST));
+      ports.giveBack();
+    }
+    assertThat(allocated).doesNotHaveDuplicates();
   }
 
   /** The test claims the port with a UDP socket, as another JVM would. */

@@ -111,7 +111,10 @@ class SlowReadsIT {
   @Test
   void aTimeoutOfAnOrdinaryReadDoesNotHoldExpensiveReadsAtAFrozenReplica() throws Exception {
     try (RedisFailoverClient redis = stage.client()) {
-      await().until(() -> redis.hgetAll("hash").isEmpty() && stage.one.calls("hgetall") > 0);
+      // The node that serves a read depends on the earlier writes of its thread.
+      await()
+          .pollInSameThread()
+          .until(() -> redis.hgetAll("hash").isEmpty() && stage.one.calls("hgetall") > 0);
       stage.one.freeze();
       assertThatThrownBy(() -> redis.within(Duration.ofMillis(500)).hgetAll("hash"))
           .isInstanceOf(ReplicaUnavailableException.class);
