@@ -36,8 +36,10 @@ abstract class PauseCommand implements Callable<Integer> {
       name = "pause",
       description = {
         "Stops automatic failovers of a group with node election, until resume.",
-        "The leader still protects replicas that are ahead, accepts a restarted master, attaches"
-            + " nodes and follows a manual promotion. switchover and settle still work."
+        "The leader still attaches nodes and follows a manual promotion. switchover and settle"
+            + " still work.",
+        "A master that restarts with its append-only file keeps its role, even if the file is"
+            + " outdated. With copies, a restart of the master blocks writes until resume."
       },
       mixinStandardHelpOptions = true,
       footer = {"", "Examples:", "  jedis-failover pause --nodes 10.0.0.1:6379"})
@@ -91,12 +93,24 @@ abstract class PauseCommand implements Callable<Integer> {
         leader.order(new Order.Pause(pauses));
       }
       print(election.group(), stored.paused() != pauses);
+      if (pauses && stored.copies() > 0) {
+        warnOfRestart();
+      }
     }
     return Exit.FINE;
   }
 
   private String name() {
     return pauses ? "pause" : "resume";
+  }
+
+  private void warnOfRestart() {
+    String warning =
+        "Warning: With copies, a restart of the master blocks writes until you run resume."
+            + " Run a switchover before you restart the master. If it has already restarted,"
+            + " resume before you restart a replica.";
+    cli.terminal().err().println(Wrapped.text(warning, "", "  "));
+    cli.terminal().err().flush();
   }
 
   private void print(String group, boolean changed) {

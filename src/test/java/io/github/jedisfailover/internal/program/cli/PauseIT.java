@@ -19,6 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol.Command;
 
 /** {@code pause} and {@code resume} in a group whose clients have a {@code downAfter} of 1 s. */
 class PauseIT {
@@ -49,7 +53,11 @@ class PauseIT {
     stage.awaitHealthy(client);
     client.set("order", "paid");
     group.awaitReplicated();
-    assertThat(run("pause").ends(Exit.FINE).out()).contains("failovers are paused");
+    Printed printed = run("pause").ends(Exit.FINE);
+    assertThat(printed.out()).contains("failovers are paused");
+    assertThat(printed.err().contains("a restart of the master blocks writes"))
+        .as("the warning for copies")
+        .isEqualTo(settings.containsKey("copies"));
     awaitPausedLeader(client);
     return client;
   }
@@ -148,6 +156,28 @@ class PauseIT {
 
     assertThat(client.getDel("order")).isEqualTo("paid");
     eventually().until(() -> master.isInSyncWith(replicas.get(1).address()));
+    awaitPausedLeader(client);
+  }
+
+  /** The transaction has the effect of a detachment that arrives just after the promotion. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aManualPromotionThatWasUndoneByADetachmentIsCompleted(boolean copies) {
+    RedisFailoverClient client = startAndPause(copies ? Map.of("copies", 1) : Map.of());
+    master.kill();
+
+    try (Jedis operator =
+        new Jedis(replicas.get(1).address().host(), replicas.get(1).address().port())) {
+      operator.sendCommand(Command.MULTI);
+      operator.sendCommand(Command.REPLICAOF, "NO", "ONE");
+      operator.sendCommand(Command.REPLICAOF, "127.0.0.1", "1");
+      operator.sendCommand(Command.EXEC);
+    }
+
+    // With copies, the acknowledged writes decide which replica is promoted.
+    List<RedisNode> eligible = copies ? replicas : List.of(replicas.get(1));
+    eventually().until(() -> eligible.stream().anyMatch(r -> Stage.knows(client.topology(), r)));
+    assertThat(client.getDel("order")).isEqualTo("paid");
     awaitPausedLeader(client);
   }
 

@@ -64,7 +64,8 @@ public record FailureTable(
    *
    * @param stopping whether it waits for its replicas before it shuts down
    * @param rejects whether it rejects new connections, for their credentials or their number
-   * @param closed whether it was seen to close a connection, and there is no new one
+   * @param closed whether it was seen to close a connection, or an earlier leader has detached its
+   *     replicas, and there is no new connection
    * @param refuses whether two connections were refused after such a close, or since this monitor
    *     was elected
    * @param refusingMillis how long a reply has been due, if all dials in that time and the last two

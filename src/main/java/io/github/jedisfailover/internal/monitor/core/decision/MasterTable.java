@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param copies whether replica acknowledgements are counted; {@link
  *     io.github.jedisfailover.internal.monitor.core.durability.QuorumPromotionRule} then chooses
+ * @param paused whether an operator has paused failovers
  * @param master its last INFO; {@code null} if there is none since it became the master
  * @param members the other members that answer and do not look foreign, each with an INFO that is
  *     newer than the master's last change of process or role
@@ -31,6 +32,7 @@ public record MasterTable(
     MasterSettings settings,
     Departures departures,
     boolean copies,
+    boolean paused,
     @Nullable ReplicationStatus master,
     Reachability reachability,
     List<ReplicationStatus> members,
@@ -194,6 +196,10 @@ public record MasterTable(
     }
     List<ReplicationStatus> promoted =
         members(m -> m.isMaster() && record.has(m.info().runId(), GroupRecord.Role.REPLICA));
+    if (promoted.isEmpty() && paused && (answering == null || !isSameProcess(answering))) {
+      // Redis cannot detach a node on the condition that it is still a replica.
+      promoted = members(ReplicationStatus::wasDetachedAfterPromotion);
+    }
     if (promoted.size() != 1) {
       return Optional.empty();
     }
@@ -286,7 +292,8 @@ public record MasterTable(
   /** The same table with one member as the only candidate. */
   public MasterTable restrictedTo(NodeAddress node) {
     List<ReplicationStatus> one = members(m -> m.address().equals(node));
-    return new MasterTable(record, settings, departures, copies, master, reachability, one, absent);
+    return new MasterTable(
+        record, settings, departures, copies, paused, master, reachability, one, absent);
   }
 
   /** The best candidate if the master cannot be used. */

@@ -48,6 +48,18 @@ public record ReplicationStatus(
     return CoreAction.Detach.NOBODY.equals(upstream);
   }
 
+  /**
+   * Whether this replica of the accepted master was a master itself when it was detached. A
+   * promotion starts a new replication ID, and makes the node forget that it ever had a link.
+   */
+  public boolean wasDetachedAfterPromotion() {
+    return isDetached()
+        && record.has(info.runId(), GroupRecord.Role.REPLICA)
+        && hasRecordedId()
+        && !isOnRecordedId()
+        && info.linkDownSeconds() < 0;
+  }
+
   boolean isLinkedTo(ReplicationStatus other) {
     return info.linkUp() && other.address.equals(upstream);
   }

@@ -44,7 +44,7 @@ public final class FailureRule {
         new FailureTable.Master(
             m.hasFreshInfo() && m.process().isStopping(),
             host.rejects() && !g.term().hasMoved(),
-            host.closedAt() != Times.NEVER,
+            host.closedAt() != Times.NEVER || wasGivenUp(g),
             host.refusesSince(s.now) != Times.NEVER,
             host.idle(),
             refusing ? m.link.silence(s.now) : 0,
@@ -53,6 +53,15 @@ public final class FailureRule {
             host.failedDials());
     return new FailureTable(
         g.settings, s.departures, s.elected, master, FailureTable.Replicas.NOT_ASKED);
+  }
+
+  /**
+   * Whether an earlier leader has detached the replicas, as it does after an exit in a pause. If
+   * the master's address has vanished since, this monitor sees no other sign of that exit.
+   */
+  private static boolean wasGivenUp(Group g) {
+    return g.master().link.host.isInherited()
+        && g.replicas.values().stream().anyMatch(g::isSetAside);
   }
 
   /**
@@ -134,7 +143,7 @@ public final class FailureRule {
     LinkHealth link = g.master().link;
     long since = presumed ? link.lastPong() : exitedSince(g);
     if (link.host.isInherited()) {
-      since = Math.min(since, ReplicaInquiry.lastLinkLoss(g).orElse(since));
+      since = Math.min(since, ReplicaInquiry.goneSince(g).orElse(since));
     }
     g.term().markGone(verdict, since);
     if (verdict != Verdict.UNREACHABLE) {

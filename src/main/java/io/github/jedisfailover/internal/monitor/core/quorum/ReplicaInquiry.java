@@ -13,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 
 /**
@@ -168,10 +169,21 @@ final class ReplicaInquiry {
 
   /** When the last replica lost the master; empty if one still has it or has not reported yet. */
   static OptionalLong lastLinkLoss(Group g) {
+    return lastLinkLoss(g, r -> replicatesFromMaster(g, r));
+  }
+
+  /**
+   * When a master that is gone was last linked to a replica. Detached replicas count here, although
+   * they cannot show that a master has been silent since.
+   */
+  static OptionalLong goneSince(Group g) {
+    return lastLinkLoss(g, r -> replicatesFromMaster(g, r) || g.isSetAside(r));
+  }
+
+  private static OptionalLong lastLinkLoss(Group g, Predicate<WatchedNode> counts) {
     List<WatchedNode> replicas =
         g.replicas.values().stream()
-            .filter(
-                r -> r.member() && r.usable() && (r.info() == null || replicatesFromMaster(g, r)))
+            .filter(r -> r.member() && r.usable() && (r.info() == null || counts.test(r)))
             .toList();
     if (replicas.stream()
         .anyMatch(r -> r.info() == null || r.info().linkUp() || r.info().syncing())) {

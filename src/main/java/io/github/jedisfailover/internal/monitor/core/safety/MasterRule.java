@@ -204,6 +204,7 @@ public final class MasterRule {
         g.settings,
         s.departures,
         g.countsCopies(),
+        s.paused,
         known ? m.status(record) : null,
         reachability(g),
         members,
@@ -247,17 +248,13 @@ public final class MasterRule {
         term.isGone(),
         !loadsTooLong && term.isWithinRestartGrace(g.settings.restartGraceMillis(), s.now),
         !s.elected || !s.departures.endedMaster() || g.settings.awaitsLoading(),
-        s.elected && g.replicas.values().stream().anyMatch(r -> isSetAside(g, r)),
+        s.elected && g.replicas.values().stream().anyMatch(g::isSetAside),
         !g.seeds.isFormer(m.address()) || !allSeedsAnswer(g),
         elected || term.isObjectivelyDown() && voters.voting(g) >= voters.needed(g),
         m.sDown() ? s.now - m.progress().downSince() : 0,
         term.goneSince() == NEVER ? 0 : s.now - term.goneSince(),
         s.now - term.changedAt(),
         term.settledOffset());
-  }
-
-  private static boolean isSetAside(Group g, WatchedNode r) {
-    return r.isDetached() && g.record().has(r.runId(), Role.REPLICA);
   }
 
   private boolean allSeedsAnswer(Group g) {

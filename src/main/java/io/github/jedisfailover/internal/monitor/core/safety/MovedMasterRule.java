@@ -123,6 +123,7 @@ final class MovedMasterRule {
         table.settings(),
         table.departures(),
         table.copies(),
+        table.paused(),
         next.status(table.record()),
         before.atNewAddress(
             next.hasFreshInfo(), Math.max(before.goneMillis(), old.link.silence(s.now))),

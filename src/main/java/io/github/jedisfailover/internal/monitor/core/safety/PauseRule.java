@@ -24,11 +24,12 @@ public final class PauseRule {
   /** Whether the decision reinstates the master, or adopts a node that was promoted already. */
   public static boolean needsNoPromotion(Group g, Decision decision) {
     return keepsMaster(g, decision)
-        || decision
-            .node()
-            .map(g::node)
-            .filter(n -> n.reportsMaster() && g.record().has(n.runId(), GroupRecord.Role.REPLICA))
-            .isPresent();
+        || decision.node().map(g::node).filter(n -> wasPromoted(g, n)).isPresent();
+  }
+
+  private static boolean wasPromoted(Group g, WatchedNode n) {
+    return g.record().has(n.runId(), GroupRecord.Role.REPLICA)
+        && (n.reportsMaster() || n.status(g.record()).wasDetachedAfterPromotion());
   }
 
   private static boolean keepsMaster(Group g, Decision decision) {

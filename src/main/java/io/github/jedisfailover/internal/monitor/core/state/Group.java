@@ -330,4 +330,9 @@ public final class Group {
         && record.member(n.runId()).isEmpty()
         && (n.reportsMaster() || !master.address().equals(n.reportedMaster()));
   }
+
+  /** Whether the node has replicated from the accepted master, and was detached from it. */
+  public boolean isSetAside(WatchedNode node) {
+    return node.isDetached() && record().has(node.runId(), GroupRecord.Role.REPLICA);
+  }
 }

@@ -76,6 +76,7 @@ class MasterTableTest {
             settings,
             departures,
             copies,
+            false,
             master.status(record),
             reachability,
             statuses,

@@ -215,6 +215,7 @@ class ReplicationStatusTest {
             new MasterSettings(GROUP, 2),
             Departures.ALL,
             false,
+            false,
             master,
             new MasterTable.Reachability(
                 true, false, false, false, true, false, true, false, 0, 0, 0, 0),

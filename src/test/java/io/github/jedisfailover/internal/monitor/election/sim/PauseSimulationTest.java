@@ -6,6 +6,8 @@ import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class PauseSimulationTest {
   /** The latency decides whether the next leader first hears from the master or from a replica. */
@@ -34,6 +36,60 @@ class PauseSimulationTest {
 
     s.await("the client can write", client::hasWritableMaster);
     assertThat(client.master.data.has(later)).isTrue();
+  }
+
+  /** The address of a container becomes silent when its process exits. */
+  @ParameterizedTest
+  @CsvSource({"0, false", "0, true", "1, false", "1, true"})
+  void anExitedMasterIsReplacedSoonAfterResume(int copies, boolean vanishes) {
+    Scene.play(
+        withLongDownAfter(copies),
+        s -> {
+          SimClient client = s.startLeader();
+          order(s, client, true);
+          NodeData.Write last = s.node(0).data.write();
+          s.clock.run(1_000);
+          s.crash(s.node(0));
+          s.clock.run(5_000);
+          client.crash(true);
+          SimClient next = s.startClient();
+          if (vanishes) {
+            s.cut(s.node(0), next, s.node(1), s.node(2));
+          }
+          s.await("a client leads that has not seen the exit", () -> next.status.leads());
+
+          order(s, next, false);
+
+          s.await("the client can write", next::hasWritableMaster);
+          assertThat(next.master.data.has(last)).isTrue();
+          s.node(0).start(0);
+        });
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 1", "0, 2", "1, 1"})
+  void aManualPromotionJustBeforeTheDetachmentTakesEffect(int copies, int chosen) {
+    Scene.play(
+        withLongDownAfter(copies),
+        s -> {
+          SimClient client = s.startLeader();
+          order(s, client, true);
+          s.clock.run(1_000);
+          s.once("Follow", any -> s.node(chosen).replication.follow(null));
+
+          s.crash(s.node(0));
+
+          s.await(
+              "the client can write",
+              () -> client.master == s.node(chosen) && client.hasWritableMaster());
+          assertThat(s.world.records.committed.paused()).isTrue();
+          s.node(0).start(0);
+          order(s, client, false);
+        });
+  }
+
+  private static Setup withLongDownAfter(int copies) {
+    return new Setup(3, copies, 30_000, 1, 1, true, true, "");
   }
 
   private static void order(Scene s, SimClient client, boolean paused) {
