@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
@@ -214,7 +215,11 @@ final class NodeDialogue implements CommandLink.Dialogue {
     }
     tell(taken, change.refused());
     change.permanentRejection().ifPresent(why -> wouldRefuse(Map.of(RequiredCommand.ROLE, why)));
-    readInfo(connection);
+    InfoReport info = info(connection);
+    if (taken && info.master()) {
+      change.makeRoom(NodeInfo.parse(info.raw()));
+    }
+    core.accept(new CoreInput.InfoRead(target, info));
     return taken;
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.link;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,8 @@ final class RoleChange {
       List.of(
           new Order(Command.CLIENT, "KILL", "TYPE", "normal"),
           new Order(Command.CLIENT, "KILL", "TYPE", "pubsub"));
+
+  private static final int MIN_FREE_CONNECTIONS = 10;
 
   private final Function<Command, ProtocolCommand> renamed;
   private final Connection connection;
@@ -123,6 +126,18 @@ final class RoleChange {
 
   void dismissClients() {
     WITHOUT_CLIENTS.forEach(this::order);
+  }
+
+  /**
+   * Disconnects the clients of a promoted node that is close to {@code maxclients}. Its replicas
+   * need connections, and compete for them with the writers.
+   */
+  void makeRoom(NodeInfo promoted) {
+    long limit = promoted.number("maxclients").orElse(Long.MAX_VALUE);
+    long free = limit - promoted.number("connected_clients").orElse(0);
+    if (free < Math.max(MIN_FREE_CONNECTIONS, limit / 10)) {
+      dismissClients();
+    }
   }
 
   void resumeWrites() {

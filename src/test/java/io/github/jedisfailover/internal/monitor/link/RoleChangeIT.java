@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Protocol.Command;
 
 /** Tests role changes on real servers, including servers with disabled or denied commands. */
 class RoleChangeIT {
@@ -124,6 +126,34 @@ class RoleChangeIT {
       await().until(() -> redis.role().equals("master"));
       Throwable end = catchThrowable(reader::ping);
       assertThat(end == null).as("ended by %s", end).isEqualTo(!dismisses);
+    }
+  }
+
+  @ParameterizedTest(name = "subscribers: {0}")
+  @ValueSource(booleans = {true, false})
+  void aPromotedNodeAtMaxclientsMakesRoomForAReplica(boolean subscribers) {
+    open("default", "--replicaof", "127.0.0.1", "1");
+    RedisNode replica = servers.start();
+    List<Connection> idle =
+        Stream.generate(() -> new Connection(redis.address().host(), redis.port()))
+            .limit(30)
+            .toList();
+    try {
+      for (Connection client : idle.subList(1, idle.size())) {
+        client.sendCommand(subscribers ? Command.SUBSCRIBE : Command.ECHO, "news");
+        client.getOne();
+      }
+      idle.get(0).sendCommand(Command.CONFIG, "SET", "maxclients", "30");
+      idle.get(0).getOne();
+
+      link.offer(new CoreAction.MakeMaster(target, false));
+      await().until(() -> inputs.stream().anyMatch(CoreInput.InfoRead.class::isInstance));
+
+      assertThat(catchThrowable(idle.get(0)::ping)).as("closed before the report").isNotNull();
+      replica.command("REPLICAOF", redis.address().host(), "" + redis.port());
+      await().until(() -> replica.isInSyncWith(redis.address()));
+    } finally {
+      idle.forEach(Connection::close);
     }
   }
 
