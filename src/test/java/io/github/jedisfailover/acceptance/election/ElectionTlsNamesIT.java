@@ -37,7 +37,7 @@ class ElectionTlsNamesIT {
   }
 
   @Test
-  void replicasAreGivenTheNameOfTheNewMaster() {
+  void replicasAreGivenTheAddressOfTheNewMaster() {
     try (ElectionStage stage = stage(2);
         RedisFailoverClient client = client(stage)) {
       RedisGroup group = stage.group();
@@ -51,11 +51,52 @@ class ElectionTlsNamesIT {
       RedisNode master = group.awaitMasterOtherThan(old);
       old.start();
 
-      awaitReplication(group, master);
+      group.awaitInSync(master);
       awaitHealthy(group, client);
       assertThat(client.setGet("key", "next")).isEqualTo("kept");
       assertThat(record(master).members().all()).containsExactlyInAnyOrder(names(group));
       assertThat(group.nodes()).map(NodeFiles::label).isEqualTo(labels);
+    }
+  }
+
+  @Test
+  void aConfiguredNameIsReplacedOnlyWhereRewritesAreAllowed() {
+    try (ElectionStage stage = stage(3)) {
+      RedisGroup group = stage.group();
+      RedisNode master = group.master();
+      List<RedisNode> allowed = group.nodes().subList(2, 4);
+      allowed.forEach(
+          node -> node.command("CONFIG", "SET", Register.SETTING, "jedis-failover-rewrite=yes"));
+      String fullSyncs = master.info("stats").get("sync_full");
+
+      try (RedisFailoverClient client = client(stage)) {
+        eventually().until(() -> allowed.stream().allMatch(n -> n.isInSyncWith(master.address())));
+        awaitHealthy(group, client);
+      }
+
+      assertThat(group.nodes().get(1).isReplicaOf(name(master))).isTrue();
+      assertThat(master.info("stats")).containsEntry("sync_full", fullSyncs);
+    }
+  }
+
+  /** A wrong password stands for any cause that lets only the existing link work. */
+  @Test
+  void aReplicaThatCannotConnectGetsTheNameBackAndTheOtherKeepsItsLink() {
+    try (ElectionStage stage = stage(2)) {
+      RedisNode master = stage.group().master();
+      List<RedisNode> replicas = stage.group().replicas();
+      for (RedisNode node : replicas) {
+        node.command("CONFIG", "SET", Register.SETTING, "jedis-failover-rewrite=yes");
+        node.command("CONFIG", "SET", "masterauth", "wrong");
+      }
+
+      try (RedisFailoverClient client = client(stage)) {
+        eventually().until(() -> replicas.stream().anyMatch(n -> n.isReplicaOf(master.address())));
+        eventually().until(() -> replicas.stream().allMatch(n -> n.isReplicaOf(name(master))));
+
+        assertThat(replicas).filteredOn(node -> node.isInSyncWith(name(master))).hasSize(1);
+        assertThat(client.set("key", "value")).isEqualTo("OK");
+      }
     }
   }
 

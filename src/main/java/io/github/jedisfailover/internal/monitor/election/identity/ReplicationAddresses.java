@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.identity;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
@@ -37,6 +38,11 @@ public final class ReplicationAddresses {
   /** Whether it has used a recorded loopback address, so that the servers share this machine. */
   private boolean oneMachine;
 
+  /** Whether it has led to another address than this client's connection, as through a proxy. */
+  private boolean indirect;
+
+  private long connections;
+
   private static final class Server {
     final String runId;
     final NodeAddress route;
@@ -52,6 +58,9 @@ public final class ReplicationAddresses {
 
     /** Its end of the link to its master, with the port at which it listens. */
     @Nullable NodeAddress linked;
+
+    /** Orders the servers by the leader's last connection to them. */
+    long connection;
 
     Server(NodeReport node, NodeAddress route) {
       this.route = route;
@@ -79,12 +88,13 @@ public final class ReplicationAddresses {
 
   /** Called when the leader has connected to a node. A restarted one may have another's address. */
   public void connected(NodeReport node, NodeAddress route) {
-    servers.put(
-        node.address(),
+    Server found =
         servers.values().stream()
             .filter(server -> server.runId.equals(node.runId()))
             .findFirst()
-            .orElseGet(() -> new Server(node, route)));
+            .orElseGet(() -> new Server(node, route));
+    found.connection = ++connections;
+    servers.put(node.address(), found);
   }
 
   public void retain(Set<NodeAddress> nodes) {
@@ -120,8 +130,8 @@ public final class ReplicationAddresses {
       NodeAddress known = recorded(replica, peer);
       boolean chained =
           servers.keySet().stream()
-              .anyMatch(
-                  a -> !source.equals(servers.get(a)) && lookup.get().resolve(a).equals(known));
+              .filter(a -> !source.equals(servers.get(a)))
+              .anyMatch(a -> a.equals(known) || lookup.get().resolve(a).equals(known));
       if (!chained) {
         source.proven = peer;
         boolean recorded = lookup.get().resolve(master).equals(peer);
@@ -130,18 +140,22 @@ public final class ReplicationAddresses {
         // With NAT between the servers, their own addresses are of no use to each other.
         serversDiffer = !recorded && own;
         behindNat = recorded && !own;
+        indirect = !peer.equals(source.local);
         oneMachine = recorded && lookup.get().isLoopback(peer);
       }
     }
   }
 
-  /** The addresses at which the replica may reach the master, the most likely one first. */
+  /**
+   * The addresses at which the replica may reach the master, the most likely one first. Redis
+   * blocks while it resolves a name, and does not compare it with the certificate. A name therefore
+   * comes first only if it may lead to a proxy, which can route by SNI.
+   */
   public List<NodeAddress> candidates(NodeAddress master, NodeAddress replica) {
     Lookup names = lookup.get();
     Server source = servers.get(master);
     List<NodeAddress> all = new ArrayList<>();
     if (source != null) {
-      // With TLS, a name that stands for the same address keeps working when the node moves.
       source.all().forEach(a -> all.add(names.resolve(master).equals(a) ? master : a));
     }
     NodeAddress route = map.get().routes().get(master);
@@ -149,13 +163,42 @@ public final class ReplicationAddresses {
     boolean shared = trusted && (names.isLoopback(master) ? oneMachine : !serversDiffer);
     all.add(shared ? 0 : all.size(), master);
     return all.stream()
-        .distinct()
         .filter(address -> !leadsToItself(address, master, replica))
         .filter(
             address ->
                 source == null || shared && address.equals(master) || !isForwarded(address, source))
         .sorted(Comparator.comparing(a -> names.isLoopback(a) && !(shared && a.equals(master))))
+        .flatMap(a -> !indirect && isOwn(a, source) ? Stream.of(names.resolve(a), a) : Stream.of(a))
+        .distinct()
         .toList();
+  }
+
+  /** Whether the address resolves to the server's end of this client's connection. */
+  private boolean isOwn(NodeAddress address, @Nullable Server server) {
+    return server != null && lookup.get().resolve(address).equals(server.local);
+  }
+
+  /**
+   * Whether the peer of a link is the master's own address, and the recorded one resolves to it.
+   */
+  public boolean isDirect(NodeAddress master, NodeAddress peer) {
+    return isOwn(master, servers.get(master)) && lookup.get().resolve(master).equals(peer);
+  }
+
+  /**
+   * Whether a replica still points to the master with this name and replication ID. If the name has
+   * vanished or moved, nothing else shows whose IP address the replica still reports.
+   */
+  public boolean usesFormerAddress(InfoReport replica, NodeAddress master, String replicationId) {
+    NodeAddress upstream = replica.masterAddress();
+    return upstream != null
+        && replica.data().history().equals(replicationId)
+        && !IpText.isIp(master.host())
+        && IpText.isIp(upstream.host())
+        && !upstream.equals(CoreAction.Detach.NOBODY)
+        && Stream.concat(servers.keySet().stream(), lookup.get().seeds().seeds().stream())
+            .map(lookup.get()::resolve)
+            .noneMatch(upstream::equals);
   }
 
   /** A loopback address that the server does not have is a forwarded port on some client's host. */
@@ -232,9 +275,15 @@ public final class ReplicationAddresses {
                 e -> !e.getValue().equals(from) && e.getValue().all().anyMatch(reported::equals))
             .filter(e -> !remote || !lookup.get().isLoopback(reported))
             .toList();
-    return matches.stream().map(Map.Entry::getValue).distinct().count() == 1
-        ? memberAddress(matches.get(0).getValue(), matches.get(0).getKey())
-        : reported;
+    if (matches.stream().map(Map.Entry::getValue).distinct().count() == 1) {
+      return memberAddress(matches.get(0).getValue(), matches.get(0).getKey());
+    }
+    // The name of a stopped node keeps its last address, which another node may have received.
+    return matches.stream()
+        .filter(e -> !IpText.isIp(e.getKey().host()) && isDirect(e.getKey(), reported))
+        .max(Comparator.comparingLong(e -> e.getValue().connection))
+        .map(e -> memberAddress(e.getValue(), e.getKey()))
+        .orElse(reported);
   }
 
   /** Among the addresses of one process, that of the member comes first. */

@@ -100,6 +100,8 @@ final class GroupMaintenance {
     Map<NodeAddress, NodeAddress> repairs = addresses.repairs(record, links.responsive());
     if (!repairs.isEmpty()) {
       commits.proposeRepair(AddressRepair.apply(record, repairs));
+    } else {
+      addresses.replaceNames(record, links);
     }
   }
 

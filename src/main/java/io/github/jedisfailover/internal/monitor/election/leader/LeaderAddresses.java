@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.leader;
 
+import io.github.jedisfailover.internal.base.text.IpText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
@@ -31,16 +32,20 @@ final class LeaderAddresses {
   private static final long FRESH_MILLIS = 2_000;
   private static final long REPAIR_PROBE_MILLIS = 10_000;
   private static final List<String> ANNOUNCED = List.of("CONFIG", "GET", "replica-announce-*");
-  private static final List<String> MASTER_LINK = List.of("CLIENT", "LIST", "TYPE", "master");
+  static final List<String> MASTER_LINK = List.of("CLIENT", "LIST", "TYPE", "master");
 
   private final Context context;
   private final ReplicationAddresses addresses;
+  private final NameReplacement names;
   private final Map<NodeAddress, Replication> nodes = new TreeMap<>();
 
   /** One node's last reply, with recorded addresses. */
   private static final class Replication {
     @Nullable InfoReport info;
     long readAt;
+
+    /** Whether the node itself knows its master by a host name. */
+    boolean byName;
 
     /** Since when it has been waiting for a link, without a command in between. */
     long waitingSince;
@@ -58,6 +63,7 @@ final class LeaderAddresses {
   LeaderAddresses(Context context) {
     this.context = context;
     addresses = new ReplicationAddresses(context.routes()::lookup, context.routes()::map);
+    names = new NameReplacement(context, addresses);
   }
 
   void joined(Seizure seizure) {
@@ -65,6 +71,7 @@ final class LeaderAddresses {
     addresses.connected(seizure.report(), seizure.carrier().channel.route());
 
     nodes.remove(node);
+    names.forget(node);
     if (!seizure.isAlias()) {
       seizure.channel.send(List.of(ANNOUNCED), replies -> announced(node, replies.get(0)));
     }
@@ -90,6 +97,12 @@ final class LeaderAddresses {
   void retain(Set<NodeAddress> watched) {
     addresses.retain(watched);
     nodes.keySet().retainAll(watched);
+    names.retain(watched);
+  }
+
+  /** Must be called only while the recorded master is in use and no failover runs. */
+  void replaceNames(ElectionRecord record, LeaderLinks links) {
+    names.advance(record, links).ifPresent(node -> of(node).waitingSince = context.now());
   }
 
   private Replication of(NodeAddress node) {
@@ -103,12 +116,26 @@ final class LeaderAddresses {
       return new CoreInput.Detached(in.target(), addresses.translate(node, in.info()));
     } else if (input instanceof CoreInput.InfoRead in) {
       InfoReport info = addresses.translate(node, in.info());
+      if (hasLostNamedMaster(info, record)) {
+        info = info.withAddresses(record.master(), info.replicas());
+      }
       if (node.equals(link.address)) {
+        names.read(link, in.info());
         note(link, info, in.info().masterAddress(), record);
       }
       return new CoreInput.InfoRead(in.target(), info, in.number());
     }
     return input;
+  }
+
+  /**
+   * Once the accepted master answers, the core must see a former address in order to correct it.
+   */
+  private boolean hasLostNamedMaster(InfoReport replica, ElectionRecord record) {
+    InfoReport master = of(record.master()).info;
+    return (master == null || !master.runId().equals(record.masterRunId()) && !replica.linkUp())
+        && addresses.usesFormerAddress(
+            replica, record.master(), record.group().nodes().record().replicationId());
   }
 
   private void note(
@@ -117,6 +144,7 @@ final class LeaderAddresses {
     Replication master = of(record.master());
     boolean first = node.info == null;
     node.info = info;
+    node.byName = upstream != null && !IpText.isIp(upstream.host());
     node.readAt = context.now();
     InfoReport source = master.info;
     boolean running =
@@ -136,7 +164,7 @@ final class LeaderAddresses {
             && record.master().equals(info.masterAddress())
             && !node.isConnected()
             && upstream != null
-            && !addresses.isProven(record.master(), upstream)
+            && !isProven(record.master(), upstream)
             && source.replicas().size()
                 <= nodes.values().stream().filter(Replication::isConnected).count();
     if (first || !waits) {
@@ -148,6 +176,14 @@ final class LeaderAddresses {
         tryNext(link, candidates.get((candidates.indexOf(upstream) + 1) % candidates.size()));
       }
     }
+  }
+
+  /** A link by name does not prove the IP address, because a transparent proxy may require SNI. */
+  private boolean isProven(NodeAddress master, NodeAddress upstream) {
+    boolean replacesName = !IpText.isIp(master.host()) && addresses.isDirect(master, upstream);
+    return addresses.isProven(master, upstream)
+        && !(replacesName
+            && nodes.values().stream().anyMatch(other -> other.isConnected() && other.byName));
   }
 
   private void examine(
@@ -191,6 +227,7 @@ final class LeaderAddresses {
     } else {
       if (action instanceof CoreAction.MakeMaster || action instanceof CoreAction.Detach) {
         of(link.address).waitingSince = context.now();
+        names.forget(link.address);
       }
       link.execute(action);
     }
@@ -200,6 +237,7 @@ final class LeaderAddresses {
   private NodeAddress forNode(LeaderLink link, NodeAddress master) {
     Replication node = of(link.address);
     node.waitingSince = context.now();
+    names.forget(link.address);
     if (master.equals(CoreAction.Detach.NOBODY)) {
       return master;
     }

@@ -4,21 +4,26 @@ import static io.github.jedisfailover.internal.monitor.election.identity.SeenGro
 import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.B;
 import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.C;
 import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.D;
+import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.NAME_B;
 import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.PORT;
 import static io.github.jedisfailover.internal.monitor.election.identity.SeenGroup.group;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.argumentSet;
 
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ReplicationAddressesTest {
+  private static final NodeAddress NAME = new NodeAddress("redis-a", 6379);
   private static final Consumer<ReplicationAddresses> NOTHING = known -> {};
 
   /** Each row has the master's recorded and own address, and what the leader has learned. */
@@ -75,6 +80,68 @@ class ReplicationAddressesTest {
   void masterThatAReplicaReports(NodeAddress own, NodeAddress reported, NodeAddress expected) {
     InfoReport info = SeenGroup.report(B, 'b', B).info().withAddresses(reported, List.of());
     assertThat(connected(A, own).translate(B, info).masterAddress()).isEqualTo(expected);
+  }
+
+  static Stream<Arguments> candidatesForANamedMaster() {
+    return Stream.of(
+        argumentSet("its own address precedes the name", A, NOTHING, List.of(A, NAME)),
+        argumentSet("a direct link changes nothing", A, link(NAME, A), List.of(A, NAME)),
+        argumentSet("a chained replica changes nothing", A, link(NAME, B), List.of(A, NAME)),
+        argumentSet("the name leads to a proxy or NAT", D, NOTHING, List.of(NAME, D)),
+        argumentSet("only the servers use a proxy", A, link(NAME, D), List.of(NAME, D)));
+  }
+
+  @ParameterizedTest
+  @MethodSource
+  void candidatesForANamedMaster(
+      NodeAddress own, Consumer<ReplicationAddresses> learned, List<NodeAddress> expected) {
+    ReplicationAddresses known = named(own);
+    learned.accept(known);
+    assertThat(known.candidates(NAME, NAME_B)).isEqualTo(expected);
+  }
+
+  @Test
+  void aReusedAddressStandsForTheNodeThatHasItNow() {
+    SeenGroup view = group().lastResolved(NAME, A).lastResolved(NAME_B, A);
+    ReplicationAddresses known = new ReplicationAddresses(view::lookup, view::map);
+    InfoReport info = SeenGroup.report(C, 'c', C).info().withAddresses(A, List.of());
+    known.connected(SeenGroup.report(NAME, 'a', A), NAME);
+    known.connected(SeenGroup.report(NAME_B, 'b', A), NAME_B);
+    assertThat(known.translate(C, info).masterAddress()).isEqualTo(NAME_B);
+
+    known.connected(SeenGroup.report(NAME, 'd', A), NAME);
+    assertThat(known.translate(C, info).masterAddress()).isEqualTo(NAME);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "10.0.0.4,  6379, down, ours,  true",
+    "10.0.0.4,  6379, up,   ours,  true",
+    "10.0.0.4,  6379, down, other, false",
+    "10.0.0.2,  6379, down, ours,  false",
+    "127.0.0.1, 1,    down, ours,  false"
+  })
+  void theReplicationIdIdentifiesAFormerAddressOfANamedMaster(
+      String host, int port, String link, String id, boolean expected) {
+    InfoReport replica =
+        InfoParser.parse(
+            String.join(
+                "\r\n",
+                "role:slave",
+                "master_host:" + host,
+                "master_port:" + port,
+                "master_link_status:" + link,
+                "master_replid:" + id));
+    assertThat(named(A).usesFormerAddress(replica, NAME, "ours")).isEqualTo(expected);
+  }
+
+  private static ReplicationAddresses named(NodeAddress own) {
+    SeenGroup view = group().lastResolved(NAME, A).lastResolved(NAME_B, B);
+    ReplicationAddresses known = new ReplicationAddresses(view::lookup, view::map);
+    known.connected(SeenGroup.report(NAME, 'a', own), NAME);
+    known.connected(SeenGroup.report(NAME_B, 'b', B), NAME_B);
+    known.connected(SeenGroup.report(C, 'c', C), C);
+    return known;
   }
 
   private static ReplicationAddresses connected(NodeAddress master, NodeAddress own) {
