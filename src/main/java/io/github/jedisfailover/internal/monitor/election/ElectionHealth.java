@@ -33,6 +33,7 @@ final class ElectionHealth {
   private long shortSince = Context.NEVER;
   private boolean shortageLogged;
   private String loggedManagers = "";
+  private String loggedSubject = "";
 
   ElectionHealth(Context context, Follower follower) {
     this.context = context;
@@ -66,9 +67,11 @@ final class ElectionHealth {
       warning = SUSPENDED;
       readiness = new Readiness(List.of(), List.of(warning), List.of());
     }
-    if (!warning.isEmpty() && !readiness.equals(status.readiness())) {
+    String subject = verdict.problem().isEmpty() ? warning : verdict.subject();
+    if (!warning.isEmpty() && !subject.equals(loggedSubject)) {
       context.log(CoreAction.Level.WARNING, context.settings().name() + ": " + warning);
     }
+    loggedSubject = subject;
     logShortage(readiness);
     logOutdatedManagers();
     ElectionRecord known = follower.known();

@@ -11,9 +11,9 @@ import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.election.register.Registers;
 import io.github.jedisfailover.topology.NodeAddress;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param problem a remark as in {@link Readiness}; empty if there is nothing to report
  * @param awaitsNodes whether the return of a node calls for another survey at once
+ * @param subject the problem's kind and nodes, without the error texts, which vary between attempts
  */
 @NullMarked
-public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
+public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes, String subject) {
   public static final SurveyVerdict FOLLOW = new SurveyVerdict(Kind.FOLLOW, "", false);
   private static final int FEWEST_NODES = 3;
   private static final String NO_LEADER =
@@ -38,6 +39,10 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
     MANAGED,
     NO_MAJORITY,
     REFUSED
+  }
+
+  private SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
+    this(kind, problem, awaitsNodes, problem);
   }
 
   /**
@@ -54,13 +59,13 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       boolean yields,
       boolean lasting) {
     String refusal = refusal(survey, context.seeds());
-    String shortage = shortage(survey, context, lasting);
+    Optional<SurveyVerdict> shortage = shortage(survey, context, lasting);
     if (!refusal.isEmpty()) {
-      return new SurveyVerdict(Kind.REFUSED, refusal, !managed && !shortage.isEmpty());
+      return new SurveyVerdict(Kind.REFUSED, refusal, !managed && shortage.isPresent());
     } else if (managed || order instanceof Order.Settle) {
       return new SurveyVerdict(managed ? Kind.MANAGED : Kind.STAND, "", false);
-    } else if (!shortage.isEmpty()) {
-      return new SurveyVerdict(Kind.NO_MAJORITY, shortage, true);
+    } else if (shortage.isPresent()) {
+      return shortage.get();
     }
     String delay = founding.delay(survey.registers(), survey.startedAt(), context.now());
     if (!delay.isEmpty()) {
@@ -91,7 +96,12 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
     } else if (leaderless && survey.reports.isEmpty()) {
       String text = "This client reaches no node (%s: %s). Check the nodes and the network";
       NodeAddress first = seeds.get(0);
-      return new SurveyVerdict(Kind.FOLLOW, text.formatted(first, survey.failure(first)), true);
+      String failure = survey.failure(first);
+      return new SurveyVerdict(
+          Kind.FOLLOW,
+          text.formatted(first, failure),
+          true,
+          text.formatted(seeds, AbsenceCause.of(failure)));
     }
     return leaderless ? new SurveyVerdict(Kind.FOLLOW, NO_LEADER, true) : FOLLOW;
   }
@@ -103,7 +113,9 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
       return new SurveyVerdict(Kind.REFUSED, refusal, persists);
     }
     String text = "No failover is possible, because no leader was elected: " + failure;
-    return persists ? new SurveyVerdict(Kind.NO_MAJORITY, text, true) : FOLLOW;
+    // The parentheses name whichever connection was lost last.
+    String subject = failure.replaceFirst(" \\(.*", "") + AbsenceCause.of(failure);
+    return persists ? new SurveyVerdict(Kind.NO_MAJORITY, text, true, subject) : FOLLOW;
   }
 
   /**
@@ -145,35 +157,39 @@ public record SurveyVerdict(Kind kind, String problem, boolean awaitsNodes) {
   }
 
   /** Why too few nodes can take part in an election; empty if enough can. */
-  private static String shortage(Survey survey, Context context, boolean lasting) {
+  private static Optional<SurveyVerdict> shortage(Survey survey, Context context, boolean lasting) {
     Registers registers = survey.registers();
     if (registers.proven().isPresent() || context.savedMajority(registers).isPresent()) {
-      return "";
+      return Optional.empty();
     }
     Map<NodeAddress, String> problems = problems(survey, registers);
-    List<String> missing = new ArrayList<>();
+    Map<NodeAddress, String> missing = new TreeMap<>();
     for (NodeAddress node : registers.required(context.nodes())) {
       if (problems.containsKey(node)) {
-        missing.add(node + " " + ReadinessFields.parse(problems.get(node)).text());
+        missing.put(node, node + " " + ReadinessFields.parse(problems.get(node)).text());
       } else if (!survey.reports.containsKey(node)) {
-        missing.add(node + ": " + survey.failure(node));
+        missing.put(node, node + ": " + survey.failure(node));
       }
     }
     String why =
         registers.newest().isEmpty()
             ? "the first election needs all nodes"
             : "fewer than a majority of the nodes answer and have kept their election state";
+    List<AbsenceCause> causes = missing.values().stream().map(AbsenceCause::of).toList();
     boolean canSettle =
         lasting
             && !registers.own().isEmpty()
-            && missing.stream().map(AbsenceCause::of).noneMatch(AbsenceCause::isAccessProblem);
-    return missing.isEmpty()
-        ? ""
-        : "No failover is possible, because %s (%s). %s%s"
+            && causes.stream().noneMatch(AbsenceCause::isAccessProblem);
+    String text =
+        "No failover is possible, because %s (%s). %s%s"
             .formatted(
                 survey.reports.isEmpty() ? "this client reaches no node" : why,
-                String.join(", ", missing),
-                AbsenceCause.remedies(missing),
+                String.join(", ", missing.values()),
+                AbsenceCause.remedies(missing.values()),
                 canSettle ? ". Only if they will not return, " + Readiness.SETTLE : "");
+    String subject = List.of(why, missing.keySet(), causes, canSettle).toString();
+    return missing.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new SurveyVerdict(Kind.NO_MAJORITY, text, true, subject));
   }
 }

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.monitor.election.identity.ReplicationAdd
 import io.github.jedisfailover.internal.monitor.election.register.ConnectionEnds;
 import io.github.jedisfailover.internal.monitor.election.register.ElectionRecord;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
