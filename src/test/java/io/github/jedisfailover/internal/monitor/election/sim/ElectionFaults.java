@@ -257,9 +257,9 @@ final class ElectionFaults {
 
   /** Ends the process, even if that goes beyond the protocol's assumption. */
   void kill(SimNode node, boolean notifies) {
-    boolean tolerated = world.records.tolerates(node);
+    boolean tolerated = world.records.remembersWithout(node);
     if (!tolerated && world.guaranteed) {
-      world.log("a majority of the members lacks a valid register");
+      world.log("a majority of the members has neither a valid nor a saved register");
       world.guaranteed = false;
       world.count(Tally.BEYOND_ASSUMPTION, 1);
     }
@@ -315,7 +315,7 @@ final class ElectionFaults {
   void start(SimNode node) {
     if (!node.alive && !node.removed) {
       node.start(clock.oneIn(5) ? clock.between(1, 300) : 0);
-      boolean blank = node.setting.equals(world.setup.operatorWords());
+      boolean blank = node.setting.equals(node.file.operatorWords);
       world.count(blank ? Tally.BLANK_RESTARTS : Tally.OLD_REGISTER_RESTARTS, 1);
     }
   }
@@ -325,7 +325,7 @@ final class ElectionFaults {
     world.nodes.stream().filter(n -> n.isRunning() && clock.oneIn(3)).forEach(SimNode::rewrite);
   }
 
-  private void giveOrder() {
+  void giveOrder() {
     SimClient client = clock.anyOf(world.clients);
     Optional<NodeAddress> to =
         Optional.of(clock.anyOf(client.tunnels.routes(world, world.addresses())))

@@ -5,14 +5,14 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 
 /** Runs one seed. It starts a group, injects faults and checks that the group recovers. */
-final class ElectionRun {
+final class ElectionRun implements RandomRun {
   /** A member is dropped after a minute. */
   private static final int LONG_ABSENCE_MILLIS = 62_000;
 
   /** A third of the runs have {@code unreachableAfter}, and a longer {@code downAfter}. */
   private static final int UNREACHABLE_AFTER = 3_000;
 
-  final ElectionWorld world;
+  private final ElectionWorld world;
 
   private final SimClock clock;
   private final boolean recreatesAll;
@@ -44,15 +44,13 @@ final class ElectionRun {
     faults = new ElectionFaults(world);
   }
 
-  void play() {
-    try {
-      playFaults();
-    } catch (LimitReached e) {
-      world.count(e.limit, 1);
-    }
+  @Override
+  public ElectionWorld world() {
+    return world;
   }
 
-  private void playFaults() {
+  @Override
+  public void playFaults() {
     for (int i = clock.anyOf(List.of(1, 2, 2, 3)); i > 0; i--) {
       faults.startClient();
     }

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The nodes, the clients and the checks of one run. */
@@ -23,6 +24,7 @@ final class ElectionWorld {
 
   final NodeCommands commands = new NodeCommands(this);
   final RecordCheck records = new RecordCheck(this);
+  final SavedVotes savedVotes = new SavedVotes(this);
   final FenceCheck fence = new FenceCheck(this);
   final WriteCheck writes = new WriteCheck(this);
   final SimDns dns = new SimDns();
@@ -31,6 +33,9 @@ final class ElectionWorld {
   final long[] counts = new long[Tally.values().length];
 
   Trap trap = (connection, command) -> {};
+
+  /** May crash a node between {@code CONFIG SET} and the rewrite, and returns whether it has. */
+  Predicate<SimNode> crashesBeforeRewrite = node -> false;
 
   /** Whether some messages have long delays and replicas lag. */
   boolean rough;
@@ -63,8 +68,8 @@ final class ElectionWorld {
   long leastGap;
 
   /**
-   * Whether the protocol's guarantees apply. They end when a majority of the members lacks a valid
-   * register, or when an operator overrules the protocol.
+   * Whether the protocol's guarantees apply. They end when a majority of the members has neither a
+   * valid nor a saved register, or when an operator overrules the protocol.
    */
   boolean guaranteed = true;
 
@@ -191,6 +196,21 @@ final class ElectionWorld {
     return clients.stream().filter(client -> client.status.leads()).toList();
   }
 
+  /** Ends all pauses and partitions, and separates these hosts from the others. */
+  void separate(List<? extends Host> side) {
+    log("only %s are separated from the rest", side);
+    List<Host> rest = new ArrayList<>(nodes);
+    rest.addAll(clients);
+    rest.forEach(Host::mend);
+    rest.removeAll(side);
+    for (Host one : side) {
+      for (Host other : rest) {
+        one.cut(other, Long.MAX_VALUE);
+        other.cut(one, Long.MAX_VALUE);
+      }
+    }
+  }
+
   private void replicate() {
     for (SimNode node : nodes) {
       if (!rough || !clock.oneIn(3)) {
@@ -200,6 +220,11 @@ final class ElectionWorld {
     identities.advance();
     writes.advance();
     clock.after(REPLICATION_MILLIS, this::replicate);
+  }
+
+  /** Whether terms and records must be in order. Leases need only {@link #guaranteed}. */
+  boolean keepsCommits() {
+    return guaranteed && count(Tally.OUTDATED_FILES) == 0;
   }
 
   /** Returns a random network delay for one message. */
@@ -224,6 +249,10 @@ final class ElectionWorld {
     if (!condition) {
       throw new AssertionError(format.formatted(arguments));
     }
+  }
+
+  boolean isLogging() {
+    return story != null;
   }
 
   void log(String format, Object... arguments) {

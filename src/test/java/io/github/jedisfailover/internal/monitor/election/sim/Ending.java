@@ -88,12 +88,15 @@ final class Ending {
 
   /** Determines from the injected faults which documented limit the run has exceeded. */
   private Tally limit() {
-    if (!world.guaranteed) {
+    if (!world.keepsCommits()) {
       return Tally.OPERATOR_BEYOND_ASSUMPTION;
     } else if (world.leaders().isEmpty()) {
       world.check(
           world.records.current().stream().anyMatch(this::lacksMembers),
           "LIVE: no leader is elected, although enough members are there");
+      world.check(
+          !new PartialRecovery(world).mustElect(world.installed()),
+          "LIVE: no leader is elected, although a majority has saved its state");
       return Tally.OPERATOR_FOR_MEMBERS;
     }
     if (!world.records.committed.confirmed()

@@ -41,7 +41,7 @@ final class FenceCheck {
     checkHolder(connection, order);
     long latest = terms.getOrDefault(connection.node, 0L);
     world.check(
-        term >= latest || !world.guaranteed,
+        term >= latest || !world.keepsCommits(),
         "FENCE: %s of term %d runs after the leader of term %d has read the node",
         order,
         term,

@@ -39,6 +39,7 @@ final class Moves {
     SimNode to = world.addVacancy();
 
     to.takeOver(from);
+    to.file = from.file.copy();
     to.data = from.data.sibling();
     to.data.copyAll(from.data);
     from.removed = true;

@@ -40,12 +40,16 @@ final class NodeCommands {
       return List.of();
     } else if (words.get(1).equals("GET")) {
       world.fence.read(connection);
+      world.records.revealed(node);
       return List.of(Register.SETTING, node.setting);
     } else if (node.isLoading() && !world.setup.sinceSeven()) {
       return new ElectionInput.ErrorReply("ERR Only CONFIG GET is allowed during loading");
     } else if (words.get(1).equals("REWRITE")) {
       if (!node.rewrite()) {
-        return new ElectionInput.ErrorReply("ERR The server is running without a config file");
+        return new ElectionInput.ErrorReply(
+            world.setup.hasFiles()
+                ? "ERR Rewriting config file: No space left on device"
+                : "ERR The server is running without a config file");
       }
     } else if (words.get(2).equals(Register.SETTING)) {
       world.fence.checkHolder(connection, "CONFIG SET");

@@ -8,16 +8,20 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Watches the writes to the registers. Checks that each term has one leader, that the committed
- * records form one chain, and that clients use only committed masters, one for each epoch.
+ * records form one chain, and that clients use only committed masters, one for each epoch. An
+ * election with restarted nodes may forget only the commits after the last decisive one.
  */
 final class RecordCheck {
   /** The newest record that a majority of its members has stored; {@code null} before the first. */
@@ -36,6 +40,12 @@ final class RecordCheck {
   private final Map<Long, NodeAddress> masters = new HashMap<>();
   private final Set<NodeAddress> masterNames = new HashSet<>();
 
+  /** The writes that no client can know of yet, because a rewrite precedes their reply. */
+  private final Map<SimNode, Runnable> unrevealed = new HashMap<>();
+
+  /** The last commit that has changed the {@link SavedVotes#decisions}. */
+  private ElectionRecord decisive;
+
   /**
    * @param parent the newest earlier record with the state that the term began with, if any
    */
@@ -53,20 +63,25 @@ final class RecordCheck {
     Register register = Register.parse(node.setting);
     ElectionRecord record = world.routes.stored(register.record(), connection.client);
     world.check(
-        register.withLabel("").operatorWords().equals(world.setup.operatorWords())
+        register.withLabel("").operatorWords().equals(node.file.operatorWords)
             && register.kind() != Register.Kind.DAMAGED,
         "%s has the setting %s",
         node,
         node.setting);
     if (record == null || record.term() != register.promised()) {
       world.log("%s stores the promise %d of %s", node, register.promised(), connection.client);
+      world.savedVotes.promised(connection.client, register.promised(), node);
       return;
     }
+    node.file.forgotten = null;
     world.log("%s stores %d.%d of %s", node, record.term(), record.sequence(), connection.client);
     if (world.setup.hasNames()
         && (foundsSecondGroup(connection.client, record)
             || recoversBesideRunningMembers(connection.client, record))) {
       throw new LimitReached(Tally.SECOND_GROUPS);
+    }
+    if (record.sequence() == 0 && decisive != null && !isKnown(connection.client, record)) {
+      detectLimits(connection.client, record);
     }
     Term term = terms.computeIfAbsent(record.term(), any -> begin(connection.client, record));
     boolean conflicts = written.containsKey(record) && !record.equals(written.ceilingKey(record));
@@ -85,6 +100,41 @@ final class RecordCheck {
         record.sequence() == 0 || isQuorum(previous.getKey(), previous.getValue()),
         "CHAIN: %s goes on although its previous record is not committed",
         connection.client);
+    unrevealed.put(node, () -> hold(connection, record, holders));
+  }
+
+  private void detectLimits(SimClient leader, ElectionRecord first) {
+    SavedVotes votes = world.savedVotes;
+    ElectionRecord parent = begin(leader, first).parent();
+    boolean missesCommit = !continues(parent, committed) && !keepsDecisions(parent);
+    if (missesCommit
+        && world.keepsCommits()
+        && continues(parent, decisive)
+        && votes.usesFiles(leader, first)
+        && !votes.lacksMember(leader, first)) {
+      // Unlike a saved majority, all members together accept the newest record in any case.
+      world.log("all members continue from an abandoned promotion");
+      world.guaranteed = false;
+      world.count(Tally.BEYOND_ASSUMPTION, 1);
+    }
+    votes.begun(leader, first, decisive, missesCommit);
+  }
+
+  private boolean isKnown(SimClient leader, ElectionRecord record) {
+    return terms.containsKey(record.term()) && terms.get(record.term()).leader() == leader;
+  }
+
+  /** Called when the node replies or is read. Its last write counts for a commit from then on. */
+  void revealed(SimNode node) {
+    Optional.ofNullable(unrevealed.remove(node)).ifPresent(Runnable::run);
+  }
+
+  void crashed(SimNode node) {
+    unrevealed.remove(node);
+  }
+
+  private void hold(SimConnection connection, ElectionRecord record, Set<NodeAddress> holders) {
+    SimNode node = connection.node;
     boolean before = isQuorum(record, holders);
     holders.add(node.address);
     holders.add(connection.address);
@@ -125,7 +175,7 @@ final class RecordCheck {
   private Term begin(SimClient leader, ElectionRecord first) {
     ElectionRecord parent =
         written.headMap(first, false).descendingKeySet().stream()
-            .filter(r -> r.group().equals(first.group()) && r.suspect() == first.suspect())
+            .filter(r -> inherits(first, r.group()) && r.suspect() == first.suspect())
             .filter(
                 r ->
                     r.members().all().equals(first.members().all())
@@ -135,6 +185,35 @@ final class RecordCheck {
             .findFirst()
             .orElse(null);
     return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
+  }
+
+  /** A recovery may count more replicas as attached. */
+  private static boolean inherits(ElectionRecord first, PersistentState.Group group) {
+    List<NodeAddress> attached = first.group().attached();
+    return group.equals(first.group())
+        || !first.confirmed()
+            && attached.containsAll(group.attached())
+            && group.withAttached(attached).equals(first.group());
+  }
+
+  /** Whether the record has every decisive commit, and revives no abandoned promotion. */
+  private boolean keepsDecisions(ElectionRecord record) {
+    return continues(record, decisive) && record.hasSameMaster(committed);
+  }
+
+  /**
+   * Whether restarted nodes have voted for one of the terms that lead from the last commit to this
+   * record.
+   */
+  private boolean mayForget(ElectionRecord record) {
+    for (ElectionRecord r = record;
+        r != null && r.term() > committed.term();
+        r = terms.get(r.term()).parent()) {
+      if (world.savedVotes.usesFiles(terms.get(r.term()).leader(), r)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   static boolean isQuorum(ElectionRecord record, Set<NodeAddress> nodes) {
@@ -151,10 +230,15 @@ final class RecordCheck {
   }
 
   private void commit(ElectionRecord record) {
-    world.log("committed: %s", describe(record));
+    if (world.isLogging()) {
+      world.log("committed: %s", describe(record));
+    }
     ElectionRecord before = committed;
     check(
-        before == null || continues(record, before) || continues(before, record),
+        before == null
+            || continues(record, before)
+            || continues(before, record)
+            || mayForget(record) && keepsDecisions(record),
         "CHAIN: neither of these committed records continues the other:%n%s%n%s",
         before,
         record);
@@ -174,7 +258,10 @@ final class RecordCheck {
         masters.computeIfAbsent(epoch, any -> record.master()).equals(record.master()),
         "CHAIN: epoch %d has two masters",
         epoch);
-    if (before == null || ElectionRecord.AGE.compare(record, before) > 0 || !world.guaranteed) {
+    if (before == null || ElectionRecord.AGE.compare(record, before) > 0 || !world.keepsCommits()) {
+      if (before == null || !SavedVotes.decisions(before).equals(SavedVotes.decisions(record))) {
+        decisive = record;
+      }
       committed = record;
       count(before, record);
       world.writes.checkLeases();
@@ -192,6 +279,11 @@ final class RecordCheck {
   private void count(ElectionRecord before, ElectionRecord record) {
     if (before == null || before.term() != record.term()) {
       world.count(terms.get(record.term()).recovers() ? Tally.RECOVERIES : Tally.ELECTIONS, 1);
+      SimClient leader = terms.get(record.term()).leader();
+      boolean saved =
+          world.savedVotes.usesFiles(leader, record)
+              && world.savedVotes.lacksMember(leader, record);
+      world.count(Tally.SAVED_ELECTIONS, saved ? 1 : 0);
     }
     if (before != null && !before.master().equals(record.master())) {
       world.count(Tally.FAILOVERS, 1);
@@ -237,22 +329,40 @@ final class RecordCheck {
     return (committed == null ? written : written.tailMap(committed, true)).keySet();
   }
 
-  /** Whether the protocol's assumption still holds if this node loses its register. */
+  /** Whether every majority still has a valid register if this node crashes. */
   boolean tolerates(SimNode lost) {
+    return isInEveryMajority(node -> node != lost && node.hasValidRegister());
+  }
+
+  /** Whether it still has a valid or a saved one, which is the protocol's assumption. */
+  boolean remembersWithout(SimNode lost) {
+    return isInEveryMajority(node -> node != lost && node.hasValidRegister() || hasFile(node));
+  }
+
+  /** The member may have moved to another address with its file. */
+  private boolean hasFile(SimNode member) {
+    return world.installed().stream()
+        .filter(node -> node.file.isMaintained(committed))
+        .anyMatch(
+            node ->
+                node == member
+                    || committed
+                        .labelled(Register.parse(node.file.setting).label())
+                        .filter(entry -> entry.address().equals(member.address))
+                        .isPresent());
+  }
+
+  private boolean isInEveryMajority(Predicate<SimNode> condition) {
     return committed != null
         && current().stream()
             .flatMap(record -> Stream.of(record.members().current(), record.members().next()))
             .allMatch(
                 set ->
-                    2
-                            * set.stream()
-                                .map(world::node)
-                                .filter(node -> node == lost || !node.hasValidRegister())
-                                .count()
+                    2 * set.stream().map(world::node).filter(condition.negate()).count()
                         <= set.size());
   }
 
   private void check(boolean condition, String format, Object... arguments) {
-    world.check(condition || !world.guaranteed, format, arguments);
+    world.check(condition || !world.keepsCommits(), format, arguments);
   }
 }

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -115,7 +116,7 @@ final class Scene {
   /** Ends the processes together. The protocol's guarantees end if too few registers remain. */
   void crash(SimNode... nodes) {
     for (SimNode node : nodes) {
-      world.guaranteed &= world.records.tolerates(node);
+      world.guaranteed &= world.records.remembersWithout(node);
       node.crash(true);
     }
   }

@@ -240,7 +240,7 @@ final class SimClient extends Host {
 
   /** A paused leader may only reinstate the master, or complete a promotion that has happened. */
   private void checkPause(CoreAction.ToLink action) {
-    if (action instanceof CoreAction.MakeMaster && !wasOrdered && world.guaranteed) {
+    if (action instanceof CoreAction.MakeMaster && !wasOrdered && world.keepsCommits()) {
       ElectionRecord record = Register.parse(sentRecord).record();
       world.check(
           !record.paused()

@@ -152,7 +152,7 @@ final class SimConnection {
         () -> 0,
         () -> {
           T result = command.get();
-          reply(() -> then.accept(result));
+          node.afterRewrite(() -> reply(() -> then.accept(result)));
         });
   }
 

@@ -19,6 +19,8 @@ import java.util.function.Supplier;
  * with the same round trips. The node runs each command of a pipeline separately.
  */
 final class SimLink {
+  private static final List<String> REWRITE = List.of("CONFIG", "REWRITE");
+
   final SimConnection connection;
 
   private final ElectionWorld world;
@@ -83,9 +85,15 @@ final class SimLink {
           delay,
           () -> words.get(0).equals("PUBLISH") ? node.writesPausedUntil : 0,
           () -> {
+            if (words.equals(REWRITE)
+                && !replies.isEmpty()
+                && world.crashesBeforeRewrite.test(node)) {
+              world.count(Tally.CRASHES_BEFORE_REWRITE, 1);
+              return;
+            }
             replies.add(world.commands.run(connection, words));
             if (replies.size() == commands.size()) {
-              connection.reply(() -> finish(new ElectionInput.Replies(link, replies)));
+              node.afterRewrite(() -> answer(replies));
             }
           });
     }
@@ -94,6 +102,11 @@ final class SimLink {
         world.trap.sent(connection, words.get(0).equals("PUBLISH") ? "PUBLISH" : name(words));
       }
     }
+  }
+
+  private void answer(List<Object> replies) {
+    world.records.revealed(node);
+    connection.reply(() -> finish(new ElectionInput.Replies(link, replies)));
   }
 
   private static String name(List<String> words) {

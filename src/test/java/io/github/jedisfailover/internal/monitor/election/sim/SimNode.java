@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +19,7 @@ final class SimNode extends Host {
   NodeAddress name;
 
   NodeData data;
+  SimConfigFile file;
   boolean alive;
   boolean removed;
   boolean foreign;
@@ -37,8 +39,7 @@ final class SimNode extends Host {
 
   private final ElectionWorld world;
   private final SimClock clock;
-  private String savedSetting;
-  private NodeAddress savedMaster;
+  private long rewritingUntil;
   private long startedAt;
   private long lastClientId;
 
@@ -52,9 +53,15 @@ final class SimNode extends Host {
     name = address;
     clock = world.clock;
     replication = new Replication(world, this);
-    savedMaster = master;
-    savedSetting = world.setup.operatorWords();
-    setting = savedSetting;
+    file = new SimConfigFile(world.setup.operatorWords(), master);
+    setting = file.setting;
+  }
+
+  /** Replaces the operator's words, before any client has started. */
+  void declare(String words) {
+    file.operatorWords = words;
+    file.setting = words;
+    setting = words;
   }
 
   /** Starts the process that runs when the simulation begins, an hour ago. */
@@ -62,7 +69,7 @@ final class SimNode extends Host {
     alive = true;
     runId = clock.newId();
     startedAt = clock.now - 3_600_000;
-    replication.startLinked(savedMaster);
+    replication.startLinked(file.master);
     data.save();
   }
 
@@ -78,8 +85,8 @@ final class SimNode extends Host {
     startedAt = clock.now;
     loadingUntil = clock.now + loadingMillis;
     lastClientId = 0;
-    setting = savedSetting;
-    NodeAddress master = world.setup.startsWithoutRole() ? CoreAction.Detach.NOBODY : savedMaster;
+    setting = file.setting;
+    NodeAddress master = world.setup.startsWithoutRole() ? CoreAction.Detach.NOBODY : file.master;
     replication.start(master, data.load(clock.newId(), master != null));
     world.log("%s starts as a replica of %s, with %s", this, master, data);
   }
@@ -90,6 +97,9 @@ final class SimNode extends Host {
   void crash(boolean notifies) {
     world.log("%s crashes", this);
     alive = false;
+    rewritingUntil = 0;
+    world.records.crashed(this);
+    noteForgotten();
     stoppedUntil = 0;
     writesPausedUntil = 0;
     shutdownAt = 0;
@@ -116,15 +126,14 @@ final class SimNode extends Host {
     name = world.dns.isName(other.name) ? other.name : address;
     data = other.data;
     removed = other.removed;
-    savedSetting = other.savedSetting;
-    savedMaster = other.savedMaster;
+    file = other.file;
   }
 
   /** Starts another application's server at this vacant address, with its saved election state. */
   void startForeign(String state, boolean master) {
     data = data.foreign(clock.newId());
-    savedSetting = (world.setup.operatorWords() + " " + state).strip();
-    savedMaster = null;
+    file = new SimConfigFile(world.setup.operatorWords(), null);
+    file.setting = (world.setup.operatorWords() + " " + state).strip();
     start(0);
     replication.start(master ? null : CoreAction.Detach.NOBODY, false);
     foreign = true;
@@ -136,13 +145,79 @@ final class SimNode extends Host {
     return ++lastClientId;
   }
 
-  /** {@code CONFIG REWRITE}. Returns whether it has succeeded. */
+  /**
+   * {@code CONFIG REWRITE}. Returns whether it succeeds. The server does nothing else meanwhile,
+   * and replaces the file atomically at some point, so a crash can leave either version.
+   */
   boolean rewrite() {
-    if (world.setup.hasFiles()) {
-      savedSetting = setting;
-      savedMaster = replication.master;
+    if (!world.setup.hasFiles()) {
+      return false;
     }
-    return world.setup.hasFiles();
+    boolean succeeds = clock.now >= file.failsUntil;
+    world.log("%s %s its file", this, succeeds ? "rewrites" : "fails to rewrite");
+    world.count(Tally.FAILED_REWRITES, succeeds ? 0 : 1);
+    world.count(Tally.SLOW_REWRITES, file.rewriteMillis >= 1_000 ? 1 : 0);
+    rewritingUntil = clock.now + file.rewriteMillis;
+    stoppedUntil = Math.max(stoppedUntil, rewritingUntil);
+    inThisProcess(
+        file.rewriteMillis == 0 ? 0 : clock.between(1, file.rewriteMillis) - 1,
+        () -> {
+          file.faulty = !succeeds;
+          if (succeeds) {
+            file.setting = setting;
+            file.master = replication.master;
+          }
+        });
+    return succeeds;
+  }
+
+  /** Runs the action as soon as no rewrite blocks the server, unless it crashes first. */
+  void afterRewrite(Runnable action) {
+    inThisProcess(rewritingUntil - clock.now, action);
+  }
+
+  private void inThisProcess(long millis, Runnable action) {
+    if (millis <= 0) {
+      action.run();
+      return;
+    }
+    String process = runId;
+    clock.after(
+        millis,
+        () -> {
+          if (alive && runId.equals(process)) {
+            action.run();
+          }
+        });
+  }
+
+  /** Copies the disk. The result restores that copy, and must run while the node is stopped. */
+  Runnable backUp() {
+    SimConfigFile oldFile = file.copy();
+    NodeData oldData = data.sibling();
+    oldData.copyAll(data);
+    return () -> {
+      world.log("the disk of %s is restored", this);
+      world.count(Tally.LOST_DISKS, 1);
+      world.count(Tally.RESTORED_DISKS, 1);
+      data.copyAll(oldData);
+      file.setting = oldFile.setting;
+      file.master = oldFile.master;
+      file.faulty = true;
+      noteForgotten();
+    };
+  }
+
+  private void noteForgotten() {
+    if (file.faulty && file.forgotten == null) {
+      file.forgotten = Register.parse(setting);
+    }
+  }
+
+  @Override
+  void mend() {
+    super.mend();
+    stoppedUntil = rewritingUntil;
   }
 
   /** {@code CLIENT KILL TYPE normal} and {@code TYPE pubsub}, which spare their sender. */
@@ -175,7 +250,8 @@ final class SimNode extends Host {
   }
 
   InfoReport info() {
-    InfoReport.Data held = data.info((clock.now - startedAt) / 1_000);
+    // Redis subtracts two times in whole seconds, which can overstate its uptime.
+    InfoReport.Data held = data.info(clock.now / 1_000 - startedAt / 1_000);
     List<NodeAddress> replicas = new ArrayList<>();
     for (SimNode other : world.nodes) {
       if (other.replication.isConnectedTo(this)) {

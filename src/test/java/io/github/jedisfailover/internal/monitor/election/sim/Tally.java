@@ -3,8 +3,19 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 /** What the simulation counts, to show that its checks had something to check. */
 enum Tally {
   ELECTIONS,
-  /** Elections by all members together, because too few had a valid register. */
+  /** Elections in which too few members had a valid register. */
   RECOVERIES,
+  /** Elections without some member, whose majority needed the files of restarted nodes. */
+  SAVED_ELECTIONS,
+  /** Recoveries that were demanded while a member was still down. */
+  DEMANDED_RECOVERIES,
+  /** Rewrites that blocked their server for at least a second. */
+  SLOW_REWRITES,
+  FAILED_REWRITES,
+  CRASHES_BEFORE_REWRITE,
+  RESTORED_DISKS,
+  /** Runs in which a disk fault hid a decisive commit from an election; see {@link SavedVotes}. */
+  OUTDATED_FILES,
   SECOND_GROUPS,
   FAILOVERS,
   UNREACHABLE_MASTERS,
@@ -44,7 +55,10 @@ enum Tally {
   EXCUSED_LOSSES,
   /** Runs in which an operator found an acknowledged write on no node's disk. */
   WRITES_ON_NO_DISK,
-  /** Runs in which a majority of the members lacked a valid register at the same time. */
+  /**
+   * Runs in which a majority of the members had neither a valid nor a saved register, or in which a
+   * majority restarted and all members then continued from an abandoned promotion.
+   */
   BEYOND_ASSUMPTION,
   /** Runs that needed an operator, because a member was gone and too few others had a register. */
   OPERATOR_FOR_MEMBERS,

@@ -91,6 +91,9 @@ final class WriteCheck {
    * The guarantee outlasts the loss of the registers, but not that of the disks that hold a write.
    */
   private boolean isExcused() {
+    if (world.count(Tally.OUTDATED_FILES) > 0) {
+      return true;
+    }
     boolean excused =
         settled
             || world.count(Tally.MISTAKEN_STRANGERS) > 0
