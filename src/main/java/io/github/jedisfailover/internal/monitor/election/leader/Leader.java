@@ -365,6 +365,9 @@ public final class Leader implements LeaderLinks.Listener {
 
   /** Follows each tick, and makes at most one change. */
   private void maintain() {
+    if (orders.recordFailedSaves()) {
+      return;
+    }
     orders.answerIfSaved();
     ElectionRecord record = commits.latest();
     if (record.members().isChanging()) {

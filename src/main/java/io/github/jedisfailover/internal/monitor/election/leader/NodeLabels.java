@@ -85,6 +85,23 @@ final class NodeLabels {
     return fit(record.withLabels(LabelRule.next(record, holders, map.seeds().names())));
   }
 
+  /** Withdraws the mark of each node that has failed to save, and changes no other entry. */
+  ElectionRecord withFailedSaves(ElectionRecord record) {
+    List<String> failed =
+        accepted(record).stream()
+            .filter(link -> Boolean.FALSE.equals(link.seizure().file().isSaved()))
+            .map(link -> context.routes().map().label(link.seizure().report().runId()))
+            .toList();
+    return record.withLabels(
+        record.labels().stream()
+            .map(
+                e ->
+                    failed.contains(e.id())
+                        ? new LabelledNode(e.id(), e.address(), false, e.names())
+                        : e)
+            .toList());
+  }
+
   /** The connection may have been opened for another address of the member. */
   private NodeAddress memberAt(LeaderLink link, ElectionRecord record) {
     return record.members().all().stream()

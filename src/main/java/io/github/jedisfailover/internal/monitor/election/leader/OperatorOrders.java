@@ -116,6 +116,22 @@ final class OperatorOrders {
     return complete;
   }
 
+  /**
+   * The command line exits after its answer, so the next leader can learn of a failed rewrite only
+   * from the record. Returns whether a commit was proposed.
+   */
+  boolean recordFailedSaves() {
+    if (answers.isEmpty() && !(peek() instanceof Order.Pause)) {
+      return false;
+    }
+    ElectionRecord next = labels.withFailedSaves(commits.latest());
+    boolean changed = !next.labels().equals(commits.latest().labels());
+    if (changed) {
+      commits.propose(next);
+    }
+    return changed;
+  }
+
   void finish(CoreAction.AnswerOperator answer) {
     if (tickets.remove(answer.ticket())) {
       answers.add(answer);
