@@ -222,6 +222,11 @@
       <artifactId>snakeyaml</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- The test kit for users, as a JUnit extension, on a carried server or on containers. -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
@@ -340,12 +345,6 @@
       <!-- Methods that listen, with Boot's own container. -->
       <groupId>org.springframework</groupId>
       <artifactId>spring-messaging</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Tells the names that a dashboard sees. -->
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

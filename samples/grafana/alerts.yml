@@ -59,6 +59,20 @@ groups:
           summary: 'Only {{ $value }} monitors of {{ $labels.client }} are reachable, fewer than earlier in the last 24 hours.'
           runbook: runbook.md#too-few-monitors-are-left
 
+      # This rule counts the processes of "jedis-failover monitor --http". Replace 2 with the number that you run.
+      # The second term reports a group whose monitors have all disappeared, for 24 hours.
+      - alert: RedisMonitorMissing
+        expr: >-
+          (
+            sum by (group) (jedis_failover_monitor_ready)
+            or 0 * max by (group) (max_over_time(jedis_failover_monitor_ready[1d]))
+          ) < 2
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A monitor process of {{ $labels.group }} is missing or has not found the group. Ready processes: {{ $value }}.'
+          runbook: monitoring.md#monitor-http
+
       - alert: RedisFailover
         expr: max by (client) (increase(jedis_failover_switches_total[10m])) > 0
         labels: {severity: warning}

@@ -40,6 +40,7 @@ spec:
             - --config=/srv/config/application.yml      # All clients need the same failover settings.
             - --sentinel-port=0.0.0.0:26379
             - --set=sentinelPort.peers=monitor:26379
+            - --http=0.0.0.0:8080
           env:
             - name: REDIS_PASSWORD
               valueFrom:
@@ -51,8 +52,17 @@ spec:
               value: -Djava.security.properties=/srv/config/dns.properties -Xmx64m
           ports:
             - {name: sentinel, containerPort: 26379}
-          readinessProbe:               # This probe does not depend on Redis.
-            tcpSocket: {port: 26379}
+            - {name: http, containerPort: 8080}
+          startupProbe:
+            httpGet: {path: /livez, port: 8080}
+            periodSeconds: 2
+            failureThreshold: 90
+          livenessProbe:
+            httpGet: {path: /livez, port: 8080}
+            timeoutSeconds: 5
+          readinessProbe:               # A pod that has found the group stays ready while Redis is down.
+            httpGet: {path: /readyz, port: 8080}
+            timeoutSeconds: 5
           resources:
             requests: {cpu: 100m, memory: 192Mi}
           volumeMounts:

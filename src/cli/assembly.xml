@@ -26,6 +26,7 @@
       <outputDirectory>/</outputDirectory>
       <includes>
         <include>io/github/jedisfailover/internal/program/sentinel/log/**</include>
+        <include>io/github/jedisfailover/integration/micrometer/**</include>
       </includes>
     </fileSet>
     <fileSet>
@@ -54,11 +55,21 @@
         <include>io.github.resilience4j:*</include>
         <include>info.picocli:picocli</include>
         <include>org.yaml:snakeyaml</include>
+        <include>io.micrometer:micrometer-commons</include>
+        <include>io.micrometer:micrometer-core</include>
+        <include>io.micrometer:micrometer-registry-prometheus</include>
+        <include>io.prometheus:prometheus-metrics-config</include>
+        <include>io.prometheus:prometheus-metrics-core</include>
+        <include>io.prometheus:prometheus-metrics-exposition-textformats</include>
+        <include>io.prometheus:prometheus-metrics-model</include>
+        <include>io.prometheus:prometheus-metrics-tracer-common</include>
+        <include>org.hdrhistogram:HdrHistogram</include>
       </includes>
       <unpackOptions>
         <excludes>
           <exclude>META-INF/MANIFEST.MF</exclude>
           <exclude>META-INF/maven/**</exclude>
+          <exclude>META-INF/native-image/io.micrometer/**</exclude>
           <exclude>META-INF/versions/**</exclude>
           <exclude>META-INF/LICENSE*</exclude>
           <exclude>LICENSE.txt</exclude>

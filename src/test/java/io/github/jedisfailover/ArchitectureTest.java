@@ -316,7 +316,14 @@ class ArchitectureTest {
         .resideOutsideOfPackage(HA + ".integration..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("io.micrometer..", "org.springframework..", "io.opentelemetry..")
+        .resideInAnyPackage("org.springframework..", "io.opentelemetry..")
+        .check(OURS);
+    noClasses()
+        .that()
+        .resideOutsideOfPackages(HA + ".integration..", HA + ".internal.program.cli.monitor")
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("io.micrometer..")
         .check(OURS);
   }
 
@@ -333,13 +340,18 @@ class ArchitectureTest {
   }
 
   @Test
-  void picocliAndSnakeYamlStayInTheCommandLine() {
+  void theLibrariesOfTheCommandLineStayThere() {
     noClasses()
         .that()
         .resideOutsideOfPackage(HA + ".internal.program.cli..")
         .should()
         .dependOnClassesThat()
-        .resideInAnyPackage("picocli..", "org.yaml..")
+        .resideInAnyPackage(
+            "picocli..",
+            "org.yaml..",
+            "io.micrometer.prometheusmetrics..",
+            "io.prometheus..",
+            "com.sun.net.httpserver..")
         .check(OURS);
   }
 

@@ -47,6 +47,7 @@ class DependencyOrderTest {
           """)
   void aPartUsesOnlyThePartsBelowIt(String part, String allowed) {
     String scope = "program".equals(part) ? ROOT + ".*.." : ROOT + ".."; // It may use the API.
+    String shared = "program".equals(part) ? VALUES + " integration.micrometer" : VALUES;
     noClasses()
         .that()
         .resideInAPackage(INTERNAL + part + "..")
@@ -54,7 +55,7 @@ class DependencyOrderTest {
         .dependOnClassesThat(
             resideInAPackage(scope)
                 .and(not(resideInAnyPackage(packages(INTERNAL, allowed))))
-                .and(not(resideInAnyPackage(packages(ROOT + ".", VALUES)))))
+                .and(not(resideInAnyPackage(packages(ROOT + ".", shared)))))
         .check(OURS);
   }
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.constructor.SafeConstructor;
@@ -14,11 +15,12 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  *
  * @param runbook a link to a section of the documentation
  */
-record AlertRule(String alert, String expr, String severity, String summary, String runbook) {
+public record AlertRule(
+    String alert, String expr, String severity, String summary, String runbook) {
   private static final Path FILE = Path.of("samples/grafana/alerts.yml");
 
   /** Reads all rules, and throws if the file has an unexpected structure. */
-  static List<AlertRule> all() throws IOException {
+  public static List<AlertRule> all() throws IOException {
     Map<?, ?> file =
         new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(FILE));
     return ((List<?>) file.get("groups"))
@@ -26,6 +28,11 @@ record AlertRule(String alert, String expr, String severity, String summary, Str
             .flatMap(group -> ((List<?>) ((Map<?, ?>) group).get("rules")).stream())
             .map(rule -> of((Map<?, ?>) rule))
             .toList();
+  }
+
+  /** The names of the metrics that the rule reads. */
+  public Set<String> metrics() {
+    return DashboardQueries.names(List.of(expr));
   }
 
   private static AlertRule of(Map<?, ?> rule) {

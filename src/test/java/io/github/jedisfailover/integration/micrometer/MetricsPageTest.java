@@ -79,10 +79,7 @@ class MetricsPageTest {
     List<AlertRule> rules = AlertRule.all();
     assertThat(rules).hasSizeGreaterThan(10).extracting(AlertRule::alert).doesNotHaveDuplicates();
     for (AlertRule rule : rules) {
-      assertThat(DashboardQueries.names(List.of(rule.expr())))
-          .as(rule.alert())
-          .isNotEmpty()
-          .isSubsetOf(known());
+      assertThat(rule.metrics()).as(rule.alert()).isNotEmpty().isSubsetOf(known());
       assertThat(rule.severity()).as(rule.alert()).isIn("critical", "warning");
       assertThat(rule.summary()).as(rule.alert()).contains("{{ $labels.");
       String[] place = rule.runbook().split("#", 2);

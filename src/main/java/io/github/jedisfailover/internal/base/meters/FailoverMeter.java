@@ -251,6 +251,12 @@ public enum FailoverMeter implements MeterDefinition {
       "",
       "1 if this client leads node election, else 0. The sum over all clients should be 1",
       Tags.GROUP),
+  MONITOR_READY(
+      "jedis.failover.monitor.ready",
+      Kind.GAUGE,
+      "",
+      "1 once a monitor process has found its group, else 0. Only the command line exports it",
+      Tags.GROUP),
   MASTERS_DOWN(
       "jedis.failover.masters.down",
       Kind.COUNTER,

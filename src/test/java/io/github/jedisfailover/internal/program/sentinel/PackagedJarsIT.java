@@ -91,7 +91,7 @@ class PackagedJarsIT {
           .contains("io/github/jedisfailover/RedisFailoverClient.class")
           .doesNotContain(PROVIDER)
           .noneMatch(n -> n.matches(PROCESS + "(?!log/).+"))
-          .noneMatch(n -> n.startsWith("io/github/jedisfailover/integration/"));
+          .noneMatch(n -> n.matches("io/github/jedisfailover/integration/(?!micrometer/).+"));
     }
   }
 

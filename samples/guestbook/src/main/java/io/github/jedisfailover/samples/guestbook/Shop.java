@@ -65,7 +65,11 @@ final class Shop {
 
   /** Takes part in node election, and reports the master to programs such as the PHP sample. */
   private RedisFailoverClient.Builder withSentinelPort() {
-    return redis.clientBuilder().settings(Map.of("sentinelPort.listen", sentinels.get(0)));
+    return redis
+        .clientBuilder()
+        .settings(
+            Map.of(
+                "sentinelPort.listen", sentinels.get(0), "sentinelPort.peers", sentinels.get(0)));
   }
 
   /** In one JVM with the first monitor, as an application that is a voter. */

@@ -38,7 +38,8 @@ import picocli.CommandLine.Option;
       "",
       "Examples:",
       "  jedis-failover monitor --nodes a,b,c --set unreachableAfter=3s",
-      "  jedis-failover monitor --config monitor.yml --sentinel-port 10.0.1.1:26379"
+      "  jedis-failover monitor --config monitor.yml --sentinel-port 10.0.1.1:26379 \\",
+      "    --set sentinelPort.peers=10.0.1.1:26379,10.0.1.2:26379"
     })
 public final class MonitorCommand implements Callable<Integer> {
   private static final long CHECK_MILLIS = 3_000;
@@ -65,6 +66,12 @@ public final class MonitorCommand implements Callable<Integer> {
       paramLabel = "HOST:PORT",
       description = "Answer Sentinel clients at this address (sentinelPort.listen).")
   private @Nullable String sentinelPort;
+
+  @Option(
+      names = "--http",
+      paramLabel = "HOST:PORT",
+      description = "Serve /metrics for Prometheus, /livez and /readyz at this address.")
+  private @Nullable String http;
 
   @Option(
       names = "--log-level",
@@ -97,7 +104,9 @@ public final class MonitorCommand implements Callable<Integer> {
     Map<String, String> settings =
         MonitorSettings.of(SettingSources.merge(connection, config, given, around.environment()));
     ConsoleLog.show(logLevel);
-    try (RedisFailoverClient client = start(settings)) {
+    // A process that cannot open its HTTP port must exit before it can become the leader.
+    try (HttpEndpoint endpoint = http == null ? null : HttpEndpoint.bind(http);
+        RedisFailoverClient client = start(settings, endpoint)) {
       AtExit exit = AtExit.run("monitor", () -> stop(client));
       try {
         HealthLog health = new HealthLog();
@@ -113,9 +122,17 @@ public final class MonitorCommand implements Callable<Integer> {
     return Exit.FINE;
   }
 
-  private static RedisFailoverClient start(Map<String, String> settings) {
+  private static RedisFailoverClient start(
+      Map<String, String> settings, @Nullable HttpEndpoint endpoint) {
     try {
-      return RedisFailoverClient.builder().settings(settings).build();
+      RedisFailoverClient.Builder builder = RedisFailoverClient.builder().settings(settings);
+      if (endpoint == null) {
+        return builder.build();
+      }
+      MonitorMetrics metrics = new MonitorMetrics();
+      RedisFailoverClient client = metrics.build(builder);
+      endpoint.serve(metrics);
+      return client;
     } catch (IllegalStateException e) { // The Sentinel port's address or ACL file is unusable.
       throw new IllegalArgumentException(e.getMessage(), e);
     }

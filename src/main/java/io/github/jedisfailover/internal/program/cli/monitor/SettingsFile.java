@@ -26,6 +26,7 @@ final class SettingsFile {
   private static final List<String> SPRING_ONLY =
       Stream.of(SpringOnlyProperty.values()).map(own -> Spelling.plain(own.key())).toList();
   private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^:}]+)(?::([^}]*))?}");
+  private static final Pattern SENTINEL_DIRECTIVE = Pattern.compile("(?im)^\\h*sentinel\\h+[a-z]");
 
   private SettingsFile() {}
 
@@ -36,6 +37,7 @@ final class SettingsFile {
   static Map<String, String> read(Path file, Map<String, String> environment) {
     try {
       String text = SavedText.read(file);
+      rejectSentinelConf(text);
       boolean yaml = file.toString().toLowerCase(Locale.ROOT).matches(".*\\.(ya?ml|json)");
       Map<String, String> settings =
           section(
@@ -55,6 +57,16 @@ final class SettingsFile {
       throw new IllegalArgumentException("--config must be a readable file, was " + file, e);
     } catch (IllegalArgumentException e) {
       throw new IllegalArgumentException(file + ": " + e.getMessage(), e);
+    }
+  }
+
+  /** An application's file may contain any text outside this library's section. */
+  private static void rejectSentinelConf(String text) {
+    if (SENTINEL_DIRECTIVE.matcher(text).find()
+        && text.lines()
+            .noneMatch(line -> Spelling.plain(line).matches("[\\s\"']*" + SECTION + ".*"))) {
+      throw new IllegalArgumentException(
+          "this is a sentinel.conf, which only the standalone monitor (jedis-failover-sentinel) reads. Run that program, or give --config this library's settings as YAML or properties");
     }
   }
 

@@ -126,12 +126,45 @@ class SettingSourcesTest {
           -n a,b,c --sentinels s             | monitor works only with node election
           -n a,b,c --set mayLead=false       | With mayLead=false, monitor would do nothing
           -n a,b,c --sentinel-port 26379     | sentinelPort.listen must be one address
+          -n a,b,c --http 8080               | --http must be HOST:PORT
+          -n a,b,c --http :8080              | --http must be HOST:PORT
+          -n a,b,c --http localhost          | --http must be HOST:PORT
+          -n a,b,c --http localhost:0        | --http must be HOST:PORT
+          -n a,b,c --http localhost:65536    | --http must be HOST:PORT
+          -n a,b,c --http http://u:s3cret@h  | --http must be HOST:PORT
           -n a,b,c --config /nosuch          | --config must be a readable file, was /nosuch
           """)
   void wrongArgumentsAreExplainedWithoutThePassword(String arguments, String message) {
     Printed printed = Printed.here(("monitor " + arguments).split(" +")).ends(Exit.USAGE);
 
     assertThat(printed.err().replaceAll("\\s+", " ")).contains(message).doesNotContain("s3cret");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "sentinel monitor shop a 6379 2",
+        "port 26379\r\ndir C:\\redis\r\n  SENTINEL\tauth-pass shop s3cret\r\nSentinel myid 1"
+      })
+  void aSentinelConfIsReferredToTheStandaloneMonitor(String text) throws IOException {
+    for (String name : List.of("sentinel.conf", "monitor.yml")) {
+      Path file = Files.writeString(directory.resolve(name), text);
+
+      assertThatIllegalArgumentException()
+          .isThrownBy(() -> SettingsFile.read(file, Map.of()))
+          .withMessageContainingAll("standalone monitor", "jedis-failover-sentinel")
+          .withMessageNotContaining("s3cret");
+    }
+  }
+
+  @Test
+  void anApplicationsFileMayContainSentinelDirectives() throws IOException {
+    Path file =
+        Files.writeString(
+            directory.resolve("application.yml"),
+            "template: |\n  sentinel monitor shop a 6379 2\njedis-failover.nodes: a:1\n");
+
+    assertThat(SettingsFile.read(file, Map.of())).isEqualTo(Map.of("nodes", "a:1"));
   }
 
   @Test
