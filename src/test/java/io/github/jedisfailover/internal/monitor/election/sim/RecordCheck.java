@@ -179,12 +179,19 @@ final class RecordCheck {
             .filter(
                 r ->
                     r.members().all().equals(first.members().all())
+                        || !first.confirmed() && recoversWithListedNodes(leader, first)
                         || world.setup.hasNames()
                             && !first.confirmed()
                             && r.members().size() <= first.members().size())
             .findFirst()
             .orElse(null);
     return new Term(leader, parent, parent != null && parent.confirmed() && !first.confirmed());
+  }
+
+  /** After a restart of all nodes, the configured ones become the members. */
+  private boolean recoversWithListedNodes(SimClient leader, ElectionRecord first) {
+    return first.members().all().stream().map(world::node).collect(Collectors.toSet())
+        .equals(leader.seeds.seeds().stream().map(world::node).collect(Collectors.toSet()));
   }
 
   /** A recovery may count more replicas as attached. */
