@@ -92,7 +92,10 @@ final class SeedNames {
 
   /** The address behind each name, as it was found last. */
   Map<String, String> found() {
-    return Map.copyOf(found);
+    // A removed name would otherwise count as configured when another node receives its address.
+    Map<String, String> listed = new HashMap<>(found);
+    listed.keySet().retainAll(given.get().stream().map(NodeAddress::host).toList());
+    return Map.copyOf(listed);
   }
 
   /** The address of each host name that resolved in the last lookup; with TLS nodes have none. */

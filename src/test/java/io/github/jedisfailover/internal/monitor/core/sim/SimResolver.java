@@ -26,6 +26,8 @@ public final class SimResolver {
   private final Map<NodeAddress, Answer> cache = new HashMap<>();
   private final Map<String, String> found = new TreeMap<>();
 
+  private List<NodeAddress> listed = List.of();
+
   private record Answer(NodeAddress address, long until) {}
 
   /**
@@ -62,6 +64,7 @@ public final class SimResolver {
   }
 
   public CoreInput.Seeds lookUp(String group, List<NodeAddress> given, long now) {
+    listed = given;
     Map<NodeAddress, NodeAddress> names = new HashMap<>();
     for (NodeAddress seed : given) {
       NodeAddress address = dns.isName(seed) ? resolve(seed, now) : null;
@@ -78,8 +81,10 @@ public final class SimResolver {
     return new NodeAddress(found.getOrDefault(seed.host(), seed.host()), seed.port());
   }
 
-  /** The last IP address of each host name. */
+  /** The last IP address of each listed host name. */
   public Map<String, String> found() {
-    return new TreeMap<>(found);
+    Map<String, String> hosts = new TreeMap<>(found);
+    hosts.keySet().retainAll(listed.stream().map(NodeAddress::host).toList());
+    return hosts;
   }
 }

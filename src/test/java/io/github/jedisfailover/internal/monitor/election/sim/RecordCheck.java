@@ -190,7 +190,9 @@ final class RecordCheck {
 
   /** After a restart of all nodes, the configured ones become the members. */
   private boolean recoversWithListedNodes(SimClient leader, ElectionRecord first) {
-    return first.members().all().stream().map(world::node).collect(Collectors.toSet())
+    return first.members().all().stream()
+        .map(world::node)
+        .collect(Collectors.toSet())
         .equals(leader.seeds.seeds().stream().map(world::node).collect(Collectors.toSet()));
   }
 
