@@ -89,7 +89,7 @@ final class MonitorSettings {
                 "Address of a read-only port for Sentinel clients, as host[:port]. The default port is 26379. It requires node election."),
         Setting.ofList("sentinelPort.peers", String.class, MonitorSettings::sentinelPortPeers)
             .about(
-                "All Sentinel ports as host[:port], which SENTINEL SENTINELS lists for Redisson."),
+                "All Sentinel ports as host[:port], which SENTINEL SENTINELS lists for the clients."),
         Setting.of(
                 "masterRebootDownAfterPeriod",
                 Duration.class,
