@@ -61,6 +61,18 @@ class SeedWatchTest {
   }
 
   @Test
+  void aRemovedNameLosesItsAddressAndAnUnresolvedOneKeepsIt() {
+    SeedNames names = names(false);
+    updates(names);
+
+    nameServer.clear();
+    names.replace(List.of(new NodeAddress("redis2", 1)));
+    updates(names);
+
+    assertThat(names.found()).isEqualTo(Map.of("redis2", "10.0.0.2"));
+  }
+
+  @Test
   void aChangedAddressIsReportedOnce() {
     SeedNames names = names(false);
     assertThat(updates(names))
