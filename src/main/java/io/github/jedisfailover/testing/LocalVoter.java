@@ -162,6 +162,7 @@ public final class LocalVoter implements AutoCloseable {
   public Object ask(String... arguments) {
     DefaultJedisClientConfig.Builder plain =
         DefaultJedisClientConfig.builder().clientSetInfoConfig(ClientSetInfoConfig.DISABLED);
+    plain.clientName("sentinel-00000000-test"); // A monitor's lookup does not wait.
     JedisFeatures.withoutHandshake(plain);
     HostAndPort target = new HostAndPort(address().host(), address().port());
     try (Connection connection = new Connection(target, plain.build())) {

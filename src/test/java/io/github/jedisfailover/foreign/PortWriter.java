@@ -1,16 +1,22 @@
 package io.github.jedisfailover.foreign;
 
+import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.api.sync.RedisCommands;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** A client that writes one new key after the other, and remembers which were acknowledged. */
@@ -30,6 +36,28 @@ final class PortWriter implements AutoCloseable {
       }
       """;
 
+  private static final String PREDIS_LOOP =
+      """
+      for ($n = 1; ; $n++, usleep(20000)) {
+          try {
+              CLIENT
+              $redis->set("NAME:$n", '1');
+              echo "NAME:$n\\n";
+          } catch (Exception $e) {
+              echo $e->getMessage(), "\\n";
+          }
+      }
+      """;
+  private static final String NODE_LOOP =
+      """
+      redis.on("error", e => console.log(e.message));
+      (async () => {
+        for (let n = 1; ; n++) {
+          console.log(await redis.set(`NAME:${n}`, 1).then(() => `NAME:${n}`, e => e.message));
+          await new Promise(next => setTimeout(next, 20));
+        }
+      })();
+      """;
   private static final String PYTHON_LOOP =
       """
       import itertools, redis, time
@@ -47,6 +75,8 @@ final class PortWriter implements AutoCloseable {
   private final Set<String> acknowledged = ConcurrentHashMap.newKeySet();
   private final CountDownLatch closed = new CountDownLatch(1);
   private volatile String complaint = "none";
+  private final AtomicLong lastNanos = new AtomicLong(System.nanoTime());
+  private final AtomicLong gapNanos = new AtomicLong();
 
   private PortWriter(String name, Runnable end) {
     this.name = name;
@@ -76,6 +106,40 @@ final class PortWriter implements AutoCloseable {
     return script("redis-py", "/usr/bin/python3", source, directory);
   }
 
+  /**
+   * Runs the manual's recipe for Predis.
+   *
+   * @param lasting whether to keep one client, as a worker does, or to create one for each write
+   */
+  static PortWriter predis(List<NodeAddress> ports, boolean lasting, Path directory)
+      throws IOException {
+    String client = recipe("php", 1, ports);
+    String source =
+        "<?php\nerror_reporting(E_ERROR);\nrequire 'Predis/autoload.php';\n"
+            + client
+            + PREDIS_LOOP.replace("CLIENT", lasting ? "" : client);
+    return script(lasting ? "predis-worker" : "predis", "php", source, directory);
+  }
+
+  static String predisMissing() {
+    return ScriptClient.works(List.of("php", "-r", "require 'Predis/autoload.php';"))
+        ? ""
+        : "Predis is not installed (Debian: php-predis)";
+  }
+
+  /** Runs the manual's recipe for ioredis, which must be in {@code NODE_PATH}. */
+  static PortWriter ioredis(List<NodeAddress> ports, Path directory) throws IOException {
+    return script("ioredis", "node", recipe("javascript", 0, ports) + NODE_LOOP, directory);
+  }
+
+  /** Unlike {@link JavaClient#LETTUCE}, it subscribes to no events. */
+  static PortWriter lettuce(List<NodeAddress> ports) {
+    String addresses = ports.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
+    RedisClient client = RedisClient.create("redis-sentinel://" + addresses + "#mymaster");
+    RedisCommands<String, String> commands = client.connect().sync();
+    return of("lettuce", new JavaClient.Session(commands::set, commands::get, client::shutdown));
+  }
+
   private static String recipe(String language, int index, List<NodeAddress> ports)
       throws IOException {
     String text =
@@ -89,7 +153,8 @@ final class PortWriter implements AutoCloseable {
       NodeAddress port = ports.get(i);
       text =
           text.replaceAll(
-              "monitor-" + (char) ('a' + i) + "(\\W+)26379", port.host() + "$1" + port.port());
+              "monitor-" + (char) ('a' + i) + "(\\W+(?:port: )?)26379",
+              port.host() + "$1" + port.port());
     }
     return text;
   }
@@ -126,7 +191,7 @@ final class PortWriter implements AutoCloseable {
   private void write(JavaClient.Session session, String key) {
     try {
       session.write().set(key, "1");
-      acknowledged.add(key);
+      acknowledge(key);
     } catch (RuntimeException e) {
       complaint = e.toString();
     }
@@ -136,7 +201,7 @@ final class PortWriter implements AutoCloseable {
     try (BufferedReader output = process.inputReader()) {
       for (String line = output.readLine(); line != null; line = output.readLine()) {
         if (line.matches(name + ":\\d+")) {
-          acknowledged.add(line);
+          acknowledge(line);
         } else {
           complaint = line;
         }
@@ -144,6 +209,32 @@ final class PortWriter implements AutoCloseable {
     } catch (IOException e) {
       complaint = e.toString();
     }
+  }
+
+  private void acknowledge(String key) {
+    long now = System.nanoTime();
+    gapNanos.accumulateAndGet(now - lastNanos.getAndSet(now), Math::max);
+    acknowledged.add(key);
+  }
+
+  /** The longest time without an acknowledged write since the previous call. */
+  double takeGapSeconds() {
+    return Math.max(gapNanos.getAndSet(0), System.nanoTime() - lastNanos.get()) / 1e9;
+  }
+
+  /** The acknowledged keys that this node lacks. */
+  Set<String> lostOn(RedisNode node) {
+    Set<String> lost = new HashSet<>(acknowledged);
+    ((List<?>) node.command("KEYS", keys())).forEach(key -> lost.remove(String.valueOf(key)));
+    return lost;
+  }
+
+  String name() {
+    return name;
+  }
+
+  String lastError() {
+    return complaint;
   }
 
   /** The pattern of this client's keys. */

@@ -46,7 +46,7 @@ enum ScriptClient implements Client {
     return works(probe) ? "" : name() + " is not installed (Debian: " + packages + ")";
   }
 
-  private static boolean works(List<String> command) {
+  static boolean works(List<String> command) {
     try {
       Process process =
           new ProcessBuilder(command)

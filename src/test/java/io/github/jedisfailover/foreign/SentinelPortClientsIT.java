@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.testing.Access;
+import io.github.jedisfailover.testing.FreePorts;
+import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
@@ -14,11 +16,10 @@ import io.github.jedisfailover.testsupport.ChildJvm;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
-import io.lettuce.core.RedisClient;
-import io.lettuce.core.api.sync.RedisCommands;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,6 +49,10 @@ import redis.clients.jedis.exceptions.JedisException;
 class SentinelPortClientsIT {
   private static final String NAME = "mymaster";
   private static final int PROGRESS = 5;
+
+  /** The default just outlasts the wait of one lookup. */
+  private static final Duration OUTAGE = Duration.ofSeconds(Long.getLong("port.outageSeconds", 21));
+
   private static final String MAIN = "io.github.jedisfailover.internal.program.cli.Main";
 
   private final Deque<Runnable> cleanup = new ArrayDeque<>();
@@ -72,7 +77,10 @@ class SentinelPortClientsIT {
 
   @Test
   void unchangedClientsFollow(@TempDir Path directory) throws Exception {
-    assumeInstalled(ScriptClient.PHPREDIS.missing() + ScriptClient.REDIS_PY.missing());
+    assumeInstalled(
+        ScriptClient.PHPREDIS.missing()
+            + ScriptClient.REDIS_PY.missing()
+            + PortWriter.predisMissing());
     Site site =
         site(
             Access.OPEN,
@@ -86,7 +94,8 @@ class SentinelPortClientsIT {
     awaitReady(site);
     add(PortWriter.php(site.ports(), directory));
     add(PortWriter.python(site.ports(), false, directory));
-    add(PortWriter.of("lettuce", lettuce(site)));
+    add(PortWriter.lettuce(site.ports()));
+    addPredis(site);
     for (JavaClient client : JavaClient.values()) {
       add(
           PortWriter.of(
@@ -113,19 +122,98 @@ class SentinelPortClientsIT {
             tls.client().password("port-secret").build(),
             directory);
     for (NodeAddress port : site.ports()) {
-      startMonitor(
-          site,
-          port,
-          List.of(
-              "listener.requirePass=port-secret",
-              "listener.tls.port=" + port.port(),
-              "listener.tls.keyStore=" + tls.certificate(),
-              "listener.tls.keyFile=" + tls.key()));
+      startMonitor(site, port, secured(site, port, tls));
     }
     awaitReady(site);
+    assertRelays(site, tls);
     add(PortWriter.python(site.ports(), true, directory));
 
     followAllFaults(site);
+  }
+
+  @Test
+  void predisFollowsALostHostWithoutAnErrorAndRecoversFromAnOutage(@TempDir Path directory)
+      throws Exception {
+    assumeInstalled(PortWriter.predisMissing() + Partition.missing());
+    Site site =
+        site(
+            Access.OPEN,
+            RedisServers.LOOPBACK,
+            List.of(),
+            DefaultJedisClientConfig.builder().build(),
+            directory);
+    for (NodeAddress port : site.ports()) {
+      startMonitor(
+          site, port, List.of("sentinelPort.peers=" + list(site.ports()), "unreachableAfter=3s"));
+    }
+    awaitReady(site);
+    addPredis(site);
+    RedisGroup group = site.group();
+    RedisNode first = group.master();
+    awaitProgress(first);
+
+    try (Partition partition = Partition.open()) {
+      first.freeze();
+      partition.around(first.address());
+      awaitProgress(group.awaitMasterOtherThan(first));
+      first.kill();
+    }
+    assertThat(writers).map(PortWriter::lastError).containsOnly("none");
+    RedisNode second = group.master();
+    first.startAsReplicaOf(second);
+    group.awaitInSync(second);
+    awaitReady(site);
+
+    List<RedisNode> replicas = group.replicas();
+    replicas.forEach(RedisNode::freeze);
+    second.kill();
+    await()
+        .pollDelay(OUTAGE)
+        .atMost(OUTAGE.plus(Waits.DEFAULT))
+        .until(() -> writers.stream().allMatch(w -> w.lastError().contains("No such master")));
+    replicas.forEach(RedisNode::thaw);
+    awaitProgress(group.awaitMasterOtherThan(second));
+  }
+
+  private void addPredis(Site site) throws IOException {
+    add(PortWriter.predis(site.ports(), false, site.directory()));
+    add(PortWriter.predis(site.ports(), true, site.directory()));
+  }
+
+  /** A port that reaches no node must not keep its clients from the master that its peers know. */
+  private void assertRelays(Site site, TlsAccess tls) throws IOException {
+    FreePorts free = new FreePorts();
+    List<NodeAddress> unused =
+        Stream.generate(() -> new NodeAddress("localhost", free.any(RedisServers.LOOPBACK)))
+            .limit(4)
+            .toList();
+    NodeAddress port = unused.get(0);
+    List<String> options = new ArrayList<>(site.options());
+    options.set(options.indexOf("--nodes") + 1, list(unused.subList(1, 4)));
+    startMonitor(
+        new Site(site.group(), site.ports(), options, site.login(), site.directory()),
+        port,
+        secured(site, port, tls));
+    String master = "" + site.group().master().port();
+    await()
+        .ignoreExceptionsInstanceOf(JedisException.class)
+        .untilAsserted(
+            () -> {
+              try (Jedis sentinel =
+                  new Jedis(new HostAndPort(port.host(), port.port()), site.login())) {
+                assertThat(sentinel.sentinelGetMasterAddrByName(NAME)).contains(master);
+              }
+            });
+    monitors.remove(monitors.size() - 1).destroyForcibly().onExit().join();
+  }
+
+  private static List<String> secured(Site site, NodeAddress port, TlsAccess tls) {
+    return List.of(
+        "sentinelPort.peers=" + list(site.ports()),
+        "listener.requirePass=port-secret",
+        "listener.tls.port=" + port.port(),
+        "listener.tls.keyStore=" + tls.certificate(),
+        "listener.tls.keyFile=" + tls.key());
   }
 
   private record SecuredNodes(TlsAccess tls) implements Access {
@@ -158,9 +246,9 @@ class SentinelPortClientsIT {
     RedisNode second = group.awaitMasterOtherThan(first);
     awaitProgress(second);
     for (PortWriter writer : writers) {
-      Set<String> lost = new HashSet<>(writer.acknowledged());
-      lost.removeAll(keys(second, writer));
-      assertThat(lost).as("the writes that the switchover lost of %s", writer).isEmpty();
+      assertThat(writer.lostOn(second))
+          .as("the writes that the switchover lost of %s", writer)
+          .isEmpty();
     }
 
     awaitReady(site);
@@ -270,13 +358,6 @@ class SentinelPortClientsIT {
           .containsExactly("slave", "slave");
       sentinel.sendCommand(Protocol.Command.SENTINEL, "CKQUORUM", NAME);
     }
-  }
-
-  /** Unlike {@link JavaClient#LETTUCE}, it subscribes to no events. */
-  private static JavaClient.Session lettuce(Site site) {
-    RedisClient client = RedisClient.create("redis-sentinel://" + list(site.ports()) + "#" + NAME);
-    RedisCommands<String, String> commands = client.connect().sync();
-    return new JavaClient.Session(commands::set, commands::get, client::shutdown);
   }
 
   private void add(PortWriter writer) {

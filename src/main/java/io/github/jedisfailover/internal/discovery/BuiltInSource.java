@@ -45,6 +45,11 @@ public interface BuiltInSource extends TopologySource {
     return "";
   }
 
+  /** Why node election may not replace a failed master even without obstacles; otherwise empty. */
+  default String failoverDoubt() {
+    return "This client takes no part in node election. List at least three servers in 'nodes'";
+  }
+
   /** Whether the source may report a master's failure only together with its successor. */
   default boolean defersMasterLoss() {
     return false;

@@ -4,7 +4,9 @@ import static io.github.jedisfailover.acceptance.fixture.ElectionStage.eventuall
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import ch.qos.logback.classic.Level;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.ElectionStage;
 import io.github.jedisfailover.config.Durability;
@@ -12,11 +14,15 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.LogLines;
+import io.github.jedisfailover.testsupport.RealSentinel;
+import io.github.jedisfailover.testsupport.RealSentinels;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -29,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisPubSub;
 import redis.clients.jedis.exceptions.JedisConnectionException;
+import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.util.SafeEncoder;
 
 /** The read-only Sentinel port of a client that uses node election. */
@@ -75,7 +82,7 @@ class SentinelPortIT {
           .contains("redis_mode:sentinel", "status=ok,address=" + master.address() + ",slaves=2");
     }
     assertThat(ask("ROLE")).isEqualTo(List.of("sentinel", List.of(NAME)));
-    assertThat(ask("SENTINEL CKQUORUM " + NAME)).asString().startsWith("OK ");
+    awaitQuorum();
 
     group.replicas().forEach(RedisNode::kill);
     eventually()
@@ -284,6 +291,59 @@ class SentinelPortIT {
                     .doesNotContain("name=sentinel-port"));
   }
 
+  @Test
+  void aFullPortWarnsOnce() throws IOException {
+    open(Map.of("listener.maxClients", 1));
+    try (LogLines log = LogLines.from(Level.WARN);
+        Jedis first = connect()) {
+      first.ping();
+      for (int i = 0; i < 3; i++) {
+        try (Socket rejected = new Socket(port.host(), port.port())) {
+          assertThat(rejected.getInputStream().read()).isEqualTo('-');
+        }
+      }
+      assertThat(log.with("Raise 'listener.maxClients'")).hasSize(1);
+    }
+  }
+
+  @Test
+  void onlyThisLibrarySeesAReplicaThatIsNotAnnounced() {
+    List<RedisNode> replicas = group.replicas();
+    replicas.get(0).command("CONFIG", "SET", "replica-announced", "no");
+    stage.awaitHealthy(open(Map.of()));
+
+    try (Jedis sentinel = connect()) {
+      eventually()
+          .untilAsserted(
+              () ->
+                  assertThat(sentinel.sentinelReplicas(NAME))
+                      .map(fields -> fields.get("name"))
+                      .containsExactly(replicas.get(1).address().toString()));
+      sentinel.clientSetname("observer");
+      assertThat(sentinel.sentinelReplicas(NAME)).hasSize(2);
+    }
+  }
+
+  @Test
+  void theQuorumCheckFailsUntilAMigrationHasEnded() {
+    assumeTrue(RealSentinel.version().isPresent(), "skipped: no redis-sentinel installed");
+    try (RealSentinels sentinels = RealSentinels.start(stage.servers(), group, "", Waits.DEFAULT)) {
+      RedisFailoverClient client = open(Map.of());
+      eventually().until(() -> client.dump().contains("election: suspended") && lookUp() != null);
+
+      assertThatThrownBy(() -> ask("SENTINEL CKQUORUM " + NAME), "beside %s", sentinels.addresses())
+          .hasMessageContainingAll("NOFAILOVER", "To finish a migration");
+    }
+    awaitQuorum();
+    assertThat(ElectionStage.record(group.master()).confirmed()).isTrue();
+  }
+
+  private void awaitQuorum() {
+    eventually()
+        .ignoreExceptionsInstanceOf(JedisDataException.class)
+        .until(() -> ask("SENTINEL CKQUORUM " + NAME).toString().startsWith("OK "));
+  }
+
   private NodeAddress freeAddress() {
     return new NodeAddress(
         RedisServers.LOOPBACK, stage.servers().ports().any(RedisServers.LOOPBACK));
@@ -310,6 +370,7 @@ class SentinelPortIT {
 
   private @Nullable NodeAddress lookUp() {
     try (Jedis sentinel = connect()) {
+      sentinel.clientSetname("sentinel-00000000-test"); // A monitor's lookup does not wait.
       List<String> address = sentinel.sentinelGetMasterAddrByName(NAME);
       return address == null ? null : NodeAddress.parse(String.join(":", address));
     }

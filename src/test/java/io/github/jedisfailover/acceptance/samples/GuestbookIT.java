@@ -130,7 +130,7 @@ class GuestbookIT {
   private static String reportedPort(File output) throws IOException {
     Matcher port = SENTINEL.matcher(Files.readString(output.toPath()));
     assertThat(port.find()).isTrue();
-    try (Jedis sentinel = new Jedis(port.group(1), Integer.parseInt(port.group(2)))) {
+    try (Jedis sentinel = new Jedis(port.group(1), Integer.parseInt(port.group(2)), 0)) {
       return sentinel.sentinelGetMasterAddrByName("mymaster").get(1);
     }
   }

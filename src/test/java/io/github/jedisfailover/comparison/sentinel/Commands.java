@@ -7,6 +7,7 @@ import redis.clients.jedis.CommandArguments;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.RedisProtocol;
 import redis.clients.jedis.util.SafeEncoder;
@@ -28,6 +29,9 @@ final class Commands {
     Arrays.stream(arguments).forEach(request::add);
     try (Connection connection =
         new Connection(new HostAndPort(RedisServers.LOOPBACK, port), CONFIG)) {
+      if ("SENTINEL".equals(name)) { // A monitor's lookup does not wait.
+        new Jedis(connection).clientSetname("sentinel-00000000-test");
+      }
       return SafeEncoder.encodeObject(connection.executeCommand(request));
     }
   }

@@ -127,6 +127,11 @@ public final class ElectionSource implements SwitchoverSource {
   }
 
   @Override
+  public String failoverDoubt() {
+    return status.failoverDoubt();
+  }
+
+  @Override
   public String leaseDenial() {
     return status.leaseDenial();
   }

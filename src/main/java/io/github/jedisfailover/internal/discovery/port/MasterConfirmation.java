@@ -2,13 +2,14 @@ package io.github.jedisfailover.internal.discovery.port;
 
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.monitor.port.PortState;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +32,7 @@ final class MasterConfirmation implements AutoCloseable {
 
   private final String owner;
   private final BiFunction<NodeAddress, MasterProcess, MasterProbe> probes;
-  private final BooleanSupplier mayWrite;
+  private final Predicate<NodeAddress> mayWrite;
   private final ClosableGate gate = new ClosableGate();
 
   // Guarded by the gate:
@@ -40,28 +41,30 @@ final class MasterConfirmation implements AutoCloseable {
   private boolean rejected; // Whether this probe's last check has failed.
   private long requested;
   private long answered;
+  private long checkBegan = Long.MAX_VALUE; // That value means that no check is running.
 
   private record Check(long number, @Nullable MasterProbe probe) {}
 
   /**
-   * @param mayWrite whether the client would send a write to a healthy master now
+   * @param mayWrite whether this master may take writes now, if it is healthy
    */
   MasterConfirmation(
       String owner,
       BiFunction<NodeAddress, MasterProcess, MasterProbe> probes,
-      BooleanSupplier mayWrite) {
+      Predicate<NodeAddress> mayWrite) {
     this.owner = owner;
     this.probes = probes;
     this.mayWrite = mayWrite;
   }
 
   /** Takes the client's next topology. Never blocks. */
-  void follow(PortState next) {
+  void follow(PortState topology) {
     gate.change(
         () -> {
+          PortState next = topology.after(state);
           boolean same = next.hasSameCandidate(state);
           if (!same) {
-            replaceProbe(next.candidate().map(at -> probes.apply(at, next.process())).orElse(null));
+            replaceProbe(next.candidate().map(at -> probes.apply(at, next.inUse())).orElse(null));
           }
           state = next.withConfirmed(same && state.confirmed());
           requested++;
@@ -85,19 +88,36 @@ final class MasterConfirmation implements AutoCloseable {
   /**
    * Returns a state that is confirmed by a check which began after this call. A busy master stays
    * confirmed, as it does with Sentinel.
+   *
+   * @param evenIfDown whether that includes a busy master that the client has marked as down
    */
-  PortState fresh() throws InterruptedException {
+  PortState fresh(boolean evenIfDown) throws InterruptedException {
     long number = gate.call(() -> probe == null || rejected ? Long.MAX_VALUE : ++requested);
     if (number != Long.MAX_VALUE) {
-      gate.await(() -> answered >= number, BUSY_MILLIS);
+      gate.await(() -> answered >= number || isOverdue(), BUSY_MILLIS);
       gate.await(() -> answered >= number || isBusy(), LOOKUP_MILLIS - BUSY_MILLIS);
     }
     return gate.call(
-        () -> state.withConfirmed(state.confirmed() && (answered >= number || isBusy())));
+        () ->
+            state.withConfirmed(
+                answered >= number && state.confirmed()
+                    || isBusy() && (evenIfDown || state.isUsable())));
   }
 
   private boolean isBusy() {
-    return !rejected && probe != null && probe.isVerified() && mayWrite.getAsBoolean();
+    return !rejected
+        && probe != null
+        && probe.isVerified()
+        && state.master().filter(mayWrite).isPresent();
+  }
+
+  private boolean isOverdue() {
+    return checkBegan <= MonotonicClock.SYSTEM.millis() - BUSY_MILLIS;
+  }
+
+  private Check begin() {
+    checkBegan = MonotonicClock.SYSTEM.millis();
+    return new Check(requested, probe);
   }
 
   /** Checks the master until this is closed, and reports the state after each check. */
@@ -105,13 +125,14 @@ final class MasterConfirmation implements AutoCloseable {
     try {
       long pause;
       do {
-        Check check = gate.call(() -> new Check(requested, probe));
+        Check check = gate.call(this::begin);
         boolean passed = check.probe() != null && passes(check.probe());
-        PortState result = gate.call(() -> finish(check, passed));
+        boolean busy = check.probe() != null && check.probe().wasBusy();
+        PortState result = gate.call(() -> finish(check, passed, busy));
         if (result != null) {
           receiver.accept(result);
         }
-        pause = passed || check.probe() == null ? PERIOD_MILLIS : RETRY_MILLIS;
+        pause = passed && !busy || check.probe() == null ? PERIOD_MILLIS : RETRY_MILLIS;
       } while (gate.await(() -> requested > answered, pause));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -123,17 +144,18 @@ final class MasterConfirmation implements AutoCloseable {
     if (!objection.isEmpty()) {
       log.debug("[{}] The Sentinel port withholds the master: {}", owner, objection);
     }
-    return objection.isEmpty() && mayWrite.getAsBoolean();
+    return objection.isEmpty() && latest().master().filter(mayWrite).isPresent();
   }
 
   /** Returns null if the candidate has changed during the check. */
-  private @Nullable PortState finish(Check check, boolean passed) {
+  private @Nullable PortState finish(Check check, boolean passed, boolean busy) {
+    checkBegan = Long.MAX_VALUE;
     if (!Objects.equals(check.probe(), probe)) {
       return null;
     }
     answered = check.number();
     rejected = !passed;
-    state = state.withConfirmed(passed);
+    state = state.withConfirmed(passed && (!busy || state.isUsable()));
     return state;
   }
 

@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -57,16 +58,30 @@ final class MasterProbe {
   /** Returns why the node must not be used, or an empty string. */
   String objection() {
     boolean reused = connection.isOpen();
-    verified &= reused;
     try {
       String objection = connection.ask(open -> objection(open, reused));
       verified = objection.isEmpty();
       return objection;
     } catch (JedisException e) {
+      if (verified && showsBusyServer(e)) {
+        return "";
+      }
       verified = false;
       // A server closes its clients' connections when its role changes, and when they are idle.
       return reused ? objection() : Connections.reason(e);
     }
+  }
+
+  /** A process that exits closes its connections, and a lost host accepts no new one. */
+  private static boolean showsBusyServer(JedisException e) {
+    return e instanceof JedisDataException error
+        ? ServerError.of(error) == ServerError.BUSY
+        : e.getCause() instanceof SocketTimeoutException && e.getSuppressed().length == 0;
+  }
+
+  /** Whether the last check has passed only because the verified master is busy. */
+  boolean wasBusy() {
+    return verified && !connection.isOpen();
   }
 
   private String objection(Connection open, boolean reused) {
@@ -100,7 +115,7 @@ final class MasterProbe {
     }
   }
 
-  /** Whether the last check has passed, and its connection has not ended since. */
+  /** Whether the last check has passed, and no connection was lost or refused since. */
   boolean isVerified() {
     return verified;
   }

@@ -22,6 +22,7 @@ import io.github.jedisfailover.internal.monitor.listener.ListenerSetup;
 import io.github.jedisfailover.internal.monitor.listener.ListenerSockets;
 import io.github.jedisfailover.internal.monitor.listener.ReadOnlySource;
 import io.github.jedisfailover.internal.monitor.listener.RespListener;
+import io.github.jedisfailover.internal.monitor.listener.commands.ServerContext.Purpose;
 import io.github.jedisfailover.internal.monitor.port.PortEvents;
 import io.github.jedisfailover.internal.monitor.port.PortState;
 import io.github.jedisfailover.internal.monitor.port.PortView;
@@ -31,7 +32,9 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
 /** Serves one client's topology to Sentinel clients. Thread-safe. */
@@ -51,6 +54,8 @@ public final class SentinelPort implements AutoCloseable {
   private final DaemonThreads threads;
   private final PortView views;
   private final MasterConfirmation confirmation;
+  private final HiddenReplicas hidden;
+  private final List<PeerLookup> peerLookups;
   private final RespListener listener;
   private final WarnPace loopbackWarnings = new WarnPace();
 
@@ -76,7 +81,21 @@ public final class SentinelPort implements AutoCloseable {
                     MonitorConfigs.login(group.get(), config),
                     settings.commandName("INFO"),
                     source::admit),
-            () -> group.get().durability() != Durability.FENCED || source.lease().leftNanos() > 0);
+            this::mayWrite);
+    hidden =
+        new HiddenReplicas(
+            () -> MonitorConfigs.login(group.get(), config), settings.commandName("INFO"));
+    peerLookups =
+        config.sentinelPortPeers().stream()
+            .filter(peer -> !peer.equals(setup.address()))
+            .map(
+                peer ->
+                    new PeerLookup(
+                        peer,
+                        settings.name(),
+                        PeerLookup.login(peer, config, group.get().clientConfig()),
+                        id))
+            .toList();
     listener = RespListener.readOnly(setup, new Replies(), threads, MonotonicClock.SYSTEM, id);
   }
 
@@ -95,7 +114,8 @@ public final class SentinelPort implements AutoCloseable {
     List<String> hosts = listener.bind().isEmpty() ? List.of(address.host()) : listener.bind();
     ListenerSockets sockets =
         ListenerSockets.bind(hosts, address.port(), listener, SentinelPort::bindProblem);
-    ListenerFacts facts = ListenerFacts.ofApplication(Optional::empty);
+    ListenerFacts facts =
+        ListenerFacts.ofApplication(Optional::empty, group.get().masterName()::equals);
     ListenerSetup setup =
         new ListenerSetup(address, listener, sockets, access, facts, KEEP_ALIVE_SECONDS);
     SentinelPort port = new SentinelPort(group, config, source, setup);
@@ -109,6 +129,12 @@ public final class SentinelPort implements AutoCloseable {
         port.close();
       }
     }
+  }
+
+  /** An unfinished first election holds the master too, but has found no fault with it. */
+  private boolean mayWrite(NodeAddress master) {
+    return (!source.masterProcess().held() || Readiness.UNCONFIRMED.equals(source.trouble(master)))
+        && (group.get().durability() != Durability.FENCED || source.lease().leftNanos() > 0);
   }
 
   private static String bindProblem(String address, IOException cause) {
@@ -132,6 +158,8 @@ public final class SentinelPort implements AutoCloseable {
                   publish(local, state, false);
                   publish(remote, state, true);
                 }));
+    threads.startLasting("sentinel-port-replicas", hidden::run);
+    peerLookups.forEach(peer -> threads.startLasting("sentinel-port-peer", peer::run));
     listener.start();
     log.info(
         "[{}] The Sentinel port for '{}' listens on {}",
@@ -153,6 +181,7 @@ public final class SentinelPort implements AutoCloseable {
   public void follow(TopologySnapshot snapshot) {
     while (true) {
       try {
+        hidden.follow(snapshot);
         confirmation.follow(new PortState(snapshot, source.masterProcess(), false));
         return;
       } catch (OutOfMemoryError e) {
@@ -176,7 +205,7 @@ public final class SentinelPort implements AutoCloseable {
             remote,
             event.channel(),
             event.payload(),
-            () -> views.of(shown, true, List.of(), readiness()));
+            () -> views.of(shown, true, List.of(), Set.of(), readiness(Purpose.STATE)));
         return;
       } catch (OutOfMemoryError e) {
         SupervisedThread.awaitMemory(e);
@@ -188,9 +217,12 @@ public final class SentinelPort implements AutoCloseable {
     return state.withAddresses(node -> ReportedAddresses.of(node, group.get(), remote));
   }
 
-  private Readiness readiness() {
+  private Readiness readiness(Purpose purpose) {
     Opinions.Outlook outlook = source.opinions().outlook();
-    return new Readiness(outlook.obstacles(), outlook.limits(), List.of());
+    String doubt =
+        purpose == Purpose.QUORUM && outlook.obstacles().isEmpty() ? source.failoverDoubt() : "";
+    return new Readiness(
+        doubt.isEmpty() ? outlook.obstacles() : List.of(doubt), outlook.limits(), List.of());
   }
 
   /** Describes the threads that keep failing. */
@@ -202,13 +234,18 @@ public final class SentinelPort implements AutoCloseable {
   public void close() {
     listener.close();
     confirmation.close();
+    hidden.close();
+    peerLookups.forEach(PeerLookup::close);
     threads.close();
   }
 
   private final class Replies implements ReadOnlySource {
     @Override
-    public CoreView view(Caller caller) throws InterruptedException {
-      PortState state = caller.observer() ? confirmation.latest() : confirmation.fresh();
+    public CoreView view(Caller caller, Purpose purpose) throws InterruptedException {
+      PortState state =
+          caller.observer() || purpose == Purpose.LISTING
+              ? confirmation.latest()
+              : confirmation.fresh(purpose == Purpose.ADDRESS);
       PortState shown = shown(state, caller.remote());
       if (state.master().isPresent() && shown.master().isEmpty() && loopbackWarnings.due()) {
         log.warn("[{}] {}", threads.owner(), whyNoGroup());
@@ -221,7 +258,32 @@ public final class SentinelPort implements AutoCloseable {
                           && !config.sentinelPort().equals(Optional.of(peer)))
               .filter(peer -> !caller.remote() || !ReportedAddresses.isLoopback(peer))
               .toList();
-      return views.of(shown, caller.observer(), peers, readiness());
+      Set<NodeAddress> unlisted =
+          hidden.addresses().stream()
+              .flatMap(node -> ReportedAddresses.of(node, group.get(), caller.remote()).stream())
+              .collect(Collectors.toSet());
+      return views.of(shown, caller.observer(), peers, unlisted, readiness(purpose));
+    }
+
+    @Override
+    public boolean hasFoundGroup() {
+      return confirmation.latest().master().isPresent();
+    }
+
+    @Override
+    public boolean isStarting() {
+      return source.opinions().outlook().obstacles().isEmpty();
+    }
+
+    @Override
+    public Optional<NodeAddress> masterOfPeers(Caller caller, long sinceMillis) {
+      PortState own = shown(confirmation.latest(), caller.remote());
+      Optional<NodeAddress> held = own.master().filter(any -> own.process().held());
+      return peerLookups.stream()
+          .flatMap(peer -> peer.masterSince(sinceMillis).stream())
+          .filter(master -> !held.equals(Optional.of(master)))
+          .filter(master -> !caller.remote() || !ReportedAddresses.isLoopback(master))
+          .findFirst();
     }
 
     @Override

@@ -32,6 +32,7 @@ final class ElectionHealth {
   private Status status = Status.STARTING;
   private long shortSince = Context.NEVER;
   private boolean shortageLogged;
+  private boolean checked;
   private String loggedManagers = "";
   private String loggedSubject = "";
 
@@ -46,6 +47,7 @@ final class ElectionHealth {
 
   void heard(Heartbeat heartbeat) {
     announced = announced.after(heartbeat.readiness(), !heartbeat.provisional());
+    checked |= !heartbeat.provisional();
   }
 
   /** The participant's own problem takes precedence over those that leaders have announced. */
@@ -53,6 +55,7 @@ final class ElectionHealth {
     boolean managed = follower.isManaged();
     // Other monitors may change the group, so an earlier leader's report no longer holds.
     announced = managed ? new Readiness(List.of(), List.of(UNCHECKED), List.of()) : announced;
+    checked &= !managed;
     Readiness readiness = announced;
     String other = follower.heartbeat().isPresent() ? "another client leads" : "no leader is known";
     String role = leads ? "this client leads" : other;
@@ -86,11 +89,20 @@ final class ElectionHealth {
             managed,
             context.managers().senders(),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "",
-            context.managers().remark() + follower.lease().denial());
+            context.managers().remark() + follower.lease().denial(),
+            failoverDoubt(managed));
     if (!next.equals(status)) {
       status = next;
       context.emit(next);
     }
+  }
+
+  /** Whether other monitors still have their quorum cannot be seen from here. */
+  private String failoverDoubt(boolean managed) {
+    if (managed) {
+      return SUSPENDED;
+    }
+    return checked && follower.heartbeat().isPresent() ? "" : Status.NO_LEADER;
   }
 
   private void logOutdatedManagers() {

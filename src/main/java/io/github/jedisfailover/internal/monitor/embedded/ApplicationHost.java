@@ -134,7 +134,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
               .map(directory -> VoteStore.inDirectory(directory, me))
               .orElseGet(VoteStore::inMemory);
       DiskWatch disk = new DiskWatch(setup.owner(), store);
-      ListenerFacts facts = ListenerFacts.ofApplication(disk::trouble);
+      ListenerFacts facts = ListenerFacts.ofApplication(disk::trouble, groups::contains);
       ListenerSetup port =
           new ListenerSetup(me, listener, bound, access, facts, KEEP_ALIVE_SECONDS);
       host = new ApplicationHost(setup, voter, groups, port, store, disk, store.load());

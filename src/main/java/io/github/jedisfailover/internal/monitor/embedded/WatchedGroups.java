@@ -29,6 +29,10 @@ final class WatchedGroups implements AutoCloseable {
     return groups.putIfAbsent(group.masterName(), new Group(group, new TopologyFeed())) == null;
   }
 
+  boolean contains(String masterName) {
+    return groups.containsKey(masterName);
+  }
+
   /** How the application connects to the nodes of a group that was added. */
   JedisClientConfig clientConfig(String masterName) {
     return groups.get(masterName).config().clientConfig();

@@ -23,6 +23,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /**
  * One client of the listener. Its thread reads requests and writes replies; once it subscribes, a
@@ -41,8 +42,14 @@ final class ClientConnection implements Runnable {
 
   /** Answers requests. */
   interface RequestHandler {
-    /** Turns everything but an answer into one; may wait for the core for a bounded time. */
-    Served.Answer handle(List<String> request, ClientState state, Socket socket);
+    /**
+     * Turns everything but an answer into one; may wait for the core or a master for a bounded
+     * time.
+     *
+     * @param pause waits up to that many milliseconds, and returns whether the client still waits
+     */
+    Served.Answer handle(
+        List<String> request, ClientState state, Socket socket, IntPredicate pause);
 
     /** Whether it is a line of HTTP: then the connection ends here. */
     boolean refusesHttp(List<String> request, String client);
@@ -70,6 +77,7 @@ final class ClientConnection implements Runnable {
   private volatile ClientState state;
   private Socket socket;
   private boolean queued;
+  private int readAhead;
 
   ClientConnection(
       Guest guest,
@@ -204,6 +212,7 @@ final class ClientConnection implements Runnable {
   }
 
   private boolean served(byte[] buffer, int length) throws IOException {
+    readAhead = 0;
     try {
       codec.feed(buffer, 0, length);
       Optional<List<String>> request = next();
@@ -212,7 +221,9 @@ final class ClientConnection implements Runnable {
         if (handler.refusesHttp(request.get(), address())) {
           return false;
         }
-        Served.Answer answer = handler.handle(request.get(), state.beginning(), guest.raw());
+        Served.Answer answer =
+            handler.handle(
+                request.get(), state.beginning(), guest.raw(), millis -> pause(buffer, millis));
         lastCommand = handler.nameOf(request.get());
         if (!send(answer) || answer.close()) {
           return false;
@@ -222,6 +233,32 @@ final class ClientConnection implements Runnable {
       return true;
     } catch (RespProtocolException e) {
       refuse(e.getMessage());
+      return false;
+    }
+  }
+
+  /**
+   * Only a read shows that the client has left. Further requests are kept for later, and end the
+   * wait if they fill the buffer.
+   */
+  private boolean pause(byte[] buffer, int millis) {
+    int room = Math.min(buffer.length, limits.requestBytes()) - readAhead;
+    try {
+      socket.setSoTimeout(millis);
+      try {
+        int length = socket.getInputStream().read(buffer, 0, room);
+        if (length > 0) {
+          codec.feed(buffer, 0, length);
+          readAhead += length;
+        }
+        return length > 0;
+      } finally {
+        socket.setSoTimeout(idleMillis);
+      }
+    } catch (SocketTimeoutException e) {
+      return true;
+    } catch (IOException | RespProtocolException e) {
+      close();
       return false;
     }
   }

@@ -5,13 +5,20 @@ import io.github.jedisfailover.internal.monitor.listener.commands.ServedNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** What a monitor can tell its clients of the process around it. */
 public interface ListenerFacts {
   /** Of a monitor inside an application. */
-  static ListenerFacts ofApplication(Supplier<Optional<String>> diskTrouble) {
+  static ListenerFacts ofApplication(
+      Supplier<Optional<String>> diskTrouble, Predicate<String> groups) {
     return new ListenerFacts() {
+      @Override
+      public boolean expects(String group) {
+        return groups.test(group);
+      }
+
       @Override
       public List<PendingScript> scripts() {
         return List.of();
@@ -40,6 +47,11 @@ public interface ListenerFacts {
   }
 
   List<PendingScript> scripts();
+
+  /** Whether this group is configured, even if its master has not been found yet. */
+  default boolean expects(String group) {
+    return false;
+  }
 
   /** What clients call the commands. */
   default ServedNames names() {

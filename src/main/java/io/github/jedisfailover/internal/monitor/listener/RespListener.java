@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.KeepAlive;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.runtime.WarnPace;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
@@ -36,7 +37,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -76,6 +79,11 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   private final AtomicLong accepted = new AtomicLong();
   private final AtomicLong served = new AtomicLong();
   private final AtomicLong rejected = new AtomicLong();
+  private final WaitingLookups lookups;
+  private final WarnPace fullWarnings = new WarnPace();
+  private final ReentrantLock sharedViewLock = new ReentrantLock();
+  private CoreView sharedView;
+  private long sharedViewMillis;
   private volatile boolean closed;
 
   /**
@@ -119,6 +127,7 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     this.access = port.access();
     this.clients = new ListenerClients(config.maxClients());
     this.http = new HttpGuard(threads.owner(), clock);
+    this.lookups = new WaitingLookups(clock);
     this.core = core;
     this.threads = threads;
     this.clock = clock;
@@ -200,6 +209,13 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
 
   private Optional<String> refusal(Socket socket) {
     if (clients.isFull()) {
+      if (fullWarnings.due(clock.millis())) {
+        log.warn(
+            "[{}] Port {} rejects new connections, because it has reached its limit of {}. Raise 'listener.maxClients' ('maxclients' in sentinel.conf)",
+            threads.owner(),
+            socket.getLocalPort(),
+            clients.limit());
+      }
       return Optional.of("ERR max number of clients reached");
     }
     return ProtectedMode.refusal(config, access.users(), socket.getInetAddress());
@@ -221,10 +237,16 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
   }
 
   @Override
-  public Served.Answer handle(List<String> request, ClientState state, Socket socket) {
+  public Served.Answer handle(
+      List<String> request, ClientState state, Socket socket, IntPredicate pause) {
     served.incrementAndGet();
     try {
-      Served todo = commands.serve(request, state, new Context(state, socket));
+      long arrived = clock.millis();
+      Served todo = commands.serve(request, state, new Context(state, socket, arrived, false));
+      if (todo instanceof Served.Lookup lookup) {
+        Context again = new Context(state, socket, arrived, true);
+        todo = lookups.finish(lookup, () -> commands.serve(request, state, again), pause);
+      }
       if (todo instanceof Served.TakeHello hello) {
         core.feed(new CoreInput.HelloHeard(hello.hello(), true));
         return new Served.Answer(new Reply.Int(1), state, false);
@@ -335,12 +357,34 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
     clients.remove(connection);
   }
 
+  private CoreView coreView() {
+    return answered(() -> core.view().get(CORE_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+  }
+
+  /** Waiting lookups share a view, so that their number does not delay the core. */
+  private CoreView recentCoreView() {
+    sharedViewLock.lock();
+    try {
+      if (sharedView == null || clock.millis() - sharedViewMillis >= WaitingLookups.PAUSE_MILLIS) {
+        sharedView = coreView();
+        sharedViewMillis = clock.millis();
+      }
+      return sharedView;
+    } finally {
+      sharedViewLock.unlock();
+    }
+  }
+
   /** What the commands read. */
   private final class Context implements ServerContext {
     private final ClientState client;
     private final Socket socket;
+    private final long arrivedMillis;
+    private final boolean retry;
 
-    Context(ClientState client, Socket socket) {
+    Context(ClientState client, Socket socket, long arrivedMillis, boolean retry) {
+      this.arrivedMillis = arrivedMillis;
+      this.retry = retry;
       this.client = client;
       this.socket = socket;
     }
@@ -352,10 +396,33 @@ public final class RespListener implements AutoCloseable, ClientConnection.Reque
 
     @Override
     public CoreView view() {
+      return view(Purpose.STATE);
+    }
+
+    @Override
+    public CoreView view(Purpose purpose) {
       if (readOnly != null) {
-        return answered(() -> readOnly.view(ReadOnlySource.Caller.of(client, socket)));
+        return answered(() -> readOnly.view(ReadOnlySource.Caller.of(client, socket), purpose));
       }
-      return answered(() -> core.view().get(CORE_LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+      return retry ? recentCoreView() : coreView();
+    }
+
+    @Override
+    public boolean expects(String group) {
+      return facts.expects(group) && (readOnly == null || !readOnly.hasFoundGroup());
+    }
+
+    @Override
+    public boolean isStarting() {
+      return clock.millis() - startedMillis < WaitingLookups.WAIT_MILLIS
+          && (readOnly == null || readOnly.isStarting());
+    }
+
+    @Override
+    public Optional<NodeAddress> masterOfPeers() {
+      return readOnly == null
+          ? Optional.empty()
+          : readOnly.masterOfPeers(ReadOnlySource.Caller.of(client, socket), arrivedMillis);
     }
 
     @Override

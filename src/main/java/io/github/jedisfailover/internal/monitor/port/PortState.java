@@ -19,29 +19,56 @@ import org.jspecify.annotations.NullMarked;
  *
  * @param process the processes that the client accepts as the master
  * @param confirmed whether such a process has just answered as a master at the master's address
+ * @param inUse the processes that the port may confirm
  */
 @NullMarked
-public record PortState(TopologySnapshot snapshot, MasterProcess process, boolean confirmed) {
+public record PortState(
+    TopologySnapshot snapshot, MasterProcess process, boolean confirmed, MasterProcess inUse) {
   public static final PortState STARTING =
       new PortState(TopologySnapshot.UNKNOWN, MasterProcess.HELD, false);
+
+  public PortState(TopologySnapshot snapshot, MasterProcess process, boolean confirmed) {
+    this(
+        snapshot,
+        process,
+        confirmed,
+        snapshot.master().filter(NodeView::reachable).isPresent() ? process : MasterProcess.HELD);
+  }
+
+  /**
+   * Keeps the process in use until the topology names another one. A client that lacks CPU loses
+   * sight of a healthy master, so the port's own check decides.
+   */
+  public PortState after(PortState previous) {
+    boolean stays =
+        master().equals(previous.master())
+            && previous.inUse.judged()
+            && (process.held() || process.equals(previous.inUse));
+    return stays ? new PortState(snapshot, process, confirmed, previous.inUse) : this;
+  }
+
+  /** Whether the client itself would write to the master. */
+  public boolean isUsable() {
+    return !process.held() && snapshot.master().filter(NodeView::reachable).isPresent();
+  }
 
   /** The master's address, whether or not it can be used. */
   public Optional<NodeAddress> master() {
     return snapshot.master().map(NodeView::address);
   }
 
-  /** The master to which the client would write, if an accepted process answers there. */
+  /** The master that the port names, if an accepted process answers there. */
   public Optional<NodeAddress> candidate() {
-    return snapshot.master().filter(m -> m.reachable() && !process.held()).map(NodeView::address);
+    return master().filter(any -> !inUse.held());
   }
 
   /** Whether the same confirmation applies to both states. */
   public boolean hasSameCandidate(PortState other) {
-    return candidate().equals(other.candidate()) && process.equals(other.process);
+    return candidate().equals(other.candidate()) && inUse.equals(other.inUse);
   }
 
   public PortState withConfirmed(boolean answered) {
-    return new PortState(snapshot, process, answered && candidate().isPresent());
+    return new PortState(snapshot, process, answered && candidate().isPresent(), inUse);
   }
 
   /**
@@ -60,7 +87,7 @@ public record PortState(TopologySnapshot snapshot, MasterProcess process, boolea
           .ifPresent(
               a -> nodes.add(new NodeView(a, n.role(), n.reachable(), n.linkUp(), n.syncing())));
     }
-    return new PortState(new TopologySnapshot(snapshot.version(), nodes), process, false)
+    return new PortState(new TopologySnapshot(snapshot.version(), nodes), process, false, inUse)
         .withConfirmed(confirmed);
   }
 }

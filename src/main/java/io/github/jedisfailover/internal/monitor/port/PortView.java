@@ -40,11 +40,17 @@ public final class PortView {
    * @param observer whether the caller is this library. It gets the accepted run IDs and checks
    *     them itself, so it needs no confirmation
    * @param peers the other ports
+   * @param hidden the replicas with {@code replica-announced no}
    */
   public CoreView of(
-      PortState state, boolean observer, List<NodeAddress> peers, Readiness readiness) {
+      PortState state,
+      boolean observer,
+      List<NodeAddress> peers,
+      Set<NodeAddress> hidden,
+      Readiness readiness) {
     List<CoreView.Master> groups =
-        state.master().map(at -> master(state, at, observer, peers, readiness)).stream().toList();
+        state.master().map(at -> master(state, at, observer, peers, hidden, readiness)).stream()
+            .toList();
     long epoch = state.snapshot().version().configEpoch();
     return new CoreView(
         id, epoch, false, -1, false, groups, GlobalSettings.DEFAULT, Periods.DEFAULT, 0);
@@ -55,21 +61,25 @@ public final class PortView {
       NodeAddress address,
       boolean observer,
       List<NodeAddress> peers,
+      Set<NodeAddress> hidden,
       Readiness readiness) {
-    boolean usable = observer ? state.candidate().isPresent() : state.confirmed();
-    Set<String> accepted = state.process().runIds();
+    boolean usable = observer ? state.isUsable() : state.confirmed();
+    MasterProcess process = usable ? state.inUse() : state.process();
+    Set<String> accepted = process.runIds();
     String runId = accepted.size() == 1 ? accepted.iterator().next() : "";
     return new CoreView.Master(
         instance(settings.name(), address, runId, "master", usable),
         address,
-        usable || observer ? state.process() : MasterProcess.HELD,
+        usable || observer ? process : MasterProcess.HELD,
         true, // An address at which nothing answers is withheld too, because it may restart empty.
         GroupRecord.NONE,
         null,
         new CoreView.RedisPart(0, "master", 0, ""),
         state.snapshot().version().configEpoch(),
         settings,
-        state.snapshot().replicas().stream().map(r -> replica(r, address, observer)).toList(),
+        state.snapshot().replicas().stream()
+            .map(r -> replica(r, address, observer, hidden))
+            .toList(),
         peers.stream().map(this::peer).toList(),
         usable || observer || !readiness.obstacles().isEmpty()
             ? readiness
@@ -81,7 +91,8 @@ public final class PortView {
   }
 
   /** Most clients read from every replica that is not down, even from one that has no data. */
-  private CoreView.Replica replica(NodeView node, NodeAddress master, boolean observer) {
+  private CoreView.Replica replica(
+      NodeView node, NodeAddress master, boolean observer, Set<NodeAddress> hidden) {
     boolean up = observer ? node.reachable() : node.fitForReads();
     return new CoreView.Replica(
         instance(node.address().toString(), node.address(), "", "slave", up),
@@ -91,7 +102,7 @@ public final class PortView {
         master,
         DEFAULT_PRIORITY,
         0,
-        true,
+        observer || !hidden.contains(node.address()),
         node.fitForReads(),
         false,
         false);

@@ -1,6 +1,8 @@
 package io.github.jedisfailover.internal.discovery.port;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.github.jedisfailover.config.ElectionMode;
@@ -8,12 +10,19 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterProcess;
 import io.github.jedisfailover.topology.NodeAddress;
+import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
@@ -24,6 +33,8 @@ import redis.clients.jedis.Jedis;
 /** The port protects its users although its client's topology still shows a healthy master. */
 @NullMarked
 class OutdatedTopologyIT {
+  private static final String LOOKUP = "SENTINEL GET-MASTER-ADDR-BY-NAME mymaster";
+
   private final RedisServers servers = RedisServers.open();
   private final RedisNode master = servers.start();
   private final int number = servers.ports().any(RedisServers.LOOPBACK);
@@ -78,6 +89,7 @@ class OutdatedTopologyIT {
     accept();
 
     master.freeze();
+    await("longer than the probe's timeout").during(Duration.ofSeconds(6)).until(this::isNamed);
     assertThat(isNamed()).isTrue();
 
     master.kill();
@@ -107,6 +119,94 @@ class OutdatedTopologyIT {
     await().until(this::isNamed);
   }
 
+  @Test
+  void aMasterThatRunsALongScriptIsNamed() throws IOException {
+    accept();
+    master.command("CONFIG", "SET", "lua-time-limit", "5500");
+    try (Socket script = send(master.port(), "EVAL 'while true do end' 0")) {
+      await().during(Duration.ofSeconds(7)).until(this::isNamed);
+      assertThat(script.getInputStream().available()).isZero();
+    } finally {
+      master.kill();
+    }
+  }
+
+  @Test
+  void theProcessInUseIsNamedAlthoughTheClientHasLostSightOfIt() {
+    accept();
+
+    port.follow(
+        new TopologySnapshot(
+            new TopologySnapshot.Version(1, 2),
+            List.of(new NodeView(master.address(), NodeRole.MASTER, false, true, false))));
+    assertThat(isNamed()).isTrue();
+    source.trouble = Readiness.UNCONFIRMED;
+    follow(MasterProcess.HELD);
+    assertThat(isNamed()).isTrue();
+
+    master.kill();
+    master.start();
+    assertThat(isNamed()).isFalse();
+  }
+
+  @Test
+  void lookupsWaitAtTheStartAndLaterRequestsKeepTheirOrder() throws IOException {
+    try (Socket address = send(number, LOOKUP);
+        Socket replicas = send(number, "SENTINEL SLAVES mymaster")) {
+      assertWaits(address);
+      address.getOutputStream().write("PING\r\nQUIT\r\n".getBytes(US_ASCII));
+      assertWaits(replicas);
+
+      accept();
+
+      assertThat(address.getInputStream().readAllBytes())
+          .asString(US_ASCII)
+          .endsWith(master.port() + "\r\n+PONG\r\n+OK\r\n");
+      assertThat(replicas.getInputStream().readNBytes(2)).asString(US_ASCII).isEqualTo("*0");
+    }
+  }
+
+  @Test
+  void aWaitingLookupDelaysNoOtherAndEndsWithItsConnection() throws IOException {
+    follow(MasterProcess.HELD);
+    try (Jedis other = new Jedis(RedisServers.LOOPBACK, number, 0);
+        Socket staying = send(number, LOOKUP)) {
+      assertWaits(staying);
+      try (Socket leaving = send(number, LOOKUP)) {
+        assertWaits(leaving);
+        assertThat(other.sentinelReplicas("mymaster")).isEmpty();
+        assertThat(other.sentinelGetMasterAddrByName("unknown")).isNull();
+        await().until(() -> other.info("clients").contains("connected_clients:3"));
+      }
+      await().until(() -> other.info("clients").contains("connected_clients:2"));
+      assertWaits(staying);
+    }
+  }
+
+  @Test
+  void aLookupOfReplicasDoesNotQueryTheMaster() {
+    accept();
+    long before = master.calls("hello");
+    try (Jedis sentinel = new Jedis(RedisServers.LOOPBACK, number, 0)) {
+      for (int i = 0; i < 100; i++) {
+        sentinel.sentinelReplicas("mymaster");
+      }
+    }
+    assertThat(master.calls("hello") - before).isLessThan(100);
+  }
+
+  private static Socket send(int to, String request) throws IOException {
+    Socket socket = new Socket(RedisServers.LOOPBACK, to);
+    socket.getOutputStream().write((request + "\r\n").getBytes(US_ASCII));
+    return socket;
+  }
+
+  private static void assertWaits(Socket socket) throws IOException {
+    socket.setSoTimeout(300);
+    assertThatThrownBy(socket.getInputStream()::read).isInstanceOf(SocketTimeoutException.class);
+    socket.setSoTimeout((int) Waits.DEFAULT.toMillis());
+  }
+
   private void accept() {
     follow(MasterProcess.of(master.info("server").get("run_id")));
     await().until(this::isNamed);
@@ -121,13 +221,20 @@ class OutdatedTopologyIT {
 
   private boolean isNamed() {
     try (Jedis sentinel = new Jedis(RedisServers.LOOPBACK, number, 0)) {
+      sentinel.clientSetname("sentinel-00000000-test"); // A monitor's lookup does not wait.
       return sentinel.sentinelGetMasterAddrByName("mymaster") != null;
     }
   }
 
   /** A source that notices nothing. */
   private static final class Source implements BuiltInSource {
-    private MasterProcess process = MasterProcess.HELD;
+    private volatile MasterProcess process = MasterProcess.HELD;
+    private volatile String trouble = "";
+
+    @Override
+    public String trouble(NodeAddress master) {
+      return trouble;
+    }
 
     @Override
     public MasterProcess masterProcess() {

@@ -119,7 +119,7 @@ class PortExposureTest {
             ListenerConfig.DEFAULT,
             ListenerSockets.of(List.of(doors)),
             ListenerAccess.of(ListenerConfig.DEFAULT, clock),
-            ListenerFacts.ofApplication(Optional::empty),
+            ListenerFacts.ofApplication(Optional::empty, name -> false),
             0);
     try (LogLines log = LogLines.from(Level.WARN);
         DaemonThreads threads = new DaemonThreads("exposure");

@@ -70,7 +70,7 @@ class MonitorIT {
       awaitLine(log, "This client now leads", "health is UP");
       first.kill();
       RedisNode next = group.awaitMasterOtherThan(first);
-      try (Jedis sentinel = new Jedis(HOST, port)) {
+      try (Jedis sentinel = new Jedis(HOST, port, 0)) {
         sentinel.auth("port-secret");
         await()
             .untilAsserted(

@@ -24,6 +24,9 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
   public static final String PAUSED =
       "An operator has paused failovers. After the maintenance, run jedis-failover resume";
 
+  /** Follows the address of a master whose record no leader has confirmed. */
+  public static final String UNCONFIRMED = "has not been confirmed as the master by a leader yet";
+
   public Readiness {
     obstacles = List.copyOf(obstacles);
     limits = List.copyOf(limits);

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.BootRule;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.managers.ManagerRule;
@@ -284,7 +285,7 @@ final class SurveyTopology {
             : own == null
                 ? "does not answer (" + survey.failure(master) + ")"
                 : own.info().master() && process.held()
-                    ? "has not been confirmed as the master by a leader yet"
+                    ? Readiness.UNCONFIRMED
                     : "has restarted or changed its role, and no monitor has checked it";
     return new CoreAction.PublishTopology(
         context.settings().name(),

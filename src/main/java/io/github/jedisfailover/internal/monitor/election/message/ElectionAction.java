@@ -51,6 +51,7 @@ public sealed interface ElectionAction {
    * @param managers those that have sent a hello message
    * @param refusal why node election cannot work with these settings; empty if it may
    * @param leaseDenial why no lease is granted until an operator acts; otherwise empty
+   * @param failoverDoubt why a failover is uncertain even without obstacles; otherwise empty
    */
   record Status(
       boolean leads,
@@ -60,9 +61,12 @@ public sealed interface ElectionAction {
       boolean managed,
       List<NodeAddress> managers,
       String refusal,
-      String leaseDenial)
+      String leaseDenial,
+      String failoverDoubt)
       implements ElectionAction {
+    public static final String NO_LEADER =
+        "No client is known to lead node election and to have checked the nodes. If this persists, run jedis-failover doctor";
     public static final Status STARTING =
-        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "", "");
+        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "", "", NO_LEADER);
   }
 }

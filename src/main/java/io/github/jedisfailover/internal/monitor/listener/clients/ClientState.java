@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.listener.clients;
 
 import io.github.jedisfailover.internal.monitor.listener.acl.Users;
+import java.util.regex.Pattern;
 
 /**
  * What is known of one connection; replaced, never edited.
@@ -18,6 +19,9 @@ public record ClientState(
     boolean loggedIn,
     Replies replies,
     Tracking tracking) {
+
+  private static final Pattern OWN_NAME =
+      Pattern.compile("sentinel-\\w{8}-\\w+|jedis-failover-cli");
 
   /** Whether replies are sent, as CLIENT REPLY sets it. */
   public enum Replies {
@@ -83,5 +87,12 @@ public record ClientState(
   /** Whether this library is the client. It checks the master's run ID itself. */
   public boolean isObserver() {
     return name.startsWith("observer");
+  }
+
+  /**
+   * Observers, other monitors and the command line need to know at once that there is no master.
+   */
+  public boolean mayWait() {
+    return !isObserver() && !OWN_NAME.matcher(name).matches();
   }
 }

@@ -32,4 +32,11 @@ public sealed interface Served {
 
   /** End the process; a driver that runs inside an application refuses with an error. */
   record Shutdown() implements Served {}
+
+  /**
+   * Send the answer to a lookup.
+   *
+   * @param pending whether to serve the request again instead, for as long as the client may wait
+   */
+  record Lookup(String group, Answer answer, boolean pending) implements Served {}
 }

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
+import io.github.jedisfailover.internal.monitor.listener.commands.ServerContext.Purpose;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
 import java.util.List;
 import java.util.function.Function;
@@ -68,7 +69,7 @@ final class ReadOnlyCommands {
     boolean unknown =
         served instanceof Served.Answer answer
             && answer.reply().equals(new Reply.Error(NO_SUCH_MASTER));
-    return unknown && request.server().view().masters().isEmpty()
+    return unknown && request.server().view(Purpose.LISTING).masters().isEmpty()
         ? request.error(NO_SUCH_MASTER + ". " + request.server().whyNoGroup())
         : served;
   }
@@ -76,7 +77,12 @@ final class ReadOnlyCommands {
   /** The peers do not count, because they have no vote. Probes match Sentinel's words. */
   private static Served quorum(Request request) {
     Readiness readiness =
-        request.server().view().master(request.arg(2)).map(CoreView.Master::readiness).orElse(null);
+        request
+            .server()
+            .view(Purpose.QUORUM)
+            .master(request.arg(2))
+            .map(CoreView.Master::readiness)
+            .orElse(null);
     if (readiness == null) {
       return request.error(NO_SUCH_MASTER);
     }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
+import io.github.jedisfailover.internal.monitor.listener.commands.ServerContext.Purpose;
 import io.github.jedisfailover.internal.monitor.listener.help.SentinelHelp;
 import io.github.jedisfailover.internal.monitor.wire.Epochs;
 import io.github.jedisfailover.internal.monitor.wire.RecordCodec;
@@ -26,10 +27,12 @@ final class SentinelCommands {
     Map<String, Command> all = new HashMap<>();
     all.put("masters", new Command(2, SentinelCommands::masters));
     all.put("master", new Command(3, r -> ofMaster(r, master(r))));
-    all.put("replicas", new Command(3, r -> ofMaster(r, replicas(r))));
-    all.put("slaves", new Command(3, r -> ofMaster(r, replicas(r))));
-    all.put("sentinels", new Command(3, r -> ofMaster(r, SentinelCommands::sentinels)));
-    all.put("myid", new Command(2, r -> r.answer(new Reply.Bulk(r.server().view().myId()))));
+    all.put("replicas", new Command(3, r -> listing(r, replicas(r))));
+    all.put("slaves", new Command(3, r -> listing(r, replicas(r))));
+    all.put("sentinels", new Command(3, r -> listing(r, SentinelCommands::sentinels)));
+    all.put(
+        "myid",
+        new Command(2, r -> r.answer(new Reply.Bulk(r.server().view(Purpose.LISTING).myId()))));
     all.put(
         "epoch", new Command(2, r -> r.answer(new Reply.Int(r.server().view().currentEpoch()))));
     all.put("doubts", new Command(3, SentinelCommands::doubts));
@@ -114,22 +117,45 @@ final class SentinelCommands {
         : m -> SentinelReplies.master(m, trouble);
   }
 
-  /**
-   * Unknown names are no error here: clients go on to the next Sentinel, or try again. So they have
-   * to while the master's process is not judged.
-   */
+  /** Waits only at the start, when the error would tell the client that its name is wrong. */
+  private static Served listing(Request request, Function<CoreView.Master, Reply> reply) {
+    ServerContext server = request.server();
+    String name = request.arg(2);
+    boolean early = server.expects(name) && server.isStarting() && request.client().mayWait();
+    return server
+        .view(Purpose.LISTING)
+        .master(name)
+        .<Served>map(m -> request.answer(reply.apply(m)))
+        .orElseGet(
+            () ->
+                early
+                    ? lookup(request, new Reply.Error(NO_SUCH_MASTER), true)
+                    : request.error(NO_SUCH_MASTER));
+  }
+
+  /** Sentinel replies nil only to an unknown name, so clients such as Predis take it as final. */
   private static Served address(Request request) {
-    Optional<NodeAddress> current =
-        request
-            .server()
-            .view()
-            .master(request.arg(2))
-            .filter(m -> isObserver(request) || !m.withheld())
-            .map(CoreView.Master::current);
-    return request.answer(
-        current
-            .map(a -> Reply.bulks(a.host(), Integer.toString(a.port())))
-            .orElseGet(Reply.NullArray::new));
+    ServerContext server = request.server();
+    boolean expected = server.expects(request.arg(2));
+    Optional<CoreView.Master> group = server.view(Purpose.ADDRESS).master(request.arg(2));
+    Optional<NodeAddress> own =
+        group.filter(m -> isObserver(request) || !m.withheld()).map(CoreView.Master::current);
+    if (!request.client().mayWait() || group.isEmpty() && !expected) {
+      return request.answer(addressReply(own));
+    }
+    Optional<NodeAddress> master = own.or(server::masterOfPeers);
+    return lookup(request, addressReply(master), master.isEmpty());
+  }
+
+  private static Reply addressReply(Optional<NodeAddress> master) {
+    return master
+        .map(a -> Reply.bulks(a.host(), Integer.toString(a.port())))
+        .orElseGet(Reply.NullArray::new);
+  }
+
+  private static Served lookup(Request request, Reply reply, boolean pending) {
+    return new Served.Lookup(
+        request.arg(2), new Served.Answer(reply, request.client(), false), pending);
   }
 
   private static Served isMasterDown(Request request) {

@@ -125,6 +125,25 @@ class CommandTableTest {
   }
 
   @Test
+  void onlyOtherClientsWaitForAKnownGroup() {
+    server.process = MasterProcess.HELD;
+    ClientState client = ClientState.fresh(1, true);
+    String lookup = "sentinel get-master-addr-by-name mymaster";
+    for (String name : List.of("", "sentinel-client")) {
+      assertThat(((Served.Lookup) serve(client.named(name), lookup)).pending()).isTrue();
+    }
+    for (String name :
+        List.of(
+            "observer-lease",
+            "sentinel-0123abcd-seed",
+            "sentinel-0123abcd-cmd",
+            "jedis-failover-cli")) {
+      assertThat(serve(client.named(name), lookup)).as(name).isInstanceOf(Served.Answer.class);
+    }
+    assertThat(serve(client, lookup + "2")).isInstanceOf(Served.Answer.class);
+  }
+
+  @Test
   void sendsNobodyToAMasterThatIsHeld() {
     server.process = MasterProcess.HELD;
     assertThat(reply("sentinel get-master-addr-by-name mymaster")).isEqualTo("*-1|");

@@ -117,7 +117,11 @@ final class KnownServer implements ServerContext {
   }
 
   String reply(String line) {
-    return text((Served.Answer) serve(ClientState.fresh(9, true), line));
+    return text(answer(serve(ClientState.fresh(9, true), line)));
+  }
+
+  static Served.Answer answer(Served served) {
+    return served instanceof Served.Lookup lookup ? lookup.answer() : (Served.Answer) served;
   }
 
   static String text(Served.Answer answer) {
