@@ -57,16 +57,19 @@ final class IdentityCheck {
 
   /**
    * A server without a label looks like a node whose file was reset if DNS leads to it, and like an
-   * unlisted replica if the record has neither a name nor a saved label for its address.
+   * unlisted replica if the record has neither a name nor a saved label for its address. A
+   * candidate uses the newest record that it reads, which may not be committed yet.
    */
   private boolean mistakes(SimClient client, SimNode node) {
-    ElectionRecord record = world.records.committed;
     return client.seeds.names().containsValue(node.address)
-        || record == null
-        || record.nodes().contains(node.address)
-            && !record.group().nodes().names().containsValue(node.address)
-            && record.labels().stream()
-                .noneMatch(n -> n.saved() && n.address().equals(node.address));
+        || world.records.committed == null
+        || world.records.current().stream().anyMatch(record -> hasOnlyAddress(record, node));
+  }
+
+  private static boolean hasOnlyAddress(ElectionRecord record, SimNode node) {
+    return record.nodes().contains(node.address)
+        && !record.group().nodes().names().containsValue(node.address)
+        && record.labels().stream().noneMatch(n -> n.saved() && n.address().equals(node.address));
   }
 
   /** A stranger that a misled client has used is a node of the group from then on. */
