@@ -20,6 +20,9 @@ final class WaitingLookups {
 
   static final int PAUSE_MILLIS = 10;
 
+  /** The wait in such an outage. It leaves a peer the time to report that the master is back. */
+  private static final long BRIEF_WAIT_MILLIS = 100;
+
   /** Bounds the work of all waiting lookups together. */
   private static final int RETRIES_PER_MILLI = 4;
 
@@ -44,8 +47,7 @@ final class WaitingLookups {
    * @param pause waits up to that many milliseconds, and returns whether the client still waits
    */
   Served finish(Served.Lookup lookup, Supplier<Served> retry, IntPredicate pause) {
-    Served result =
-        lookup.pending() && !isLasting(lookup.group()) ? await(lookup, retry, pause) : lookup;
+    Served result = lookup.pending() ? await(lookup, retry, pause) : lookup;
     if (!isPending(result)) {
       outages.remove(lookup.group());
     }
@@ -58,13 +60,14 @@ final class WaitingLookups {
         >= OUTAGE_MILLIS;
   }
 
-  private Served await(Served first, Supplier<Served> retry, IntPredicate pause) {
+  private Served await(Served.Lookup first, Supplier<Served> retry, IntPredicate pause) {
+    long limit = isLasting(first.group()) ? BRIEF_WAIT_MILLIS : WAIT_MILLIS;
     long began = clock.millis();
     Served result = first;
     waiting.incrementAndGet();
     try {
       while (isPending(result)
-          && clock.millis() - began < WAIT_MILLIS
+          && clock.millis() - began < limit
           && pause.test(PAUSE_MILLIS + waiting.get() / RETRIES_PER_MILLI)) {
         result = retry.get();
       }

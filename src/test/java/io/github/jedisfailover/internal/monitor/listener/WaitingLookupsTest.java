@@ -31,9 +31,9 @@ class WaitingLookupsTest {
           });
 
   @Test
-  void lookupsWaitOnlyInTheFirstMinuteOfTheirGroupsOutage() {
+  void lookupsWaitLongOnlyInTheFirstMinuteOfTheirGroupsOutage() {
     exhaust();
-    assertThat(waited("a", true)).isZero();
+    assertThat(waited("a", true)).isEqualTo(100);
     assertThat(waited("b", true)).isEqualTo(20_000);
   }
 
@@ -41,6 +41,18 @@ class WaitingLookupsTest {
   void aNamedMasterEndsTheOutage() {
     exhaust();
     assertThat(waited("a", false)).isZero();
+    exhaust();
+  }
+
+  @Test
+  void aPeerCanEndALongOutageAlthoughOnlyARetrySeesItsReply() {
+    exhaust();
+    Served.Answer named =
+        new Served.Answer(Reply.bulks("a", "1"), ClientState.fresh(1, true), false);
+    Served.Lookup relayed = new Served.Lookup("a", named, false);
+
+    assertThat(lookups.finish(new Served.Lookup("a", NIL, true), () -> relayed, this::pause))
+        .isEqualTo(named);
     exhaust();
   }
 
