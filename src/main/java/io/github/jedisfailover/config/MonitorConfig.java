@@ -541,7 +541,7 @@ public final class MonitorConfig {
     /**
      * Sets the addresses that the {@link #sentinelPort} lists in reply to {@code SENTINEL
      * SENTINELS}; default none. Redisson does not start without them. All ports can have the same
-     * list, and they never connect to each other.
+     * list, and a port queries the others while it cannot confirm a master itself.
      *
      * @param addresses up to 15 different addresses, each {@code host:port}, or {@code host} for
      *     port 26379

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.discovery.port;
 import io.github.jedisfailover.config.ListenerTls;
 import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
@@ -10,11 +11,14 @@ import io.github.jedisfailover.internal.base.connection.VoterLogin;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.Parsed;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.Connection;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Protocol.Command;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -27,6 +31,9 @@ final class PeerLookup implements AutoCloseable {
   private static final int TIMEOUT_MILLIS = 2_000;
   private static final long RETRY_MILLIS = 100;
 
+  /** A load balancer may have chosen this port itself, or another one without a master. */
+  private static final int MISSES_PER_CONNECTION = 10;
+
   private final NodeAddress peer;
   private final String group;
   private final KeptConnection connection;
@@ -34,9 +41,11 @@ final class PeerLookup implements AutoCloseable {
   private boolean wanted; // Guarded by the gate.
   private volatile Result last = new Result(Long.MIN_VALUE, Optional.empty());
 
-  private record Result(long askedMillis, Optional<NodeAddress> master) {}
+  private record Result(long askedMillis, Optional<Master> master) {}
 
-  /** The connection has a monitor's name, so the peer neither waits nor queries its own peers. */
+  /** A master that the peer has checked itself. */
+  record Master(NodeAddress address, long epoch) {}
+
   PeerLookup(NodeAddress peer, String group, JedisClientConfig login, String portId) {
     this.peer = peer;
     this.group = group;
@@ -67,9 +76,9 @@ final class PeerLookup implements AutoCloseable {
   }
 
   /** Returns the master from a query that began at that time or later, or else requests a query. */
-  Optional<NodeAddress> masterSince(long millis) {
+  Optional<Master> masterSince(long millis) {
     Result result = last;
-    Optional<NodeAddress> master = result.master().filter(any -> result.askedMillis() >= millis);
+    Optional<Master> master = result.master().filter(any -> result.askedMillis() >= millis);
     if (master.isEmpty()) {
       gate.change(() -> wanted = true);
     }
@@ -79,9 +88,14 @@ final class PeerLookup implements AutoCloseable {
   /** Sends the requested queries until this is closed. */
   void run() {
     try {
+      long misses = 0;
       while (gate.take(() -> wanted, this::begin).isPresent()) {
         last = new Result(MonotonicClock.SYSTEM.millis(), ask());
         if (last.master().isEmpty()) {
+          misses++;
+          if (misses % MISSES_PER_CONNECTION == 0) {
+            connection.release();
+          }
           gate.pause(RETRY_MILLIS);
         }
       }
@@ -95,16 +109,30 @@ final class PeerLookup implements AutoCloseable {
     return true;
   }
 
-  private Optional<NodeAddress> ask() {
+  private Optional<Master> ask() {
     try {
-      return connection.ask(
-          open ->
-              SentinelQueries.address(
-                  SentinelQueries.ask(open, group, SentinelQueries.MASTER_ADDRESS)));
+      return connection.ask(this::confirmedMaster);
     } catch (JedisException e) {
       log.debug("The Sentinel port cannot query its peer {}: {}", peer, Connections.reason(e));
       return Optional.empty();
     }
+  }
+
+  /** For {@code SENTINEL MASTER}, a port neither waits for a failover nor queries its peers. */
+  private Optional<Master> confirmedMaster(Connection open) {
+    InstanceFields master = new InstanceFields(SentinelQueries.ask(open, group, "MASTER"));
+    long epoch = Parsed.number(master.get("config-epoch", "")).orElse(0L);
+    return master
+        .address()
+        .filter(any -> !master.hasFlag("s_down") && isPort(open))
+        .map(address -> new Master(address, epoch));
+  }
+
+  /** During a migration, a peer may still be a Sentinel, which names a master without a check. */
+  private static boolean isPort(Connection open) {
+    open.sendCommand(Command.SENTINEL, "EPOCH");
+    return open.getMany(1).get(0) instanceof JedisException refusal
+        && String.valueOf(refusal.getMessage()).startsWith("ERR This Sentinel port");
   }
 
   @Override

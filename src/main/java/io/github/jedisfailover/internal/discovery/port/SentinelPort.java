@@ -278,10 +278,10 @@ public final class SentinelPort implements AutoCloseable {
     @Override
     public Optional<NodeAddress> masterOfPeers(Caller caller, long sinceMillis) {
       PortState own = shown(confirmation.latest(), caller.remote());
-      Optional<NodeAddress> held = own.master().filter(any -> own.process().held());
       return peerLookups.stream()
           .flatMap(peer -> peer.masterSince(sinceMillis).stream())
-          .filter(master -> !held.equals(Optional.of(master)))
+          .filter(master -> own.admitsFromPeer(master.address(), master.epoch()))
+          .map(PeerLookup.Master::address)
           .filter(master -> !caller.remote() || !ReportedAddresses.isLoopback(master))
           .findFirst();
     }

@@ -62,6 +62,14 @@ public record PortState(
     return master().filter(any -> !inUse.held());
   }
 
+  /** Whether a peer's master is neither held here nor replaced by the one that is known here. */
+  public boolean admitsFromPeer(NodeAddress address, long epoch) {
+    return master()
+        .map(
+            own -> own.equals(address) ? !process.held() : epoch > snapshot.version().configEpoch())
+        .orElse(true);
+  }
+
   /** Whether the same confirmation applies to both states. */
   public boolean hasSameCandidate(PortState other) {
     return candidate().equals(other.candidate()) && inUse.equals(other.inUse);

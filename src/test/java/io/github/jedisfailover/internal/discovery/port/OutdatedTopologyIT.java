@@ -8,14 +8,11 @@ import static org.awaitility.Awaitility.await;
 import io.github.jedisfailover.config.ElectionMode;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.config.MonitorConfig;
-import io.github.jedisfailover.internal.discovery.BuiltInSource;
-import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.MasterProcess;
-import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import io.github.jedisfailover.topology.NodeView;
 import io.github.jedisfailover.topology.TopologySnapshot;
@@ -24,7 +21,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -38,7 +34,7 @@ class OutdatedTopologyIT {
   private final RedisServers servers = RedisServers.open();
   private final RedisNode master = servers.start();
   private final int number = servers.ports().any(RedisServers.LOOPBACK);
-  private final Source source = new Source();
+  private final ManualSource source = new ManualSource();
   private final SentinelPort port =
       SentinelPort.open(
           () -> FailoverConfig.builder().nodes(master.address()).build(),
@@ -224,35 +220,5 @@ class OutdatedTopologyIT {
       sentinel.clientSetname("sentinel-00000000-test"); // A monitor's lookup does not wait.
       return sentinel.sentinelGetMasterAddrByName("mymaster") != null;
     }
-  }
-
-  /** A source that notices nothing. */
-  private static final class Source implements BuiltInSource {
-    private volatile MasterProcess process = MasterProcess.HELD;
-    private volatile String trouble = "";
-
-    @Override
-    public String trouble(NodeAddress master) {
-      return trouble;
-    }
-
-    @Override
-    public MasterProcess masterProcess() {
-      return process;
-    }
-
-    @Override
-    public Opinions opinions() {
-      return Opinions.ofSingleServer("");
-    }
-
-    @Override
-    public void start(Consumer<TopologySnapshot> sink) {}
-
-    @Override
-    public void hint(NodeAddress node) {}
-
-    @Override
-    public void close() {}
   }
 }

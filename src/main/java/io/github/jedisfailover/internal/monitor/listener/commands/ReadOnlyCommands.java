@@ -15,8 +15,11 @@ import org.jspecify.annotations.NullMarked;
 final class ReadOnlyCommands {
   private static final String READ_ONLY =
       "ERR This Sentinel port is read-only, because the group uses node election. Change the group with the command line, for example 'jedis-failover switchover --nodes <nodes>'";
+
+  /** Peers of other releases recognize a port by the first four words. */
   private static final String NO_VOTE =
       "ERR This Sentinel port has no vote and grants no lease, because the group uses node election";
+
   private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
   private ReadOnlyCommands() {}
