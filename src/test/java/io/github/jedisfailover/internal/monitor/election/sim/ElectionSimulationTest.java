@@ -40,20 +40,20 @@ class ElectionSimulationTest {
   /** The same for {@link RestartRun}. */
   private static final Map<Tally, Integer> RESTART_CAPS =
       Map.ofEntries(
-          Map.entry(Tally.OUTDATED_FILES, 25),
+          Map.entry(Tally.OUTDATED_FILES, 12),
           Map.entry(Tally.SECOND_GROUPS, 0),
-          Map.entry(Tally.MISTAKEN_STRANGERS, 10),
-          Map.entry(Tally.STRANGERS_AS_MASTER, 2),
+          Map.entry(Tally.MISTAKEN_STRANGERS, 2),
+          Map.entry(Tally.STRANGERS_AS_MASTER, 1),
           Map.entry(Tally.STRANGERS_AT_FOUNDING, 0),
           Map.entry(Tally.COPIED_STRANGERS, 5),
           Map.entry(Tally.EXCUSED_LOSSES, 0),
-          Map.entry(Tally.WRITES_ON_NO_DISK, 2),
-          Map.entry(Tally.BEYOND_ASSUMPTION, 15),
-          Map.entry(Tally.OPERATOR_FOR_MEMBERS, 5),
+          Map.entry(Tally.WRITES_ON_NO_DISK, 1),
+          Map.entry(Tally.BEYOND_ASSUMPTION, 3),
+          Map.entry(Tally.OPERATOR_FOR_MEMBERS, 3),
           Map.entry(Tally.OPERATOR_FOR_DATA, 190),
-          Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 35),
-          Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 15),
-          Map.entry(Tally.NODE_LEFT_OUT, 5));
+          Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 25),
+          Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 3),
+          Map.entry(Tally.NODE_LEFT_OUT, 2));
 
   private enum Kind {
     ADDRESSES,

@@ -211,18 +211,27 @@ final class RecordCheck {
   }
 
   /**
-   * Whether restarted nodes have voted for one of the terms that lead from the last commit to this
-   * record.
+   * Whether restarted nodes have voted for one of the terms that lead from the earlier record to
+   * this one.
    */
-  private boolean mayForget(ElectionRecord record) {
+  private boolean mayForget(ElectionRecord record, ElectionRecord earlier) {
     for (ElectionRecord r = record;
-        r != null && r.term() > committed.term();
+        r != null && r.term() > earlier.term();
         r = terms.get(r.term()).parent()) {
       if (world.savedVotes.usesFiles(terms.get(r.term()).leader(), r)) {
         return true;
       }
     }
     return false;
+  }
+
+  /** A delayed write can complete a commit after the election that has forgotten it. */
+  private boolean addsNoDecision(ElectionRecord late, ElectionRecord newest) {
+    return written.descendingKeySet().stream()
+        .filter(common -> continues(late, common) && continues(newest, common))
+        .findFirst()
+        .filter(common -> SavedVotes.decisions(common).equals(SavedVotes.decisions(late)))
+        .isPresent();
   }
 
   static boolean isQuorum(ElectionRecord record, Set<NodeAddress> nodes) {
@@ -247,7 +256,8 @@ final class RecordCheck {
         before == null
             || continues(record, before)
             || continues(before, record)
-            || mayForget(record) && keepsDecisions(record),
+            || mayForget(record, before) && keepsDecisions(record)
+            || mayForget(before, record) && addsNoDecision(record, before),
         "CHAIN: neither of these committed records continues the other:%n%s%n%s",
         before,
         record);
