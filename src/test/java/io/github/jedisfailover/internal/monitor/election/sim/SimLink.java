@@ -92,6 +92,9 @@ final class SimLink {
               return;
             }
             replies.add(world.commands.run(connection, words));
+            if (commands.contains(REWRITE)) {
+              node.file.rewriteFollows = replies.size() < commands.size();
+            }
             if (replies.size() == commands.size()) {
               node.afterRewrite(() -> answer(replies));
             }
