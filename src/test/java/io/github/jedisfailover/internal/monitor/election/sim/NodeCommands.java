@@ -41,7 +41,6 @@ final class NodeCommands {
     } else if (words.get(1).equals("GET")) {
       world.fence.read(connection);
       world.records.revealed(node);
-      node.file.faulty |= node.file.rewriteFollows;
       return List.of(Register.SETTING, node.setting);
     } else if (node.isLoading() && !world.setup.sinceSeven()) {
       return new ElectionInput.ErrorReply("ERR Only CONFIG GET is allowed during loading");

@@ -29,12 +29,6 @@ final class SimConfigFile {
   /** Whether a rewrite has failed, or a backup was restored, since the last successful rewrite. */
   boolean faulty;
 
-  /**
-   * Whether the node is between a write and the rewrite of the same pipeline. If a client reads the
-   * register then, the write counts, and a crash that aborts the rewrite is a failure of it.
-   */
-  boolean rewriteFollows;
-
   /** The register that such a fault has made the node forget; {@code null} once it has rejoined. */
   Register forgotten;
 

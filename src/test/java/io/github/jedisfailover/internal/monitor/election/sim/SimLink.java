@@ -6,6 +6,7 @@ import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.election.context.KeyspaceEventsWarning;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.link.ElectionQueue;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
@@ -92,11 +93,8 @@ final class SimLink {
               return;
             }
             replies.add(world.commands.run(connection, words));
-            if (commands.contains(REWRITE)) {
-              node.file.rewriteFollows = replies.size() < commands.size();
-            }
             if (replies.size() == commands.size()) {
-              node.afterRewrite(() -> answer(replies));
+              node.afterRewrite(() -> answer(commands, replies));
             }
           });
     }
@@ -107,8 +105,10 @@ final class SimLink {
     }
   }
 
-  private void answer(List<Object> replies) {
-    world.records.revealed(node);
+  private void answer(List<List<String>> commands, List<Object> replies) {
+    if (commands.stream().anyMatch(words -> words.contains(Register.SETTING))) {
+      world.records.revealed(node);
+    }
     connection.reply(() -> finish(new ElectionInput.Replies(link, replies)));
   }
 

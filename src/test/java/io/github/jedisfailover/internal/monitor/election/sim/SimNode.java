@@ -98,7 +98,6 @@ final class SimNode extends Host {
     world.log("%s crashes", this);
     alive = false;
     rewritingUntil = 0;
-    file.rewriteFollows = false;
     world.records.crashed(this);
     noteForgotten();
     stoppedUntil = 0;
