@@ -45,6 +45,14 @@ public final class SaveHistory {
     rewritable = true;
   }
 
+  /** Another leader may have seen a rewrite fail since, so only a new one can restore the mark. */
+  public void doubtSuccess() {
+    if (Boolean.TRUE.equals(result)) {
+      result = null;
+      attempted = null;
+    }
+  }
+
   public void stopRetrying() {
     retryAt = Long.MAX_VALUE;
   }

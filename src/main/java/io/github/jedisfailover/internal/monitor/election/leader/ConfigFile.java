@@ -43,6 +43,8 @@ final class ConfigFile {
     if (held.isMarkedSaved()) {
       history.noteRewritable();
       handled = node.isValid() ? Content.of(held) : null;
+    } else {
+      history.doubtSuccess();
     }
   }
 

@@ -180,6 +180,14 @@ class ElectionSimulationTest {
         });
   }
 
+  /** In this run, a former leader returns after its successor has seen a rewrite fail. */
+  @Test
+  void anEarlierSuccessDoesNotMarkAFailingNodeAsSaved() {
+    RandomRun run = Kind.RESTARTS.run(3_955, null);
+    run.play();
+    assertThat(run.world().count(Tally.FAILED_REWRITES)).isPositive();
+  }
+
   @Test
   void aSeedAlwaysGivesTheSameRun() {
     for (Kind kind : Kind.values()) {
