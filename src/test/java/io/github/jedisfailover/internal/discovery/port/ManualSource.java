@@ -1,6 +1,5 @@
 package io.github.jedisfailover.internal.discovery.port;
 
-
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.topology.MasterProcess;
