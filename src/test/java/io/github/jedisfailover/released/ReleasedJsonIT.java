@@ -12,12 +12,14 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** The command line's {@code --json} output still has every released field. */
 class ReleasedJsonIT {
   private static final String NOBODY = "127.0.0.1:1";
-  private static final String KEYED_BY_ADDRESS = "status.election.registers";
+  private static final Set<String> KEYED_BY_ADDRESS =
+      Set.of("status.election.registers", "status.election.saved");
 
   private final Facts facts = new Facts();
 
@@ -97,7 +99,7 @@ class ReleasedJsonIT {
   private void fields(String path, JsonElement value) {
     if (value.isJsonArray()) {
       value.getAsJsonArray().forEach(part -> fields(path, part));
-    } else if (value.isJsonObject() && !path.equals(KEYED_BY_ADDRESS)) {
+    } else if (value.isJsonObject() && !KEYED_BY_ADDRESS.contains(path)) {
       JsonObject object = value.getAsJsonObject();
       for (String name : object.keySet()) {
         facts.add(path + "." + name);
