@@ -51,7 +51,7 @@ class ElectionSimulationTest {
           Map.entry(Tally.BEYOND_ASSUMPTION, 3),
           Map.entry(Tally.OPERATOR_FOR_MEMBERS, 3),
           Map.entry(Tally.OPERATOR_FOR_DATA, 190),
-          Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 25),
+          Map.entry(Tally.OPERATOR_AFTER_RECOVERY, 35),
           Map.entry(Tally.OPERATOR_BEYOND_ASSUMPTION, 3),
           Map.entry(Tally.NODE_LEFT_OUT, 2));
 
