@@ -60,6 +60,8 @@
       <item name="Log messages" href="reference/log-messages.html"/>
       <item name="Retry class of each command" href="reference/retry-classes.html"/>
       <item name="Client details" href="reference/client-details.html"/>
+      <item name="Ports of the monitors" href="reference/ports.html"/>
+      <item name="Measurements of other clients" href="reference/client-measurements.html"/>
       <item name="Rare limits" href="reference/limits.html"/>
       <item name="Failover decisions" href="reference/failover-decisions.html"/>
       <item name="Voter protocol and files" href="reference/voter-protocol.html"/>

@@ -28,6 +28,7 @@ class SpringSettingsTest {
   private static final Path METADATA =
       Path.of("target", "classes", "META-INF", "spring-configuration-metadata.json");
   private static final Path PAGE = Path.of("src", "site", "markdown", "configuration.md");
+  private static final Path PORTS = PAGE.resolveSibling("reference/ports.md");
   private static final Pattern ROW =
       Pattern.compile("^\\| `([\\w.]+)` \\| `([^`]+)` \\|", Pattern.MULTILINE);
 
@@ -51,7 +52,7 @@ class SpringSettingsTest {
   @Test
   void theMetadataHasTheDefaultsOfTheDocumentation() throws IOException {
     Map<String, JsonObject> properties = metadata();
-    Matcher row = ROW.matcher(Files.readString(PAGE));
+    Matcher row = ROW.matcher(Files.readString(PAGE) + Files.readString(PORTS));
     int compared = 0;
     while (row.find()) {
       JsonObject property = properties.get(PropertyNames.property(row.group(1)));

@@ -37,9 +37,16 @@ class ConfigurationPageTest {
   private record Line(String name, String defaultValue, String range) {}
 
   private static List<Line> lines() {
-    try (Stream<String> page = Files.lines(Path.of("src/site/markdown/configuration.md"))) {
-      return page.dropWhile(l -> !l.equals("## Essential settings"))
-          .takeWhile(l -> !l.equals("## Presets"))
+    return Stream.concat(
+            lines("configuration.md", "## Essential settings", "## Presets").stream(),
+            lines("reference/ports.md", "## Monitor port", "## Lookups").stream())
+        .toList();
+  }
+
+  private static List<Line> lines(String file, String from, String until) {
+    try (Stream<String> page = Files.lines(Path.of("src/site/markdown", file))) {
+      return page.dropWhile(l -> !l.equals(from))
+          .takeWhile(l -> !l.equals(until))
           .map(ROW::matcher)
           .filter(Matcher::matches)
           .map(m -> new Line(m.group(1), m.group(2), m.group(3)))
