@@ -12,6 +12,7 @@ import io.github.jedisfailover.testsupport.NeedsRedis7;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class DocumentedCommandsIT {
   private static final String SECRET = "s3cret";
 
+  /**
+   * The product's default. The test kit's 1 s also shortens the pause of a switchover, which a
+   * command in a new JVM can exceed on a busy machine.
+   */
+  private static final Duration DOWN_AFTER = Duration.ofSeconds(30);
+
   /** Here nobody monitors the nodes, and they ask for a password. */
   private static final Pattern ALONE =
       Pattern.compile(".*( promote |--password-file|sentinel.conf).*");
@@ -45,8 +52,8 @@ class DocumentedCommandsIT {
 
   @BeforeAll
   static void start() {
-    redis = ReplicatedRedis.start();
-    elected = ReplicatedRedis.builder().election(ElectionMode.NODES).start();
+    redis = ReplicatedRedis.builder().downAfter(DOWN_AFTER).start();
+    elected = ReplicatedRedis.builder().election(ElectionMode.NODES).downAfter(DOWN_AFTER).start();
     servers = RedisServers.open(Access.password(SECRET));
     alone = servers.group(2);
   }
