@@ -132,7 +132,9 @@ public record DocumentedCommand(String text, String test, String end, Pattern pr
   /** Starts it; who starts ends it, with all its {@link #programs}. */
   public Process start(Map<String, String> places, Map<String, String> environment, Redirect output)
       throws IOException {
-    String script = withAlias();
+    // The optimizing compiler would only slow these short runs.
+    String script =
+        withAlias().replace("java -jar", "java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar");
     for (Map.Entry<String, String> place : places.entrySet()) {
       script = script.replace(place.getKey(), place.getValue());
     }

@@ -57,6 +57,7 @@ final class LoadProcess implements AutoCloseable {
     this.output = directory.resolve("load-" + version);
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
     command.addAll(List.of(jvmOptions));
     command.addAll(List.of("-Xmx128m", "-cp", version.classPath(), LoadMain.class.getName()));
     command.addAll(List.of(list(nodes), list(voters), prefix, Boolean.toString(durable)));
