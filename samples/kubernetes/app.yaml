@@ -22,7 +22,10 @@ spec:
       labels:
         app: shop
     spec:
+      automountServiceAccountToken: false
       securityContext:
+        seccompProfile: {type: RuntimeDefault}
+        runAsNonRoot: true
         runAsUser: 1000
         runAsGroup: 1000
       topologySpreadConstraints:
@@ -47,6 +50,13 @@ spec:
             - {name: http, containerPort: 8080}
           readinessProbe:               # This probe does not depend on Redis.
             httpGet: {path: /actuator/health/readiness, port: 8080}
+          lifecycle:
+            preStop:                    # The Service still sends connections to a pod that has begun to stop.
+              exec:
+                command: [sleep, "5"]
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           resources:
             requests: {cpu: 250m, memory: 512Mi}
           volumeMounts:

@@ -22,7 +22,10 @@ spec:
       labels:
         app: monitor
     spec:
+      automountServiceAccountToken: false
       securityContext:
+        seccompProfile: {type: RuntimeDefault}
+        runAsNonRoot: true
         runAsUser: 1000
         runAsGroup: 1000
       topologySpreadConstraints:
@@ -63,6 +66,14 @@ spec:
           readinessProbe:               # A pod that has found the group stays ready while Redis is down.
             httpGet: {path: /readyz, port: 8080}
             timeoutSeconds: 5
+          lifecycle:
+            preStop:                    # The Service still sends connections to a pod that has begun to stop.
+              exec:
+                command: [sleep, "5"]
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           resources:
             requests: {cpu: 100m, memory: 192Mi}
           volumeMounts:

@@ -26,7 +26,10 @@ spec:
       labels:
         app: redis
     spec:
+      automountServiceAccountToken: false
       securityContext:                  # 999 is the user "redis" of the official image.
+        seccompProfile: {type: RuntimeDefault}
+        runAsNonRoot: true
         runAsUser: 999
         runAsGroup: 999
         fsGroup: 999
@@ -66,6 +69,10 @@ spec:
               command: [sh, /etc/redis/ready.sh]
             periodSeconds: 2
             timeoutSeconds: 2
+          securityContext:
+            readOnlyRootFilesystem: true
+            allowPrivilegeEscalation: false
+            capabilities: {drop: [ALL]}
           resources:
             requests: {cpu: 100m, memory: 768Mi}
           volumeMounts:

@@ -24,13 +24,15 @@ final class ComposeProject implements AutoCloseable {
   /** The variables for Compose, which apply from the next command on. */
   final Map<String, String> environment = new HashMap<>();
 
+  /** The command that runs Compose on this machine. */
+  final String program;
+
   /** RFC 2544 reserves this range for tests. */
   private final String subnet = "198.18." + ThreadLocalRandom.current().nextInt(256) + ".";
 
   private final Map<String, Map<String, Object>> overrides = new HashMap<>();
   private final Path directory;
   private final Path overrideFile;
-  private final String program;
 
   /** Skips the test if Docker or Compose is missing. */
   ComposeProject(Path file, Path directory) {

@@ -87,6 +87,27 @@ class ComposeSampleIT {
     }
   }
 
+  @Test
+  void aStartOnAFullVolumeKeepsThePreviousFile() throws IOException {
+    String saved = "ignore-warnings jedis-failover:state";
+    String script =
+        """
+        echo %s >/data/redis.conf
+        cat /dev/zero >/data/filler
+        timeout 60 sh /etc/redis/start.sh || echo failed
+        cat /data/redis.conf
+        """
+            .formatted(saved);
+    Object volume =
+        Map.of("type", "tmpfs", "target", "/data", "tmpfs", Map.of("size", "1m", "mode", 511));
+    project.override("redis-1", "volumes", List.of(volume));
+
+    assertThat(
+            project.compose("run --rm -T --entrypoint sh redis-1 -c 'exec 2>&1; " + script + "'"))
+        .containsPattern("sed: .*No space left on device")
+        .endsWith("failed\n" + saved);
+  }
+
   private void awaitWords(String words) {
     await()
         .untilAsserted(

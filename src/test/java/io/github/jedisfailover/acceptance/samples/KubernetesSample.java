@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.yaml.snakeyaml.Yaml;
 
 /** Reads the Kubernetes sample, and translates its pods into Compose services. */
@@ -24,8 +23,7 @@ final class KubernetesSample {
 
   KubernetesSample() {
     List<String> files = at(kustomization, "resources");
-    Stream.concat(files.stream(), Stream.of("monitor.yaml"))
-        .forEach(file -> new Yaml().loadAll(read(file)).forEach(resources::add));
+    files.forEach(file -> new Yaml().loadAll(read(file)).forEach(resources::add));
   }
 
   static String read(String file) {
@@ -51,6 +49,10 @@ final class KubernetesSample {
 
   Map<String, Object> monitor() {
     return spec("Deployment", "monitor");
+  }
+
+  Map<String, Object> admin() {
+    return spec("StatefulSet", "redis-admin");
   }
 
   static Map<String, Object> container(Map<String, Object> workload) {
@@ -79,6 +81,14 @@ final class KubernetesSample {
       service.put("command", container(monitor()).get("args"));
       services.put(name, service);
     }
+    Map<String, Object> admin = service(admin(), "redis-admin-0");
+    admin.put("image", "${COMPOSE_PROJECT_NAME}");
+    admin.put("profiles", List.of("admin"));
+    // Docker has no fsGroup, so the pod's user could not write to a volume.
+    admin.remove("volumes");
+    admin.put("tmpfs", at(container(admin()), "volumeMounts", 0, "mountPath") + ":uid=1000");
+    admin.put("working_dir", container(admin()).get("workingDir"));
+    services.put("redis-admin-0", admin);
     return withServers(services);
   }
 
@@ -102,6 +112,9 @@ final class KubernetesSample {
     Map<String, Object> service = new HashMap<>();
     service.put("hostname", name);
     service.put("user", security.get("runAsUser") + ":" + security.get("runAsGroup"));
+    Map<String, Object> limits = at(container(workload), "securityContext");
+    service.put("read_only", limits.getOrDefault("readOnlyRootFilesystem", false));
+    service.put("cap_drop", at(limits, "capabilities", "drop"));
     service.put("stop_grace_period", pod.getOrDefault("terminationGracePeriodSeconds", 30) + "s");
     service.put("entrypoint", container(workload).get("command"));
     service.put("environment", environment(workload));

@@ -65,6 +65,56 @@ class KubernetesSampleTest {
         .containsEntry("password", "${REDIS_PASSWORD}");
   }
 
+  @Test
+  void allPodsMeetTheRestrictedStandard() {
+    for (Map<String, Object> workload :
+        List.of(manifests.redis(), manifests.app(), manifests.monitor(), manifests.admin())) {
+      Map<String, Object> pod = at(workload, "template", "spec");
+      assertThat(pod).doesNotContainKeys("hostNetwork", "hostPID", "hostIPC", "initContainers");
+      Map<String, Object> security = at(pod, "securityContext");
+      assertThat(security)
+          .containsEntry("runAsNonRoot", true)
+          .containsEntry("seccompProfile", Map.of("type", "RuntimeDefault"));
+      List<Object> containers = at(pod, "containers");
+      for (Object container : containers) {
+        Map<String, Object> limits = at(container, "securityContext");
+        assertThat(limits)
+            .containsEntry("allowPrivilegeEscalation", false)
+            .containsEntry("capabilities", Map.of("drop", List.of("ALL")));
+      }
+    }
+  }
+
+  /** Kubernetes rejects an upgrade that changes one of these fields. */
+  @Test
+  void theImmutableFieldsKeepTheirReleasedValues() {
+    String statefulSet =
+        """
+        serviceName: %1$s
+        podManagementPolicy: Parallel
+        selector: {matchLabels: {app: %1$s}}
+        volumeClaimTemplates:
+          - metadata: {name: %2$s}
+            spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 4Gi}}}
+        """;
+    assertContains(manifests.redis(), statefulSet.formatted("redis", "data"));
+    assertContains(manifests.admin(), statefulSet.formatted("redis-admin", "saved"));
+    assertContains(manifests.app(), "selector: {matchLabels: {app: shop}}");
+    assertContains(manifests.monitor(), "selector: {matchLabels: {app: monitor}}");
+  }
+
+  @Test
+  void redisRunsAsTheOwnerOfExistingVolumes() {
+    assertContains(
+        at(manifests.redis(), "template", "spec", "securityContext"),
+        "{runAsUser: 999, runAsGroup: 999, fsGroup: 999}");
+  }
+
+  private static void assertContains(Map<String, Object> actual, String yaml) {
+    Map<String, Object> expected = new Yaml().load(yaml);
+    assertThat(actual).containsAllEntriesOf(expected);
+  }
+
   /** Each sample has its own copy, because Kustomize reads no files outside its directory. */
   @Test
   void theComposeSampleHasTheSameScriptsAndSettings() throws IOException {

@@ -51,6 +51,8 @@ class MonitorSamplesIT {
       try {
         project.compose("up --detach");
         assertMonitorsFollowAFailover(project);
+        assertCommandLineWorksWithoutMonitors(project);
+        assertMasterNeedsAReplicaToBeReady(project);
       } finally {
         project.compose("rm --stop --force " + String.join(" ", MONITORS));
         project.run("docker image rm --force " + project.name);
@@ -93,6 +95,33 @@ class MonitorSamplesIT {
               assertThat(next).isNotEqualTo(first);
               assertThat(cli(project, "-a change-me -h " + next + " SET key next")).isEqualTo("OK");
             });
+  }
+
+  private static void assertCommandLineWorksWithoutMonitors(ComposeProject project)
+      throws Exception {
+    project.compose("stop monitor-1");
+    for (String server : List.of("redis-1", "redis-2")) {
+      assertThat(cli(project, "-a change-me -h " + server + " REPLICAOF 127.0.0.1 1"))
+          .isEqualTo("OK");
+    }
+    project.place("redis-admin-0", 110);
+    for (DocumentedCommand command : DocumentedCommand.of(MonitorSamplesIT.class)) {
+      if (command.text().startsWith("kubectl")) {
+        project.run(
+            command,
+            Map.of(
+                "kubectl exec redis-admin-0 -- java",
+                project.program + " run --rm -T --entrypoint java redis-admin-0"));
+      }
+    }
+    assertThat(cli(project, "-a change-me -h redis-1 ROLE")).startsWith("master");
+  }
+
+  private static void assertMasterNeedsAReplicaToBeReady(ComposeProject project) {
+    String probe = "docker exec " + project.container("redis-1") + " sh /etc/redis/ready.sh";
+    await("the master is ready").until(() -> project.succeeds(probe));
+    project.compose("kill redis-2");
+    await("the master is not ready").until(() -> !project.succeeds(probe));
   }
 
   private static String master(ComposeProject project, String monitor) {
