@@ -6,6 +6,7 @@ import io.github.jedisfailover.health.NodeHealth;
 import io.github.jedisfailover.health.VoterHealth;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ServerError;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -119,7 +120,10 @@ final class HealthRule {
         !down.isEmpty()
             ? HealthStatus.DOWN
             : degraded.isEmpty() ? HealthStatus.UP : HealthStatus.DEGRADED,
-        reasons,
+        SettleAdvice.ofMonitors(
+                seen.masterName(),
+                seen.opinions().voters().stream().map(Opinions.Voter::address).toList())
+            .complete(reasons),
         seen.topology().version().configEpoch(),
         seen.topology().nodes().stream()
             .sorted(Comparator.comparing(NodeView::role).thenComparing(NodeView::address))

@@ -5,6 +5,7 @@ import io.github.jedisfailover.config.MonitorConfig;
 import io.github.jedisfailover.internal.base.meters.FailoverMeter;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.discovery.Opinions;
 import io.github.jedisfailover.internal.discovery.SwitchoverSource;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -178,7 +179,9 @@ public final class ElectionSource implements SwitchoverSource {
               + NOT_APPLIED
               + ". If this persists, add replicas or lower 'copies'");
     }
-    Opinions.Outlook outlook = new Opinions.Outlook(now.readiness().obstacles(), limits);
+    SettleAdvice settle = runtime.settleAdvice();
+    Opinions.Outlook outlook =
+        new Opinions.Outlook(settle.complete(now.readiness().obstacles()), settle.complete(limits));
     return new Opinions(now.summary(), 0, List.of(), List.of(), outlook, List.of(), true);
   }
 

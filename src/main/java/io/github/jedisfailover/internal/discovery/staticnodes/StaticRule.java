@@ -132,7 +132,7 @@ final class StaticRule {
     if (known.master() == null) {
       BootRule.Decision decision = decide(answers);
       return decision.master() == null
-          ? "no master is known: " + decision.reason()
+          ? "no master is known: " + decision.reasonWithoutMonitors()
           : "no master is known: the replicas replicate from "
               + decision.master()
               + ", which is unreachable or not a master";

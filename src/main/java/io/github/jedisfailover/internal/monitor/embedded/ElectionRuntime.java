@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.monitor.DepartureSwitches;
 import io.github.jedisfailover.internal.monitor.MetricsQueue;
 import io.github.jedisfailover.internal.monitor.MonitorLoop;
@@ -216,7 +217,9 @@ public final class ElectionRuntime implements AutoCloseable {
     if (action instanceof CoreAction.Report report) {
       reports.report(report);
     } else if (action instanceof CoreAction.Note note) {
-      reports.note(note);
+      reports.note(
+          new CoreAction.Note(
+              note.level(), settleAdvice().complete(note.text()), note.sentinels()));
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       orders.answer(answer.ticket(), answer.result());
     } else {
@@ -235,7 +238,7 @@ public final class ElectionRuntime implements AutoCloseable {
         };
     try {
       return orders.await(ticket, request, limit) instanceof OrderResult.Refused refused
-          ? Optional.of(refused.text())
+          ? Optional.of(settleAdvice().complete(refused.text()))
           : Optional.empty();
     } catch (CancellationException e) {
       return Optional.of("ERR " + e.getMessage());
@@ -247,6 +250,11 @@ public final class ElectionRuntime implements AutoCloseable {
     } finally {
       feed(new ElectionInput.Cancel(ticket));
     }
+  }
+
+  /** The {@code settle} command for the configured nodes. */
+  public SettleAdvice settleAdvice() {
+    return SettleAdvice.ofNodes(settings.name(), names.configured(), true);
   }
 
   /** Describes the threads that keep failing. */

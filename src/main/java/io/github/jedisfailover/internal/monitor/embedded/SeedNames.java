@@ -54,6 +54,10 @@ final class SeedNames {
     return Arrays.stream(InetAddress.getAllByName(host)).map(InetAddress::getHostAddress).toList();
   }
 
+  List<NodeAddress> configured() {
+    return given.get();
+  }
+
   /** Counts from the next look-up on. */
   void replace(List<NodeAddress> seeds) {
     given.set(List.copyOf(seeds));

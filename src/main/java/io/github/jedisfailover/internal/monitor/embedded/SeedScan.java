@@ -94,7 +94,9 @@ final class SeedScan implements Runnable {
         return;
       }
       warn(
-          answers.isEmpty() ? "none of the nodes can be used" : decision.reason(), seeds, failures);
+          answers.isEmpty() ? "none of the nodes can be used" : decision.reasonWithoutMonitors(),
+          seeds,
+          failures);
       if (closed || !DaemonThreads.pause(RETRY_MILLIS)) {
         return;
       }

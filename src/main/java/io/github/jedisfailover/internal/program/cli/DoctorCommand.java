@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.Finding;
 import io.github.jedisfailover.internal.program.doctor.Rule;
 import io.github.jedisfailover.internal.program.doctor.Severity;
+import io.github.jedisfailover.internal.program.doctor.Unchecked;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -126,6 +127,15 @@ final class DoctorCommand implements Callable<Integer> {
     all.put("nodes", facts.nodes().stream().map(n -> n.address().toString()).toList());
     all.put("monitors", facts.monitors().stream().map(m -> m.address().toString()).toList());
     all.put("findings", StatusJson.findings(findings));
+    all.put("unchecked", Unchecked.of(facts).stream().map(DoctorCommand::json).toList());
     return all;
+  }
+
+  private static Map<String, Object> json(Unchecked unchecked) {
+    Map<String, Object> one = new LinkedHashMap<>();
+    one.put("measure", unchecked.measure());
+    one.put("where", unchecked.where());
+    one.put("why", unchecked.why());
+    return one;
   }
 }

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.program.cli.console.Wrapped;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.Finding;
 import io.github.jedisfailover.internal.program.doctor.Severity;
+import io.github.jedisfailover.internal.program.doctor.Unchecked;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -37,6 +38,15 @@ final class DoctorText {
       lines.add(Wrapped.text(String.join(", ", finding.where()), INDENT, INDENT));
       lines.add(Wrapped.text(finding.what(), INDENT, INDENT));
       lines.add(Wrapped.text(finding.mend(), INDENT + "-> ", INDENT + "   "));
+    }
+    List<Unchecked> unchecked = Unchecked.of(facts);
+    if (facts.heard() && !unchecked.isEmpty()) {
+      lines.add("");
+      lines.add(terminal.strong("Not checked:"));
+      for (Unchecked one : unchecked) {
+        String where = one.where().isEmpty() ? "" : " (" + String.join(", ", one.where()) + ")";
+        lines.add(Wrapped.text(one.measure() + where + ": " + one.why(), INDENT, INDENT + INDENT));
+      }
     }
     return lines;
   }

@@ -101,8 +101,8 @@ record ElectionStatus(Facts facts, ElectionFacts election) {
     all.put("participants", participants());
     all.put("suspended", election.suspended());
     all.put("paused", stored.map(Stored::paused).orElse(false));
-    all.put("obstacles", election.obstacles());
-    all.put("limits", election.leader().limits());
+    all.put("obstacles", facts.settle().complete(election.obstacles()));
+    all.put("limits", facts.settle().complete(election.leader().limits()));
     all.put("unseen", election.rejected());
     return all;
   }

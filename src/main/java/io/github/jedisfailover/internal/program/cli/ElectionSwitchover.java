@@ -76,7 +76,10 @@ final class ElectionSwitchover {
     if (election.stored().isEmpty() || !election.missing().isEmpty()) {
       throw new ExitException(
           Exit.REFUSED,
-          "Too few nodes answer and have the election state. In a new group, start a client first. Otherwise run status, and use settle if the missing nodes will not return.");
+          facts
+              .settle()
+              .complete(
+                  "Too few nodes answer and have the election state. In a new group, start a client first. Otherwise run status. If the missing nodes will not return, run jedis-failover settle."));
     }
     return facts
         .master()

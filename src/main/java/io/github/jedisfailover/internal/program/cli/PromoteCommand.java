@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.cli;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.config.PromoteOption;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitDelay;
@@ -69,9 +70,11 @@ final class PromoteCommand implements Callable<Integer> {
     if (!target.monitors().isEmpty()) {
       throw new ExitException(
           Exit.USAGE,
-          "promote is for groups without monitors and takes only --nodes. Monitors"
-              + " would undo the promotion. Use switchover, or settle if too few monitors"
-              + " are running.");
+          SettleAdvice.ofMonitors(target.group(), target.monitors())
+              .with(target.connectionOptions(), "")
+              .complete(
+                  "promote is for groups without monitors and takes only --nodes. Monitors"
+                      + " would undo the promotion. Use switchover. If too few monitors are running, run jedis-failover settle."));
     }
     try (Collector collector = new Collector(target)) {
       Facts before = collector.examine(Duration.ZERO);
@@ -85,20 +88,16 @@ final class PromoteCommand implements Callable<Integer> {
       if (isWatched(before) && !json) {
         String text =
             "Monitors watch these nodes. Clients use the new master only after a"
-                + " majority of the monitors has accepted it. If no majority is running, run:"
-                + " jedis-failover settle "
-                + next
-                + " --sentinels ...";
+                + " majority of the monitors has accepted it. If no majority is running, run: "
+                + before.settle().mention(next);
         Terminal terminal = around.terminal();
         terminal.out().println(terminal.doubtful(Wrapped.text(text, "! ", "  ")));
         terminal.out().flush();
       }
       if (before.activeElection().isPresent() && !json) {
         String text =
-            "These nodes use node election, and their record still names the former master. Unless status shows the new one, run: jedis-failover settle "
-                + next
-                + " --nodes "
-                + next;
+            "These nodes use node election, and their record still names the former master. Unless status shows the new one, run: "
+                + before.settle().mention(next);
         around.terminal().out().println(around.terminal().doubtful(Wrapped.text(text, "! ", "  ")));
         around.terminal().out().flush();
       }
@@ -118,7 +117,10 @@ final class PromoteCommand implements Callable<Integer> {
     if (facts.activeElection().filter(ElectionFacts::hasClients).isPresent() && !force) {
       throw new ExitException(
           Exit.REFUSED,
-          "Clients manage these nodes by node election, and could undo a manual promotion. Use switchover, or settle if too few nodes are running.");
+          "Clients manage these nodes by node election, and could undo a manual promotion. Use switchover. "
+              + facts
+                  .settle()
+                  .complete("If too few nodes are running, run jedis-failover settle."));
     }
     Optional<NodeFacts> watched = watched(facts);
     if (watched.isPresent() && !force) {
@@ -127,8 +129,10 @@ final class PromoteCommand implements Callable<Integer> {
           watched.get().address()
               + " is watched by "
               + watched.get().access().watchers().getAsLong()
-              + " monitors, which would undo a manual promotion. Use switchover, or settle"
-              + " if too few monitors are running.");
+              + " monitors, which would undo a manual promotion. Use switchover. "
+              + facts
+                  .settle()
+                  .complete("If too few monitors are running, run jedis-failover settle."));
     }
   }
 

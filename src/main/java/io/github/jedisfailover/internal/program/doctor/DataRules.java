@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.internal.base.text.Parsed;
 import java.util.Arrays;
 import java.util.List;
@@ -28,7 +29,7 @@ final class DataRules {
         .flatMap(s -> s);
   }
 
-  private static boolean forgets(NodeFacts node) {
+  static boolean forgets(NodeFacts node) {
     return node.setting("save").filter(String::isBlank).isPresent()
         && node.setting("appendonly").filter("no"::equals).isPresent();
   }
@@ -43,7 +44,9 @@ final class DataRules {
         "Persistence is off (save \"\" and appendonly no). A master that restarts"
             + " before a failover comes back empty, and its replicas can then lose their"
             + " data too.",
-        "Run CONFIG SET appendonly yes and CONFIG REWRITE on all nodes, or disable"
+        "Run CONFIG SET appendonly yes on all nodes"
+            + ConfigAdvice.PERMANENT
+            + ". Otherwise disable"
             + " automatic restarts. This library's monitors replace a master that"
             + " restarts empty, but Redis Sentinels do not.");
   }
@@ -70,13 +73,14 @@ final class DataRules {
             facts.nodes(n -> savesFinalSnapshot(n) && !n.before7()),
             Rule.FINAL_SNAPSHOT,
             problem,
-            "Run CONFIG SET shutdown-on-sigterm nosave, and add the setting to the"
-                + " configuration file."),
+            "Run CONFIG SET shutdown-on-sigterm nosave" + ConfigAdvice.PERMANENT + "."),
         Finding.ifAny(
             facts.nodes(n -> savesFinalSnapshot(n) && n.before7()),
             Rule.FINAL_SNAPSHOT,
             problem,
-            "Run CONFIG SET save \"\", and add the setting to the configuration file. This also"
+            "Run CONFIG SET save \"\""
+                + ConfigAdvice.PERMANENT
+                + ". This also"
                 + " ends the periodic snapshots, so run BGSAVE before each backup of dump.rdb."));
   }
 
@@ -98,7 +102,9 @@ final class DataRules {
             + " partition keeps acknowledging writes, which are lost when the partition"
             + " heals.",
         "Run CONFIG SET min-replicas-to-write 1 and CONFIG SET min-replicas-max-lag"
-            + " 2 on all nodes. With only one replica, the master then rejects writes"
+            + " 2 on all nodes"
+            + ConfigAdvice.PERMANENT
+            + ". With only one replica, the master then rejects writes"
             + " while that replica is down.");
   }
 
@@ -120,7 +126,8 @@ final class DataRules {
                         + m.info().field("min_slaves_good_slaves")
                         + ".",
                     "Restore the replicas. If availability matters more than durability, lower"
-                        + " min-replicas-to-write with CONFIG SET until then."));
+                        + " min-replicas-to-write with CONFIG SET until then. Afterwards restore the value,"
+                        + " also in redis.conf if a rewrite has saved it there."));
   }
 
   private static Stream<Finding> writable(Facts facts) {
@@ -130,7 +137,7 @@ final class DataRules {
         "Replicas accept writes (replica-read-only no). A write that reaches a"
             + " replica by mistake is not replicated and is lost at the next full"
             + " resynchronization.",
-        "Run CONFIG SET replica-read-only yes on all nodes.");
+        "Run CONFIG SET replica-read-only yes on all nodes" + ConfigAdvice.PERMANENT + ".");
   }
 
   private static Stream<Finding> backlog(Facts facts) {
@@ -148,7 +155,11 @@ final class DataRules {
                 : "is at most 1 MiB")
             + ". A replica may need a full resynchronization after a short disconnect or"
             + " a failover.",
-        "Run CONFIG SET repl-backlog-size " + mend + " on all nodes.");
+        "Run CONFIG SET repl-backlog-size "
+            + mend
+            + " on all nodes"
+            + ConfigAdvice.PERMANENT
+            + ".");
   }
 
   private static Stream<Finding> buffers(Facts facts) {
@@ -158,8 +169,9 @@ final class DataRules {
         "client-output-buffer-limit replica is below 32 MiB or, before Redis 7.0,"
             + " below the backlog size. Under heavy writes, a full resynchronization is"
             + " aborted and restarted indefinitely.",
-        "Run CONFIG SET client-output-buffer-limit \"replica 256mb 64mb 60\", or"
-            + " set higher limits.");
+        "Run CONFIG SET client-output-buffer-limit \"replica 256mb 64mb 60\" or set higher limits"
+            + ConfigAdvice.PERMANENT
+            + ".");
   }
 
   private static boolean cutsReplicas(NodeFacts node) {

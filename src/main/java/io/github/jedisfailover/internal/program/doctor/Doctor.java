@@ -16,12 +16,20 @@ public final class Doctor {
             DataRules.of(facts),
             DurabilityRules.of(facts),
             ServerRules.of(facts),
+            HardeningRules.of(facts),
             MonitorRules.of(facts),
             MonitorAccessRules.of(facts),
             VotingRules.of(facts),
             VoterListRules.of(facts),
             ElectionRules.of(facts))
         .flatMap(s -> s)
+        .map(
+            f ->
+                new Finding(
+                    f.rule(),
+                    f.where(),
+                    facts.settle().complete(f.what()),
+                    facts.settle().complete(f.mend())))
         .sorted(Comparator.comparing(Finding::rule))
         .toList();
   }

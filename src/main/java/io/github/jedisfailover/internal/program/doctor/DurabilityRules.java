@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 
@@ -38,8 +39,9 @@ final class DurabilityRules {
         Rule.COPIES_IN_MEMORY,
         "Writes are acknowledged before they are on disk. They survive any single"
             + " failure, but not a power loss on all nodes at once.",
-        "If the nodes can fail together, run CONFIG SET appendonly yes, CONFIG SET"
-            + " appendfsync always and CONFIG REWRITE. Every write then waits for the"
+        "If the nodes can fail together, run CONFIG SET appendonly yes and CONFIG SET appendfsync always"
+            + ConfigAdvice.PERMANENT
+            + ". Every write then waits for the"
             + " disk.");
   }
 

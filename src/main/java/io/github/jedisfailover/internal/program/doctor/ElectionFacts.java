@@ -107,7 +107,12 @@ public record ElectionFacts(
       Optional<String> address,
       List<String> obstacles,
       List<String> limits,
-      Map<String, String> settings) {}
+      Map<String, String> settings) {
+    /** Without a heartbeat that has the settings, only the recorded {@code downAfter} is known. */
+    boolean hasAnnouncedSettings() {
+      return settings.size() > 1;
+    }
+  }
 
   public List<NodeAddress> members() {
     return stored.map(Stored::members).orElse(List.of());

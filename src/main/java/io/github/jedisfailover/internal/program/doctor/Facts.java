@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.program.doctor;
 
 import io.github.jedisfailover.internal.base.text.NodeInfo;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,6 +27,7 @@ import java.util.function.Predicate;
  * @param openMonitors that answered without a password, once for each address that was tried
  * @param election empty unless the group uses node election
  * @param aliases the address in {@code nodes} for each known name and address of a node
+ * @param settle the command that messages recommend for this group
  */
 public record Facts(
     String group,
@@ -35,7 +37,8 @@ public record Facts(
     List<NodeAddress> read,
     List<MonitorFacts> openMonitors,
     Optional<ElectionFacts> election,
-    Map<NodeAddress, NodeAddress> aliases) {
+    Map<NodeAddress, NodeAddress> aliases,
+    SettleAdvice settle) {
   /** A process that is known by two addresses counts once, by the one that others name. */
   public Facts {
     List<NodeFacts> announcedFirst = new ArrayList<>(nodes);
@@ -62,7 +65,8 @@ public record Facts(
         List.of(),
         List.of(),
         Optional.empty(),
-        Map.of());
+        Map.of(),
+        SettleAdvice.NONE);
   }
 
   private static <T> List<T> distinct(List<T> all, Function<T, String> id) {
@@ -72,11 +76,12 @@ public record Facts(
 
   /** With what was seen while it was watched. */
   public Facts watched(OptionalLong rate, List<NodeAddress> replicas) {
-    return new Facts(group, nodes, monitors, rate, replicas, openMonitors, election, aliases);
+    return new Facts(
+        group, nodes, monitors, rate, replicas, openMonitors, election, aliases, settle);
   }
 
   public Facts withOpenMonitors(List<MonitorFacts> open) {
-    return new Facts(group, nodes, monitors, bytesPerSecond, read, open, election, aliases);
+    return new Facts(group, nodes, monitors, bytesPerSecond, read, open, election, aliases, settle);
   }
 
   public Facts withElection(ElectionFacts state) {
@@ -88,11 +93,18 @@ public record Facts(
         read,
         openMonitors,
         Optional.of(state),
-        aliases);
+        aliases,
+        settle);
   }
 
   public Facts withAliases(Map<NodeAddress, NodeAddress> known) {
-    return new Facts(group, nodes, monitors, bytesPerSecond, read, openMonitors, election, known);
+    return new Facts(
+        group, nodes, monitors, bytesPerSecond, read, openMonitors, election, known, settle);
+  }
+
+  public Facts withSettle(SettleAdvice advice) {
+    return new Facts(
+        group, nodes, monitors, bytesPerSecond, read, openMonitors, election, aliases, advice);
   }
 
   /** Returns the address in {@link #nodes} for any known name or address of a node. */
@@ -209,7 +221,10 @@ public record Facts(
    * How monitors are made to forget who will not come back. Without a living master they would
    * forget its replicas too, and could promote none.
    */
-  String forgetting() {
+  String forgetting(NodeAddress node) {
+    if (stored().filter(s -> s.nodes().contains(node) && !s.members().contains(node)).isPresent()) {
+      return " It is not a member. If it was removed permanently and no client lists it in nodes, no action is needed, because the leader forgets it within ten minutes.";
+    }
     if (activeElection().isPresent()) {
       return " If it was removed permanently, remove it from the clients' nodes.";
     }

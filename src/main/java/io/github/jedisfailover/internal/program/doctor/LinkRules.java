@@ -58,8 +58,14 @@ final class LinkRules {
             syncing
                 ? "Wait. If the synchronization keeps restarting, check"
                     + " client-output-buffer-limit replica and repl-timeout."
-                : "Check the replica's log. The usual causes are a wrong masterauth, the"
-                    + " network and an incompatible version."));
+                : causes(facts, replica)));
+  }
+
+  private static String causes(Facts facts, NodeFacts replica) {
+    boolean asDefault = List.of("", "default").contains(replica.setting("masteruser").orElse(""));
+    return asDefault && !facts.nodes(NodeFacts::ignoresRequirepass).isEmpty()
+        ? "A changed password is not in force on all nodes, so the master may still expect the old one. Fix the finding requirepass-ignored first, and then check the replica's log."
+        : "Check the replica's log. The usual causes are a wrong masterauth, the network and an incompatible version.";
   }
 
   static boolean awaitsRole(NodeFacts node) {
@@ -73,8 +79,7 @@ final class LinkRules {
         "The replica is detached from replication to protect its data while the"
             + " monitors choose a master. Clients may be blocked.",
         "Check again in a few seconds. If the replica stays detached, the finding"
-            + " failover-prevented gives the reason, and jedis-failover settle shows the"
-            + " data on each node.");
+            + " failover-prevented gives the reason. To see the data on each node, run jedis-failover settle.");
   }
 
   private static Optional<Finding> follows(Facts facts, NodeFacts replica) {

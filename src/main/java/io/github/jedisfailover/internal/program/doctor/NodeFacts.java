@@ -42,10 +42,20 @@ public record NodeFacts(
    * @param open whether the default user needs no password
    * @param watchers how many monitors listen for each other there
    * @param time its clock against that of this machine
+   * @param ignoresRequirepass whether {@code requirepass} is set, but is not a password that the
+   *     default user needs; empty if that user cannot be read
+   * @param allowsRewrite whether the operator has declared that the server restarts after {@code
+   *     CONFIG REWRITE}
    */
-  public record Access(Optional<Boolean> open, OptionalLong watchers, Optional<Time> time) {
+  public record Access(
+      Optional<Boolean> open,
+      OptionalLong watchers,
+      Optional<Time> time,
+      Optional<Boolean> ignoresRequirepass,
+      boolean allowsRewrite) {
     public static final Access UNKNOWN =
-        new Access(Optional.empty(), OptionalLong.empty(), Optional.empty());
+        new Access(
+            Optional.empty(), OptionalLong.empty(), Optional.empty(), Optional.empty(), false);
   }
 
   /**
@@ -94,6 +104,14 @@ public record NodeFacts(
 
   OptionalLong numberSetting(String name) {
     return setting(name).map(Parsed::number).orElse(OptionalLong.empty());
+  }
+
+  boolean ignoresRequirepass() {
+    return access.ignoresRequirepass().orElse(false);
+  }
+
+  boolean has(String name, String value) {
+    return value.equals(config.get(name));
   }
 
   boolean before7() {

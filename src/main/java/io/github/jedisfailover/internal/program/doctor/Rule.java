@@ -83,6 +83,17 @@ public enum Rule {
   FINAL_SNAPSHOT(NOTE, false, "A node with an append-only file saves a snapshot when it stops."),
   REPLICAS_FED_LATE(NOTE, false, "`repl-disable-tcp-nodelay yes` sends more reads to the master."),
   COPIES_IN_MEMORY(NOTE, false, "With `copies`, nodes acknowledge writes before they are on disk."),
+  STATE_UNSAVED(
+      NOTE, false, "A member does not save the election state in its configuration file."),
+  REQUIREPASS_IGNORED(NOTE, false, "`requirepass` is set, but is not in force."),
+  MAXCLIENTS_NEAR(NOTE, false, "A node uses at least 80% of `maxclients`."),
+  APPENDONLY_OFF(NOTE, false, "A node has no append-only file."),
+  SYNC_DELAYED(NOTE, false, "`repl-diskless-sync-delay` delays a full resynchronization."),
+  MAX_LAG_LONG(NOTE, false, "`min-replicas-max-lag` is above 2."),
+  UNREACHABLE_AFTER_UNSET(
+      NOTE, false, "The leader has no `unreachableAfter`, and its `downAfter` is above 5 s."),
+  TLS_NAME_UNANNOUNCED(
+      NOTE, false, "With TLS and host names, a node has no `replica-announce-ip`."),
   START_ROLE_UNSEEN(
       NOTE, false, "With `copies`, servers must start as replicas. This cannot be checked."),
   ELECTION_UNSEEN(NOTE, false, "Node election was checked only in part."),

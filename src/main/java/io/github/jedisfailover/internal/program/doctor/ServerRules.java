@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -153,7 +154,7 @@ final class ServerRules {
                 "The nodes' settings differ: "
                     + String.join("; ", differing)
                     + ". The master's behaviour changes after a failover.",
-                "Set the same values on all nodes with CONFIG SET, then run CONFIG REWRITE."));
+                "Set the same values on all nodes with CONFIG SET" + ConfigAdvice.PERMANENT + "."));
   }
 
   private static Map<String, List<NodeFacts>> by(
@@ -231,10 +232,10 @@ final class ServerRules {
   /** No command shows whether a module was named in the file or on the command line. */
   private static Stream<Finding> modules(Facts facts) {
     return Finding.ifAny(
-        facts.nodes(n -> !n.before7() && n.info().rewritesModules()),
+        facts.nodes(n -> !n.before7() && n.info().rewritesModules() && !n.access().allowsRewrite()),
         Rule.MODULES_REWRITTEN,
         "Each role change runs CONFIG REWRITE, which adds the loaded modules to the configuration file. If they are also given with --loadmodule, the server loads them twice and cannot restart. Node election therefore does not save its state when such a node joins, unless ignore-warnings allows that.",
-        "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. Then use --ignore modules-rewritten and, with node election, add the word jedis-failover-rewrite=yes to ignore-warnings.");
+        "Load the modules only in the configuration file, or remove its loadmodule lines before each start. Check the entrypoint of a container image too. Then add the word jedis-failover-rewrite=yes to ignore-warnings, which also ends this finding.");
   }
 
   /** Sentinels and voters need no majority of the nodes. */
@@ -255,8 +256,9 @@ final class ServerRules {
         Rule.REPLICAS_FED_LATE,
         "Replication is delayed by up to 40 ms (repl-disable-tcp-nodelay yes)."
             + " During that time the master serves the reads that must see a write.",
-        "Run CONFIG SET repl-disable-tcp-nodelay no, unless bandwidth between the"
-            + " nodes is limited.");
+        "Unless bandwidth between the nodes is limited, run CONFIG SET repl-disable-tcp-nodelay no"
+            + ConfigAdvice.PERMANENT
+            + ".");
   }
 
   private static Stream<Finding> memory(Facts facts) {

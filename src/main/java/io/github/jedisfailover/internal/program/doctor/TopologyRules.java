@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.doctor;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ final class TopologyRules {
                         Rule.NODE_SILENT,
                         List.of(n.address()),
                         "The node is unreachable (" + n.problem() + ").",
-                        "Start the server, or check the network." + facts.forgetting()));
+                        "Start the server, or check the network." + facts.forgetting(n.address())));
   }
 
   private static Finding unreachable(Facts facts, NodeFacts node) {
@@ -142,8 +143,7 @@ final class TopologyRules {
                       ? "Too few monitors can vote for a failover. Start the missing monitors, or"
                           + " choose the master with jedis-failover settle."
                       : "If the master is running, fix the network path to it. If a failover is in"
-                          + " progress, wait. Otherwise choose a master with jedis-failover settle, or"
-                          + " with promote if the group has no monitors."));
+                          + " progress, wait. Otherwise choose a master with jedis-failover settle. For a group without automatic failover, use promote."));
     }
     if (masters.size() == 1) {
       return Stream.empty();
@@ -201,7 +201,9 @@ final class TopologyRules {
                 Rule.NO_CANDIDATE,
                 replicas.stream().map(NodeFacts::address).toList(),
                 "All replicas have replica-priority 0, so no failover is possible.",
-                "Run CONFIG SET replica-priority 100 on the replicas that may be promoted."))
+                "Run CONFIG SET replica-priority 100 on the replicas that may be promoted"
+                    + ConfigAdvice.PERMANENT
+                    + "."))
         : Stream.empty();
   }
 
@@ -221,8 +223,9 @@ final class TopologyRules {
                 Rule.UNMONITORED,
                 where,
                 "No monitor watches the master, so there is no automatic failover.",
-                "Run three monitors or Redis Sentinels on three hosts, or be prepared to"
-                    + " promote a replica manually. If a managed service handles failover, use"
+                "Use node election (election: nodes in the clients), which needs three Redis servers"
+                    + " and no other process. Otherwise run three monitors or Redis Sentinels on three"
+                    + " hosts, or be prepared to promote a replica manually. If a managed service handles failover, use"
                     + " --ignore unmonitored.")
             : Finding.at(
                 Rule.MONITORS_UNSEEN,

@@ -103,8 +103,8 @@ class CommandLineIT {
     String all = String.join(",", findings.stream().map(f -> f.get("rule").getAsString()).toList());
     Printed ignoring =
         Printed.here("doctor", "-s", sentinel, "--sample=0", "--ignore", all).ends(Exit.FINE);
-    assertThat(ignoring.out())
-        .isEqualToNormalizingNewlines("mymaster: 3 nodes and 3 monitors examined, nothing found\n");
+    assertThat(ignoring.out().lines())
+        .startsWith("mymaster: 3 nodes and 3 monitors examined, nothing found", "", "Not checked:");
   }
 
   private static void switchesOver(String sentinel, RedisGroup group, LocalMonitors monitors) {

@@ -114,8 +114,7 @@ class ContradictingDataIT {
     String voter = monitors.addresses().get(0).toString();
     replica.command("CONFIG", "SET", "replica-priority", "0");
     await("the monitors know the priority")
-        .until(
-            () -> isReported("CONFIG SET replica-priority 100 and CONFIG REWRITE on " + replica));
+        .until(() -> isReported("CONFIG SET replica-priority 100 on " + replica));
     master.empty();
 
     try (RedisFailoverClient client = client()) {

@@ -68,6 +68,8 @@ class DoctorIT {
       spoil(group, monitors, Rule.BACKLOG_SMALL, "repl-backlog-size", "16384", "67108864");
       spoil(group, monitors, Rule.REPLICA_WRITABLE, "replica-read-only", "no", "yes");
       spoil(group, monitors, Rule.NO_CANDIDATE, "replica-priority", "0", "100");
+      spoil(group, monitors, Rule.MAX_LAG_LONG, "min-replicas-max-lag", "10", "2");
+      spoil(group, monitors, Rule.SYNC_DELAYED, "repl-diskless-sync", "yes", "no");
       spoil(group, monitors, Rule.MAXMEMORY_UNSET, "maxmemory", "0", "100mb");
       spoil(
           group,
@@ -285,10 +287,16 @@ class DoctorIT {
     RedisGroup group = servers.group(2);
     Map<String, String> settings =
         Map.of(
-            "appendonly", "yes",
-            "maxmemory", "100mb",
-            "min-replicas-to-write", "1",
-            "repl-backlog-size", "64mb");
+            "appendonly",
+            "yes",
+            "maxmemory",
+            "100mb",
+            "min-replicas-to-write",
+            "1",
+            "min-replicas-max-lag",
+            "2",
+            "repl-backlog-size",
+            "64mb");
     group
         .nodes()
         .forEach(n -> settings.forEach((name, value) -> n.command("CONFIG", "SET", name, value)));

@@ -38,6 +38,9 @@ final class Deployment {
     Optional<Boolean> leader = Optional.of(true);
     long participants = 2;
     int copies;
+    long downAfterMillis = 2_000;
+    Map<String, String> settings = Map.of();
+    List<String> unsaved = List.of();
     boolean suspended;
 
     ElectionFacts facts() {
@@ -51,15 +54,16 @@ final class Deployment {
                   4,
                   7,
                   nodes,
-                  nodes,
+                  List.of(
+                      NodeAddress.parse(MASTER), NodeAddress.parse(ONE), NodeAddress.parse(TWO)),
                   Map.of(),
                   Set.of(),
                   copies,
-                  2_000,
+                  downAfterMillis,
                   false)),
           members.stream().map(this::register).toList(),
           missing.stream().map(NodeAddress::parse).toList(),
-          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, Map.of()),
+          new ElectionFacts.Leader(leader, Optional.empty(), obstacles, limits, settings),
           OptionalLong.of(participants),
           suspended,
           rejected);
@@ -72,7 +76,7 @@ final class Deployment {
           registers.getOrDefault(node, ElectionFacts.State.VALID),
           "",
           origin,
-          true);
+          !unsaved.contains(node));
     }
   }
 
@@ -89,7 +93,9 @@ final class Deployment {
     final Map<String, String> info = new HashMap<>();
     final Map<String, String> config = new HashMap<>();
     Optional<Boolean> open = Optional.of(false);
+    Optional<Boolean> ignoresRequirepass = Optional.of(false);
     long watchers = 3;
+    boolean allowsRewrite;
     long aheadMillis;
     String problem = "";
     boolean refuses;
@@ -215,7 +221,9 @@ final class Deployment {
                             new NodeFacts.Access(
                                 s.open,
                                 OptionalLong.of(s.watchers),
-                                Optional.of(new NodeFacts.Time(s.aheadMillis, 2))))
+                                Optional.of(new NodeFacts.Time(s.aheadMillis, 2)),
+                                s.ignoresRequirepass,
+                                s.allowsRewrite))
                         .asAnnounced()
                     : NodeFacts.silent(NodeAddress.parse(address), s.problem, s.refuses)
                         .asAnnounced()));

@@ -5,6 +5,8 @@ import static io.github.jedisfailover.internal.program.doctor.Deployment.ONE;
 import static io.github.jedisfailover.internal.program.doctor.Deployment.TWO;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -107,7 +109,10 @@ class DoctorTest {
             Rule.REPLICA_LAGGING),
         spoil(DoctorTest::askedWhileMuchIsWritten, Rule.BACKLOG_SMALL),
         spoil(d -> all(d, s -> s.config.put("appendonly", "no")), Rule.NO_PERSISTENCE),
-        spoil(d -> d.server(ONE).config.put("appendonly", "no"), Rule.SETTINGS_DIFFER),
+        spoil(
+            d -> d.server(ONE).config.put("appendonly", "no"),
+            Rule.SETTINGS_DIFFER,
+            Rule.APPENDONLY_OFF),
         spoil(
             d -> d.server(MASTER).info.put("rdb_last_bgsave_status", "err"),
             Rule.PERSISTENCE_FAILS),
@@ -148,7 +153,8 @@ class DoctorTest {
             d -> all(d, s -> s.config.put("shutdown-on-sigterm", "nosave now"))),
         spoil(
             d -> all(d, s -> s.config.put("save", "3600 1")),
-            d -> all(d, s -> s.config.put("appendonly", "no"))),
+            d -> all(d, s -> s.config.put("appendonly", "no")),
+            Rule.APPENDONLY_OFF),
         spoil(d -> all(d, s -> s.config.put("maxmemory", "0")), Rule.MAXMEMORY_UNSET),
         spoil(
             d -> all(d, s -> s.config.put("repl-disable-tcp-nodelay", "yes")),
@@ -272,6 +278,32 @@ class DoctorTest {
         spoil(d -> d.watcher(3).host = "10.0.1.2", Rule.MONITORS_ON_ONE_HOST),
         spoil(DoctorTest::five, d -> d.watcher(3).host = "10.0.1.2", Rule.MONITORS_SHARE_HOST),
         spoil(Deployment::elect),
+        spoil(d -> d.elect().unsaved = List.of(ONE), Rule.STATE_UNSAVED),
+        spoil(d -> d.elect().downAfterMillis = 30_000),
+        spoil(d -> d.elect().settings = Map.of("downAfter", "2s", "parallelSyncs", "1")),
+        spoil(
+            d -> d.elect().downAfterMillis = 30_000,
+            d -> d.election.settings = Map.of("downAfter", "30s", "unreachableAfter", "3s")),
+        spoil(
+            d -> d.elect().downAfterMillis = 30_000,
+            d -> d.election.settings = Map.of("downAfter", "30s", "parallelSyncs", "1"),
+            Rule.UNREACHABLE_AFTER_UNSET),
+        spoil(d -> d.server(TWO).ignoresRequirepass = Optional.of(true), Rule.REQUIREPASS_IGNORED),
+        spoil(d -> connections(d, 77)),
+        spoil(d -> connections(d, 78), Rule.MAXCLIENTS_NEAR),
+        spoil(d -> all(d, s -> s.config.put("min-replicas-max-lag", "2"))),
+        spoil(d -> all(d, s -> s.config.put("min-replicas-max-lag", "10")), Rule.MAX_LAG_LONG),
+        spoil(d -> d.server(TWO).config.put("repl-diskless-sync-delay", "5")),
+        spoil(
+            d -> d.server(TWO).config.put("repl-diskless-sync-delay", "5"),
+            d -> d.server(TWO).config.put("repl-diskless-sync", "yes"),
+            Rule.SYNC_DELAYED),
+        spoil(d -> tls(d, TWO, "")),
+        spoil(d -> tls(d, "redis-2:6379", "redis-2")),
+        spoil(d -> tls(d, "redis-2:6379", ""), Rule.TLS_NAME_UNANNOUNCED),
+        spoil(
+            d -> d.server(TWO).info.put("module", "name=bf,ver=1"),
+            d -> d.server(TWO).allowsRewrite = true),
         spoil(d -> d.elect().leader = Optional.of(false), Rule.NO_LEADER),
         spoil(
             d -> d.elect().leader = Optional.empty(),
@@ -322,6 +354,70 @@ class DoctorTest {
     assertThat(Doctor.examine(deployment.facts()))
         .extracting(Finding::rule)
         .containsExactlyElementsOf(expected);
+  }
+
+  @ParameterizedTest(name = "{1}")
+  @MethodSource("spoilt")
+  void eachRecommendedCommandIsCompleteAndLasts(Consumer<Deployment> spoil, List<Rule> expected) {
+    Deployment deployment = Deployment.good();
+    spoil.accept(deployment);
+    Facts facts = deployment.facts().withSettle(SettleAdvice.ofNodes("shop", List.of(ONE), false));
+    assertThat(Doctor.examine(facts))
+        .hasSameSizeAs(expected)
+        .allSatisfy(
+            finding -> {
+              assertThat(finding.mend()).doesNotContainPattern("settle(?! -n " + ONE + " -m shop)");
+              if (finding.mend().contains("CONFIG SET")) {
+                boolean temporary = finding.rule() == Rule.WRITES_REFUSED;
+                assertThat(finding.mend())
+                    .contains(temporary ? "redis.conf" : ConfigAdvice.PERMANENT)
+                    .doesNotContain("CONFIG REWRITE");
+              }
+            });
+  }
+
+  @Test
+  void anIgnoredPasswordIsNotBlamedOnMasterauth() {
+    Deployment deployment = Deployment.good();
+    deployment.server(ONE).info.put("master_link_status", "down");
+    deployment.server(MASTER).ignoresRequirepass = Optional.of(true);
+    assertThat(finding(deployment, Rule.LINK_DOWN).mend()).contains("masterauth");
+
+    deployment.server(ONE).config.put("masteruser", "");
+    assertThat(finding(deployment, Rule.LINK_DOWN).mend())
+        .contains("requirepass-ignored")
+        .doesNotContain("masterauth");
+  }
+
+  @Test
+  void aReplacedNodeNeedsNoFurtherAction() {
+    Deployment deployment = Deployment.good();
+    deployment.elect();
+    deployment.server(TWO).problem = "refused";
+    down(deployment, TWO);
+    assertThat(finding(deployment, Rule.NODE_SILENT).mend()).contains("remove it from");
+
+    deployment.election.members = List.of(MASTER, ONE);
+    assertThat(finding(deployment, Rule.NODE_SILENT).mend())
+        .contains("no action is needed")
+        .doesNotContain("remove it from");
+  }
+
+  private static void connections(Deployment deployment, int clients) {
+    deployment
+        .server(MASTER)
+        .info
+        .putAll(
+            Map.of(
+                "maxclients", "100", "connected_clients", "" + clients, "connected_slaves", "2"));
+  }
+
+  private static void tls(Deployment deployment, String address, String announced) {
+    deployment
+        .server(TWO)
+        .config
+        .putAll(Map.of("tls-replication", "yes", "replica-announce-ip", announced));
+    deployment.servers.put(address, deployment.servers.remove(TWO));
   }
 
   @Test

@@ -3,12 +3,15 @@ package io.github.jedisfailover.internal.monitor.core.failover;
 import static io.github.jedisfailover.internal.monitor.core.message.Readiness.CLIENTS_WAIT;
 import static io.github.jedisfailover.internal.monitor.core.message.Readiness.SETTLE;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.monitor.core.decision.MasterTable;
 import io.github.jedisfailover.internal.monitor.core.durability.DurabilityReadiness;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
+import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand;
 import io.github.jedisfailover.internal.monitor.core.message.RequiredCommand.Refusal;
@@ -115,7 +118,7 @@ public final class ReadinessRule {
       long since = g.remarks.computeIfAbsent(remark, any -> s.now);
       if (since <= s.now - (urgent ? CHECK_PERIOD_MILLIS : LOG_DELAY_MILLIS)) {
         g.remarks.put(remark, LOGGED);
-        s.logWarning(g.name() + ": " + remark);
+        s.logWarning(g.name() + ": " + settleAdvice(g).complete(remark));
       }
       pending |= g.remarks.getOrDefault(remark, since) != LOGGED;
     }
@@ -130,6 +133,13 @@ public final class ReadinessRule {
         s.log(text);
       }
     }
+  }
+
+  /** With node election, only the runtime knows the addresses that the operator has configured. */
+  private SettleAdvice settleAdvice(Group g) {
+    NodeAddress self =
+        Hello.ANY_HOST.equals(s.me.host()) ? new NodeAddress("localhost", s.me.port()) : s.me;
+    return s.elected ? SettleAdvice.NONE : SettleAdvice.ofMonitors(g.name(), List.of(self));
   }
 
   public Readiness of(Group g) {
@@ -341,7 +351,7 @@ public final class ReadinessRule {
     } else if (!r.usable() || r.info() == null) {
       return "Start " + node + ", which does not answer";
     } else if (r.info().priority() == 0) {
-      return "Run CONFIG SET replica-priority 100 and CONFIG REWRITE on " + node;
+      return "Run CONFIG SET replica-priority 100 on " + node + ConfigAdvice.PERMANENT;
     } else if (!ReplicaRule.whyLeftAlone(s, g, r).isEmpty()) {
       return "Run REPLICAOF on " + node + " unless it belongs to another group";
     } else if (r.loads()) {

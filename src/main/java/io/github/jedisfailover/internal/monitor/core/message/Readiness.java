@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor.core.message;
 
 import io.github.jedisfailover.internal.base.text.Problem.Kind;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import java.util.List;
 import org.jspecify.annotations.NullMarked;
 
@@ -19,7 +20,7 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
   /** Begins each obstacle that blocks the clients. */
   public static final String CLIENTS_WAIT = Kind.CLIENTS_WAIT.phrase;
 
-  public static final String SETTLE = "choose the master with jedis-failover settle";
+  public static final String SETTLE = "choose the master with " + SettleAdvice.COMMAND;
 
   public static final String PAUSED =
       "An operator has paused failovers. After the maintenance, run jedis-failover resume";

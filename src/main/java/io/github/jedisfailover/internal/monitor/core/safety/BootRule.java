@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Collections;
 import java.util.HashMap;
@@ -24,7 +25,14 @@ public final class BootRule {
    * @param reason what to tell people
    * @param certain whether there is no other master among the seeds
    */
-  public record Decision(NodeAddress master, String reason, boolean certain) {}
+  public record Decision(NodeAddress master, String reason, boolean certain) {
+    /**
+     * The reason for a group that no monitor watches, and in which settle therefore cannot work.
+     */
+    public String reasonWithoutMonitors() {
+      return reason.replace(Readiness.SETTLE, "run it on the node that has the newest data");
+    }
+  }
 
   /**
    * @param answers INFO of the seeds that answered
@@ -116,8 +124,8 @@ public final class BootRule {
       return new Decision(
           null,
           "no node is a master or names one, because the nodes wait for a role (REPLICAOF 127.0.0.1 1)."
-              + " In a new group, run REPLICAOF NO ONE on one node. Otherwise choose the master with"
-              + " jedis-failover settle, which shows what each node holds",
+              + " In a new group, run REPLICAOF NO ONE on one node. Otherwise "
+              + Readiness.SETTLE,
           true);
     }
     return most(

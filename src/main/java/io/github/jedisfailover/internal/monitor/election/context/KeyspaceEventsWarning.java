@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
+import io.github.jedisfailover.internal.base.text.ConfigAdvice;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.List;
@@ -52,8 +53,8 @@ public final class KeyspaceEventsWarning {
             .map(node -> "'" + node.getValue() + "' on " + node.getKey())
             .collect(Collectors.joining(", "));
     return Optional.of(
-        "The setting notify-keyspace-events differs between the nodes (%s), so listeners can lose their events after a failover. Run 'CONFIG SET notify-keyspace-events %s' on every node, and add the setting to each redis.conf"
-            .formatted(nodes, allFlags()));
+        "The setting notify-keyspace-events differs between the nodes (%s), so listeners can lose their events after a failover. Run 'CONFIG SET notify-keyspace-events %s' on every node%s"
+            .formatted(nodes, allFlags(), ConfigAdvice.PERMANENT));
   }
 
   /** After a failover, only a replica may have the flags that the application needs. */

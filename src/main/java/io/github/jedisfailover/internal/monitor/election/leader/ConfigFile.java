@@ -151,6 +151,14 @@ final class ConfigFile {
     if (error.isEmpty() && history.hasFailed()) {
       context.log(
           CoreAction.Level.NOTICE, "The election state is saved again on " + channel.node());
+    } else if (error.isEmpty() && !history.isRewritable()) {
+      context.log(
+          CoreAction.Level.NOTICE,
+          "CONFIG REWRITE has saved the election state on "
+              + channel.node()
+              + (permission() == Permission.ALLOWED
+                  ? ""
+                  : ". Its configuration file now also has the current password and settings, which override later changes to requirepass and to included files"));
     } else if (!error.isEmpty() && !history.hasFailed()) {
       context.log(
           hasNoFile ? CoreAction.Level.NOTICE : CoreAction.Level.WARNING,

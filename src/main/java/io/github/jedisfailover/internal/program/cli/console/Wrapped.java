@@ -1,5 +1,8 @@
 package io.github.jedisfailover.internal.program.cli.console;
 
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
+import java.util.regex.Matcher;
+
 /** Prose in lines that fit. */
 public final class Wrapped {
   private Wrapped() {}
@@ -9,6 +12,21 @@ public final class Wrapped {
    * @param indent before the others
    */
   public static String text(String prose, String first, String indent) {
+    Matcher command = SettleAdvice.QUOTED.matcher(prose);
+    if (!command.find()) {
+      return words(prose, first, indent);
+    }
+    // A command gets one line of its own, however long, so that it can be copied.
+    String rest = prose.substring(command.end()).strip();
+    return words(prose.substring(0, command.start()), first, indent)
+        + "\n"
+        + indent
+        + "  "
+        + command.group(1)
+        + (rest.isEmpty() ? "" : "\n" + text(rest, indent, indent));
+  }
+
+  private static String words(String prose, String first, String indent) {
     StringBuilder all = new StringBuilder();
     StringBuilder line = new StringBuilder(first);
     int start = first.length();

@@ -202,6 +202,7 @@ public final class Collector implements AutoCloseable {
           facts.withElection(
               survey.facts(facts.nodes().stream().map(NodeFacts::address).toList(), electionTalks));
     }
+    facts = facts.withSettle(RepeatedOptions.settle(target, facts, survey.isManaged()));
     return sample.isZero() ? facts : facts.watched(rate(facts, sample), read(facts));
   }
 

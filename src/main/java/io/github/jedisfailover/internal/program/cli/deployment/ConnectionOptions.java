@@ -20,6 +20,7 @@ public final class ConnectionOptions {
   public static final String SENTINEL_PASSWORD = "JEDIS_FAILOVER_SENTINEL_PASSWORD";
   public static final String TRUST_STORE_PASSWORD = "JEDIS_FAILOVER_TRUST_STORE_PASSWORD";
   static final String KEY_STORE_PASSWORD = "JEDIS_FAILOVER_KEY_STORE_PASSWORD";
+  static final String DEFAULT_TIMEOUT = "2s";
 
   @Option(
       names = {"-s", "--sentinels", "--monitors"},
@@ -122,7 +123,7 @@ public final class ConnectionOptions {
   @Option(
       names = "--timeout",
       paramLabel = "TIME",
-      defaultValue = "2s",
+      defaultValue = DEFAULT_TIMEOUT,
       description = "Connect and read timeout (default: ${DEFAULT-VALUE}).")
   public String timeout;
 

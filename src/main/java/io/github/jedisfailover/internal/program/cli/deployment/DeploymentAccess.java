@@ -18,6 +18,8 @@ import redis.clients.jedis.JedisClientConfig;
  * @param settings the same for the library's builders, without monitors and nodes
  * @param election the settings of node election; empty unless the operator has declared that mode
  * @param electionLogin for the registers, with the monitor's credentials if the URI has them
+ * @param connectionOptions the arguments with which another command connects in the same way,
+ *     without secrets
  */
 public record DeploymentAccess(
     String group,
@@ -29,7 +31,8 @@ public record DeploymentAccess(
     Map<String, String> settings,
     int timeoutMillis,
     Map<String, String> election,
-    JedisClientConfig electionLogin) {
+    JedisClientConfig electionLogin,
+    List<String> connectionOptions) {
   public boolean declaresElection() {
     return !election.isEmpty();
   }
@@ -48,7 +51,8 @@ public record DeploymentAccess(
         settings,
         timeoutMillis,
         election,
-        electionLogin);
+        electionLogin,
+        connectionOptions);
   }
 
   /** Another group of the same monitors. */
@@ -65,7 +69,8 @@ public record DeploymentAccess(
         renamed,
         timeoutMillis,
         election,
-        electionLogin);
+        electionLogin,
+        connectionOptions);
   }
 
   /** The monitors' TLS settings and address mapping, without credentials. */

@@ -107,7 +107,8 @@ public final class DeploymentReader {
         Map.copyOf(login),
         group.clientConfig().getConnectionTimeoutMillis(),
         Map.copyOf(election),
-        electionLogin());
+        electionLogin(),
+        RepeatedOptions.connection(options, values, environment));
   }
 
   private JedisClientConfig electionLogin() {

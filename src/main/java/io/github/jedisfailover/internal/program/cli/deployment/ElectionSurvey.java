@@ -110,7 +110,7 @@ final class ElectionSurvey {
         && answers.stream().anyMatch(answer -> answer.rejected().contains("CONFIG GET: NOPERM"));
   }
 
-  private boolean isManaged() {
+  boolean isManaged() {
     return own.stream().anyMatch(Answer::managed);
   }
 

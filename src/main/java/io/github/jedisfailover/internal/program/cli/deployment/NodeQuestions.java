@@ -4,6 +4,8 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.monitor.election.register.Register;
+import io.github.jedisfailover.internal.monitor.election.register.RewriteRule;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Instant;
@@ -38,11 +40,15 @@ final class NodeQuestions {
           "repl-backlog-size",
           "repl-disable-tcp-nodelay",
           "repl-diskless-load",
+          "repl-diskless-sync",
+          "repl-diskless-sync-delay",
           "repl-timeout",
+          "replica-announce-ip",
           "replica-read-only",
           "requirepass",
           "save",
-          "shutdown-on-sigterm");
+          "shutdown-on-sigterm",
+          "tls-replication");
 
   private final Connection connection;
   private final MonotonicClock clock;
@@ -64,14 +70,30 @@ final class NodeQuestions {
     if (!settingsToo) {
       return NodeFacts.told(node, info, Map.of(), NodeFacts.Access.UNKNOWN);
     }
-    Map<String, String> config = config();
+    Optional<Object> settings = allowed(Command.CONFIG, "GET", "*");
+    Map<String, String> config = config(settings);
+    Optional<DefaultUser> user =
+        allowed(Command.ACL, "GETUSER", "default").flatMap(DefaultUser::parse);
     return NodeFacts.told(
-        node, info, config, new NodeFacts.Access(open(config), watchers(), time()));
+        node,
+        info,
+        config,
+        new NodeFacts.Access(
+            open(user, config),
+            watchers(),
+            time(),
+            user.map(u -> settings.filter(u::ignoresRequirepass).isPresent()),
+            settings.filter(NodeQuestions::allowsRewrite).isPresent()));
   }
 
-  private Map<String, String> config() {
+  private static boolean allowsRewrite(Object settings) {
+    Register register = Register.parse(new InstanceFields(settings).get(Register.SETTING, ""));
+    return RewriteRule.permission(register) == RewriteRule.Permission.ALLOWED;
+  }
+
+  private static Map<String, String> config(Optional<Object> settings) {
     Map<String, String> config = new HashMap<>();
-    allowed(Command.CONFIG, "GET", "*")
+    settings
         .filter(List.class::isInstance)
         .ifPresent(
             reply ->
@@ -88,13 +110,9 @@ final class NodeQuestions {
   }
 
   /** Before Redis 6 there was one password for all. */
-  private Optional<Boolean> open(Map<String, String> config) {
-    Optional<Object> user = allowed(Command.ACL, "GETUSER", "default");
-    if (user.isPresent() && user.get() instanceof List<?> fields && fields.size() > 1) {
-      List<String> flags = Connections.texts(fields.get(1));
-      return Optional.of(flags.contains("on") && flags.contains("nopass"));
-    }
-    return Optional.ofNullable(config.get("requirepass")).map(String::isEmpty);
+  private static Optional<Boolean> open(Optional<DefaultUser> user, Map<String, String> config) {
+    return user.map(DefaultUser::isOpen)
+        .or(() -> Optional.ofNullable(config.get("requirepass")).map(String::isEmpty));
   }
 
   private OptionalLong watchers() {

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -103,7 +104,7 @@ public final class SettleCommand implements Callable<Integer> {
       Facts facts = collector.look();
       DeploymentAccess target =
           named.monitors().isEmpty()
-              ? elected(named, facts, collector)
+              ? elected(named, facts, collector, next)
               : monitored(facts, collector);
       if (next == null) {
         show(target, facts, collector.origins());
@@ -124,12 +125,16 @@ public final class SettleCommand implements Callable<Integer> {
   }
 
   private static DeploymentAccess elected(
-      DeploymentAccess named, Facts facts, Collector collector) {
+      DeploymentAccess named, Facts facts, Collector collector, @Nullable NodeAddress next) {
     LeaderSettings.require(
         named,
         facts,
         collector,
-        "settle needs --sentinels, because the monitors announce the new master. For a group without monitors, use promote. If the group uses node election and has lost its election state, add --node-election.");
+        "Node election is not active on these nodes. A group that is new or has lost its election state needs --node-election, and one with voting monitors needs --sentinels. Run %s. For a group without automatic failover, use promote."
+            .formatted(
+                next == null
+                    ? facts.settle().complete(SettleAdvice.COMMAND)
+                    : facts.settle().mention(next)));
     return named.of(facts.group());
   }
 
@@ -159,7 +164,7 @@ public final class SettleCommand implements Callable<Integer> {
       all.put("suggested", text.suggested().stream().map(NodeAddress::toString).toList());
       cli.terminal().out().println(Json.text(all));
     } else {
-      text.lines(target, risks, cli.terminal()).forEach(cli.terminal().out()::println);
+      text.lines(risks, cli.terminal()).forEach(cli.terminal().out()::println);
     }
     cli.terminal().out().flush();
   }

@@ -4,7 +4,6 @@ import io.github.jedisfailover.internal.program.cli.console.ServerProblem;
 import io.github.jedisfailover.internal.program.cli.console.Table;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
 import io.github.jedisfailover.internal.program.cli.console.Wrapped;
-import io.github.jedisfailover.internal.program.cli.deployment.DeploymentAccess;
 import io.github.jedisfailover.internal.program.cli.deployment.NodeOrigins;
 import io.github.jedisfailover.internal.program.doctor.Facts;
 import io.github.jedisfailover.internal.program.doctor.NodeFacts;
@@ -106,7 +105,7 @@ final class SettleText {
             + (decisive ? " Choose it, unless its files were damaged or replaced." : ""));
   }
 
-  List<String> lines(DeploymentAccess target, List<String> risks, Terminal terminal) {
+  List<String> lines(List<String> risks, Terminal terminal) {
     List<String> lines = new ArrayList<>();
     List<String> rows = table().lines();
     lines.add(terminal.strong(rows.get(0)));
@@ -142,23 +141,11 @@ final class SettleText {
     }
     lines.add("Nothing was changed. To make a node the master, run the command below.");
     lines.add("It first saves data that exists only on other nodes to the current directory.");
-    suggested().forEach(node -> lines.add("  " + command(target, node)));
+    suggested().forEach(node -> lines.add("  " + facts.settle().command(node)));
+    if (!facts.settle().remark().isEmpty()) {
+      lines.add(Wrapped.text("Note: " + facts.settle().remark() + ".", "", "  "));
+    }
     return lines;
-  }
-
-  private static String command(DeploymentAccess target, NodeAddress node) {
-    String where =
-        target.monitors().isEmpty()
-            ? " -n "
-                + joined(target.nodes())
-                + (target.declaresElection() ? " --node-election" : "")
-            : " -s " + joined(target.monitors());
-    String name = target.group().equals("mymaster") ? "" : " -m " + target.group();
-    return "jedis-failover settle " + node + where + name;
-  }
-
-  private static String joined(List<NodeAddress> addresses) {
-    return addresses.stream().map(NodeAddress::toString).collect(Collectors.joining(","));
   }
 
   private Table table() {
