@@ -27,18 +27,23 @@ public record ProductionAccess(TlsSecret secret, Path users, List<String> lines)
         Files.writeString(
             directory.resolve("users.acl"),
             Files.readString(SAMPLE.resolve("users.acl")) + "user kit on >kit ~* &* +@all\n"),
-        Files.readAllLines(SAMPLE.resolve("redis.conf")));
+        (Files.readString(SAMPLE.resolve("redis.conf"))
+                + Files.readString(SAMPLE.resolve("node.conf")))
+            .lines()
+            .toList());
   }
 
   @Override
   public List<String> serverArguments(NodeAddress address) {
     return lines.stream()
         .filter(line -> !line.isEmpty() && !line.startsWith("#"))
+        // The test kit chooses the address and the files.
+        .filter(line -> !line.matches("(bind|replica-announce-ip|dir|logfile|pidfile) .*"))
         .flatMap(line -> Stream.of(("--" + line).split(" ")))
         .map(
             word ->
                 word.replace("6379", "" + address.port())
-                    .replace("/etc/redis", users.getParent().toString()))
+                    .replace("/etc/jedis-failover/shop", users.getParent().toString()))
         .toList();
   }
 

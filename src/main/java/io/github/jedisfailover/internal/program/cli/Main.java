@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.runtime.BuildCommit;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.ConsoleLog;
 import io.github.jedisfailover.internal.program.cli.console.Terminal;
+import io.github.jedisfailover.internal.program.cli.init.InitCommand;
 import io.github.jedisfailover.internal.program.cli.monitor.MonitorCommand;
 import io.github.jedisfailover.internal.program.cli.settle.SettleCommand;
 import picocli.CommandLine;
@@ -51,6 +52,7 @@ final class Main implements Runnable {
 
   static CommandLine commands(CliEnvironment around) {
     CommandLine line = new CommandLine(new Main());
+    line.addSubcommand(new InitCommand(around));
     line.addSubcommand(new StatusCommand(around));
     line.addSubcommand(new SwitchoverCommand(around));
     line.addSubcommand(new PromoteCommand(around));
@@ -73,7 +75,7 @@ final class Main implements Runnable {
   public void run() {
     throw new ParameterException(
         spec.commandLine(),
-        "No command was given. Use status, switchover, promote, settle, pause, resume, doctor or monitor.");
+        "No command was given. Use init, status, switchover, promote, settle, pause, resume, doctor or monitor.");
   }
 
   /** From the jar's manifest. */

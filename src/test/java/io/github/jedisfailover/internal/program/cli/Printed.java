@@ -65,7 +65,7 @@ public record Printed(int status, String out, String err) {
     return builder;
   }
 
-  static Path jar() throws IOException {
+  public static Path jar() throws IOException {
     try (Stream<Path> files = Files.list(Path.of("target"))) {
       return files
           .filter(

@@ -1,0 +1,202 @@
+package io.github.jedisfailover.internal.program.cli.init;
+
+import io.github.jedisfailover.internal.base.text.Addresses;
+import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
+import io.github.jedisfailover.internal.program.cli.console.Exit;
+import io.github.jedisfailover.topology.NodeAddress;
+import java.io.IOException;
+import java.net.URISyntaxException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** Writes the files of a group, and prints the remaining steps. */
+@NullMarked
+@Command(
+    name = "init",
+    description = {
+      "Writes the files for a new group, and prints the steps that install them.",
+      "These are the servers' settings, ACL users with random passwords, systemd units",
+      "and the application's settings. It contacts no server and overwrites no file."
+    },
+    mixinStandardHelpOptions = true,
+    footer = {
+      "",
+      "Examples:",
+      "  jedis-failover init --name shop --nodes redis-0,redis-1,redis-2 --tls certs",
+      "  jedis-failover init --existing"
+    })
+public final class InitCommand implements Callable<Integer> {
+  private static final int PASSWORD_BYTES = 24;
+
+  private final CliEnvironment around;
+  private final SecureRandom random = new SecureRandom();
+
+  @Option(
+      names = "--name",
+      paramLabel = "NAME",
+      description = "Name of the group, which no other group may use.")
+  private @Nullable String name;
+
+  @Option(
+      names = {"-n", "--nodes"},
+      paramLabel = "HOST:PORT,...",
+      description = "At least three servers (default port: 6379).")
+  private @Nullable List<String> nodes;
+
+  @Option(
+      names = "--tls",
+      paramLabel = "DIRECTORY",
+      description =
+          "Use TLS with these PEM files: ca.crt, HOST.crt and HOST.key for each host, and app.crt and app.key. tls.crt and tls.key replace any missing pair.")
+  private @Nullable Path tls;
+
+  @Option(
+      names = "--output",
+      paramLabel = "DIRECTORY",
+      description =
+          "A new or empty directory (default: the group's name, or state-file with --existing).")
+  private @Nullable Path output;
+
+  @Option(
+      names = "--maxmemory",
+      paramLabel = "SIZE",
+      description = "Memory limit of each server (default: 512mb).")
+  private @Nullable String maxmemory;
+
+  @Option(names = "--server", paramLabel = "PRODUCT", description = "redis (default) or valkey.")
+  private String product = "redis";
+
+  @Option(
+      names = "--bind",
+      paramLabel = "ADDRESS,...",
+      description =
+          "Where the servers listen (default: a node's IP address, or all interfaces if it has a host name).")
+  private @Nullable String bind;
+
+  @Option(
+      names = "--http-bind",
+      paramLabel = "ADDRESS",
+      description =
+          "Where the monitors serve metrics, on their node's port plus 3000 (default: 127.0.0.1).")
+  private @Nullable String httpBind;
+
+  @Option(
+      names = "--users",
+      paramLabel = "FILE",
+      description = "Reuse the group's users.acl and its passwords, to add or replace a host.")
+  private @Nullable Path users;
+
+  @Option(
+      names = "--existing",
+      description =
+          "Write only the start script and a systemd drop-in, which move a running group to state files.")
+  private boolean existing;
+
+  public InitCommand(CliEnvironment around) {
+    this.around = around;
+  }
+
+  @Override
+  public Integer call() throws IOException, URISyntaxException {
+    String server = product.toLowerCase(Locale.ROOT);
+    if (!server.matches("redis|valkey")) {
+      throw new IllegalArgumentException("--server must be redis or valkey, was '" + product + "'");
+    }
+    around.terminal().out().print(existing ? writeForExisting(server) : write(plan(server)));
+    around.terminal().out().flush();
+    return Exit.FINE;
+  }
+
+  private GroupPlan plan(String server) {
+    if (name == null || nodes == null) {
+      throw new IllegalArgumentException(
+          "init needs --name and --nodes, or --existing for a running group.");
+    }
+    return new GroupPlan(
+        name,
+        nodes.stream().flatMap(InitCommand::items).map(InitCommand::node).toList(),
+        server,
+        Objects.requireNonNullElse(maxmemory, "512mb"),
+        bind == null ? List.of() : items(bind).toList(),
+        Objects.requireNonNullElse(httpBind, "127.0.0.1"),
+        tls != null);
+  }
+
+  private static Stream<String> items(String list) {
+    return Stream.of(list.split(",")).map(String::strip);
+  }
+
+  private static NodeAddress node(String text) {
+    if (text.contains("@")) {
+      throw new IllegalArgumentException(
+          "--nodes must have HOST or HOST:PORT, without credentials.");
+    }
+    if (text.matches("[^\\[/]*:[^/]*:.*")) {
+      throw new IllegalArgumentException(
+          "--nodes must have IPv6 addresses in brackets, was '" + text + "'");
+    }
+    try {
+      return Addresses.node(text);
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("--nodes: " + e.getMessage(), e);
+    }
+  }
+
+  private String write(GroupPlan plan) throws IOException, URISyntaxException {
+    Map<String, byte[]> files =
+        encoded(
+            users == null
+                ? GroupFiles.of(plan, user -> password())
+                : GroupFiles.withUsers(plan, UsersFile.read(users)));
+    if (tls != null) {
+      files.putAll(encoded(CertificateFiles.of(plan, tls)));
+    }
+    Path jar =
+        Path.of(InitCommand.class.getProtectionDomain().getCodeSource().getLocation().toURI());
+    boolean hasJar = Files.isRegularFile(jar);
+    if (hasJar) {
+      byte[] content = Files.readAllBytes(jar);
+      plan.nodes()
+          .forEach(node -> files.put(plan.directory(node) + "/jedis-failover-cli.jar", content));
+    }
+    Path directory = output == null ? Path.of(plan.name()) : output;
+    OutputDirectory.write(directory, files);
+    return NextSteps.of(plan, directory, hasJar, users == null);
+  }
+
+  private String writeForExisting(String server) {
+    if (Stream.of(name, nodes, tls, maxmemory, bind, httpBind, users).anyMatch(Objects::nonNull)) {
+      throw new IllegalArgumentException(
+          "--existing keeps the servers' settings, so it accepts only --server and --output.");
+    }
+    Path directory = output == null ? Path.of("state-file") : output;
+    OutputDirectory.write(directory, encoded(GroupFiles.forExistingServers(server)));
+    return NextSteps.forExistingServers(server, directory);
+  }
+
+  private String password() {
+    byte[] bytes = new byte[PASSWORD_BYTES];
+    random.nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+
+  private static Map<String, byte[]> encoded(Map<String, String> texts) {
+    Map<String, byte[]> files = new TreeMap<>();
+    texts.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+    return files;
+  }
+}

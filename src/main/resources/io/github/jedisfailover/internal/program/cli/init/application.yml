@@ -1,0 +1,17 @@
+# A failover uses the settings of whichever client leads. Set copies, down-after and the like here and in each monitor.yml.
+jedis-failover:
+  master-name: "{{name}}"
+  nodes: "{{nodes}}"
+  election: nodes
+  unreachable-after: 3s
+  shared-connections: "on"
+  pool.max-total: 200
+  pool.max-idle: 200
+  user: app
+  password: "{{appPassword}}"
+  monitor-user: monitor
+  monitor-password: "{{monitorPassword}}"
+{{?tls}}  tls: true
+{{?tls}}  trust-store: {{application}}/tls/ca.crt
+{{?tls}}  key-store: {{application}}/tls/tls.crt
+{{?tls}}  key-file: {{application}}/tls/tls.key

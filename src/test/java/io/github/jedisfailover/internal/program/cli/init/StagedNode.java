@@ -1,0 +1,92 @@
+package io.github.jedisfailover.internal.program.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.program.cli.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A node from the output of {@code init}, with all system paths moved below {@code root}. The test
+ * runs the units' commands in place of systemd, and all files belong to the test's user.
+ */
+final class StagedNode {
+  private final Shell shell;
+  private final Path root;
+  private final String server;
+  private final int port;
+  private Shell.Job job;
+
+  StagedNode(Shell shell, Path root, String server, int port) {
+    this.shell = shell;
+    this.root = root;
+    this.server = server;
+    this.port = port;
+  }
+
+  /** Runs {@code init} from the packaged jar, which writes to {@code root/shop}. */
+  static String init(Shell shell, Path root, String options) throws IOException {
+    shell.stub("java", "PATH=${PATH#*:} exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC \"$@\"");
+    shell.stub("id", "echo 0");
+    shell.stub("systemctl", "echo systemctl \"$@\"; [ $1 != is-active ] || [ -e active ]");
+    shell.stub(
+        "install",
+        """
+        while (($#)); do case $1 in -o | -g) shift ;; *) kept+=("$1") ;; esac; shift; done
+        PATH=${PATH#*:} exec install "${kept[@]}"
+        """);
+    String steps =
+        shell.run("java -jar '" + Printed.jar().toAbsolutePath() + "' init --name shop " + options);
+    try (Stream<Path> paths = Files.walk(root.resolve("shop"))) {
+      for (Path file : paths.filter(Files::isRegularFile).toList()) {
+        if (!file.toString().matches(".*\\.(jar|crt|key)")) {
+          Files.writeString(
+              file, Files.readString(file).replaceAll("/(etc|var/lib|usr/local)/", root + "$0"));
+        }
+      }
+    }
+    return steps;
+  }
+
+  Path file(String name) {
+    return root.resolve("etc/jedis-failover/shop-" + port).resolve(name);
+  }
+
+  void install() throws IOException {
+    Shell.Job script =
+        shell
+            .start("sh shop/*+" + port + "/install.sh --no-monitor")
+            .prints("enable --now " + server + "-shop-" + port + ".service");
+    start();
+    assertThat(script.ends(0)).endsWith("is running.").doesNotContain("mask");
+  }
+
+  /** Returns the command of a unit, with its environment. */
+  String command(String unit) throws IOException {
+    return Files.readAllLines(
+            root.resolve("etc/systemd/system/" + unit + "-shop-" + port + ".service"))
+        .stream()
+        .filter(line -> line.matches("(Environment|ExecStart)=.*"))
+        .map(line -> line.split("=", 2)[1])
+        .collect(Collectors.joining(" ", "exec env ", ""));
+  }
+
+  void start() throws IOException {
+    job = shell.start(command(server)).prints("Ready to accept connections");
+  }
+
+  Shell.Job job() {
+    return job;
+  }
+
+  String admin(String arguments) throws IOException {
+    return shell.run("usr/local/sbin/jedis-failover-shop-" + port + " " + arguments);
+  }
+
+  String redis(String command) throws IOException {
+    return admin("redis-cli " + command);
+  }
+}

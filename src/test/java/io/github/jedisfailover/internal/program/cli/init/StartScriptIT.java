@@ -1,0 +1,138 @@
+package io.github.jedisfailover.internal.program.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.github.jedisfailover.internal.program.cli.Printed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The start script with real servers, which listen only on a Unix socket. */
+class StartScriptIT {
+  private static final String START = "exec sh start.sh state.conf 'my \"redis\".conf'";
+  private static final String OLD = "jedis-failover:1:run:7:2:-:aa jedis-failover-node=g/n";
+  private static final String NEW = "jedis-failover:1:run:1:10:-:bb jedis-failover-node=g/n";
+  private static final String YES = "jedis-failover-rewrite=yes ";
+  private static final String REDIS = "Redis 7.0";
+
+  @TempDir Path directory;
+  private Shell shell;
+
+  private void open(String release, String settings) throws IOException {
+    Printed.here("init", "--existing", "--output=" + directory).ends(0);
+    shell = new Shell(directory, release);
+    configure(settings);
+  }
+
+  @AfterEach
+  void close() {
+    if (shell != null) {
+      shell.close();
+    }
+  }
+
+  private void configure(String settings) throws IOException {
+    Files.writeString(
+        directory.resolve("my \"redis\".conf"),
+        "port 0\r\nunixsocket " + directory + "/socket\r\n" + settings);
+  }
+
+  private Shell.Job start() throws IOException {
+    return shell.start(START).prints("eady to accept connections");
+  }
+
+  private String redis(String command) throws IOException {
+    return shell.run("redis-cli --no-auth-warning -s socket " + command);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {REDIS, "Redis 8.8", "Valkey 9.1"})
+  void anExistingNodeKeepsItsStateAndDataAndGetsNewSettings(String release) throws IOException {
+    String kept =
+        "dir \"d\\x61ta\"\nsave 900 1\nsave 300 10\nuser own on >x +ping\ninclude ../*.inc\n";
+    open(release, kept + "requirepass old\nreplicaof 127.0.0.1 2");
+    shell.run("mkdir data");
+    Files.writeString(directory.resolve("a.inc"), "  IGNORE-WARNINGS\t'OWN " + OLD + "'\r\n");
+    Shell.Job server = start().prints("Copying the election state");
+    assertThat(redis("-a old config get ignore-warnings")).endsWith("\nOWN " + YES + OLD);
+    assertThat(redis("-a old role")).startsWith("slave\n127.0.0.1\n1\n");
+    for (String command :
+        List.of(
+            "replicaof no one",
+            "set key value",
+            "config set ignore-warnings '" + NEW + "'",
+            "config rewrite")) {
+      assertThat(redis("-a old " + command)).isEqualTo("OK");
+    }
+    assertThat(
+            PosixFilePermissions.toString(
+                Files.getPosixFilePermissions(directory.resolve("state.conf"))))
+        .endsWith("---");
+    server.stop();
+
+    configure(kept + "requirepass new\nappendonly yes");
+    server = start().prints("Ignoring the election state");
+    assertThat(redis("-a new config get ignore-warnings")).endsWith("\nOWN " + YES + NEW);
+    assertThat(redis("-a new config get save")).endsWith("\n900 1 300 10");
+    assertThat(redis("-a old ping")).contains("WRONGPASS");
+    assertThat(redis("-a new get key")).isEqualTo("value");
+    redis("-a new replicaof no one");
+    redis("-a new set key later");
+    server.kill();
+    start();
+    assertThat(redis("-a new get key")).isEqualTo("later");
+  }
+
+  @Test
+  void theOperatorsWordsComeFromTheConfiguration() throws IOException {
+    open(REDIS, "ignore-warnings \"GONE " + OLD + "\"");
+    start().stop();
+    configure("ignore-warnings \"* $HOME a\\\"b jedis-failover-rewrite=no\"");
+    start();
+    assertThat(redis("config get ignore-warnings"))
+        .endsWith("\n* $HOME a\"b jedis-failover-rewrite=no " + OLD);
+    assertRefused(START, "Another server is using");
+  }
+
+  @Test
+  void aFailedStartLeavesTheStateFileUnchanged() throws IOException {
+    open(REDIS, "ignore-warnings \"" + OLD + "\"");
+    start().stop();
+    configure("ignore-warnings \"" + NEW + "\"");
+    assertRefused(START, "later election term (10)");
+    configure("include missing.conf");
+    assertRefused(START, "Cannot read missing.conf");
+    configure("include 'my \"redis\".conf'");
+    assertRefused(START, "includes itself");
+    configure("ignore-warnings \"open");
+    assertRefused(START, "unbalanced quotes");
+    configure("ignore-warnings " + "x".repeat(5000));
+    assertRefused("trap '' XFSZ; ulimit -f 2; " + START, "Cannot write");
+    assertRefused(START + " --ignore-warnings x", "Move --ignore-warnings");
+    assertRefused("exec sh start.sh my*.conf state.conf", "is not a state file");
+    shell.stub("sync", "exit 1");
+    assertRefused(START, "Cannot write");
+  }
+
+  @Test
+  void aSnapshotDoesNotReplaceAnAppendOnlyFileThatLostItsManifest() throws IOException {
+    open(REDIS, "appendonly yes");
+    start().stop();
+    shell.run("rm appendonlydir/*.manifest");
+    assertRefused(START, "has data but no manifest");
+  }
+
+  private void assertRefused(String command, String message) throws IOException {
+    String before = Files.readString(directory.resolve("state.conf"));
+    assertThat(shell.start(command).ends(1)).contains(message);
+    assertThat(directory.resolve("state.conf")).hasContent(before);
+    assertThat(directory.resolve("state.conf.new")).doesNotExist();
+  }
+}
