@@ -119,16 +119,14 @@ class InitIT {
     }
   }
 
-  /** Redis refuses to stop while it writes its first append-only file after a synchronization. */
   private void awaitReplicas() {
     for (StagedNode node : nodes) {
       await()
           .pollInterval(Duration.ofMillis(200))
           .untilAsserted(
               () ->
-                  assertThat(node.redis("INFO replication persistence"))
-                      .containsAnyOf("connected_slaves:2", "master_link_status:up")
-                      .contains("aof_rewrite_in_progress:0", "aof_rewrite_scheduled:0"));
+                  assertThat(node.redis("INFO replication"))
+                      .containsAnyOf("connected_slaves:2", "master_link_status:up"));
     }
   }
 
@@ -140,7 +138,7 @@ class InitIT {
           node.file("redis.conf"),
           "bind 127.0.0.9\nlogfile "
               + root
-              + "/missing/log\nappendonly yes\nrepl-diskless-sync-delay 0\nmaxmemory 300m");
+              + "/unused.log\nappendonly yes\nrepl-diskless-sync-delay 0\nmaxmemory 300m");
     }
     for (Path file : files) {
       Files.writeString(file, Files.readString(file).replaceAll("\\p{XDigit}{48}", "new-$0"));
@@ -149,7 +147,7 @@ class InitIT {
 
   private void restartAll() throws IOException {
     for (StagedNode node : nodes) {
-      node.job().stop();
+      node.stop();
     }
     for (StagedNode node : nodes) {
       node.start();

@@ -66,16 +66,26 @@ final class StagedNode {
 
   /** Returns the command of a unit, with its environment. */
   String command(String unit) throws IOException {
+    return "exec env " + settings(unit, "Environment|ExecStart");
+  }
+
+  private String settings(String unit, String names) throws IOException {
     return Files.readAllLines(
             root.resolve("etc/systemd/system/" + unit + "-shop-" + port + ".service"))
         .stream()
-        .filter(line -> line.matches("(Environment|ExecStart)=.*"))
+        .filter(line -> line.matches("(" + names + ")=.*"))
         .map(line -> line.split("=", 2)[1])
-        .collect(Collectors.joining(" ", "exec env ", ""));
+        .collect(Collectors.joining(" "));
   }
 
   void start() throws IOException {
     job = shell.start(command(server)).prints("Ready to accept connections");
+  }
+
+  void stop() throws IOException {
+    shell.run(
+        "MAINPID=" + job.process().pid() + " " + settings(server, "ExecStop").replace("$$", "$"));
+    job.ends(0);
   }
 
   Shell.Job job() {
