@@ -9,7 +9,7 @@ import io.github.jedisfailover.testsupport.DefaultServer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** With the settings of the production page, a server stops without a snapshot or a lost write. */
+/** With the settings of the manual, a server stops without a snapshot or a lost write. */
 class FinalSnapshotIT {
   /** Applies the page's replacement for Redis 6.2. */
   static String forDefaultServer(String settings) {
@@ -22,7 +22,7 @@ class FinalSnapshotIT {
   void aServerKeepsItsWritesWithoutAFinalSnapshot() {
     String block =
         PageCommands.blocks().stream()
-            .filter(b -> b.page().endsWith("production.md") && b.text().startsWith("appendonly"))
+            .filter(b -> b.page().endsWith("redis-conf.md") && b.text().startsWith("appendonly"))
             .findFirst()
             .orElseThrow()
             .text();

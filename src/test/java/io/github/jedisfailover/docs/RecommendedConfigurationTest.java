@@ -11,14 +11,15 @@ import org.junit.jupiter.params.provider.CsvSource;
 class RecommendedConfigurationTest {
   @ParameterizedTest
   @CsvSource({
-    "production.md, appendonly, production/redis.conf",
-    "production.md, appendonly, compose/redis/redis.conf",
-    "production.md, appendonly, kubernetes/redis/redis.conf",
+    "redis-conf.md, appendonly, production/redis.conf",
+    "redis-conf.md, appendonly, compose/redis/redis.conf",
+    "redis-conf.md, appendonly, kubernetes/redis/redis.conf",
     "production.md, jedis-failover:, spring-boot/src/main/resources/application.yml",
+    "production.md, jedis-failover:, production/application/application.yml",
     "production.md, jedis-failover:, compose/app/application.yml",
     "production.md, jedis-failover:, kubernetes/app/application.yml",
     "security.md, user default, production/users.acl",
-    "security.md, aclfile, production/redis.conf",
+    "security.md, aclfile, production/node.conf",
     "security.md, jedis-failover:, spring-boot/src/main/resources/application-production.yml"
   })
   void theSampleHasEveryLineOfTheBlock(String page, String start, String sample) {

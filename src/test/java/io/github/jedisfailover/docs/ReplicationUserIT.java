@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The replication user of the production page keeps a replica away from other groups. */
+/** The replication user of the manual keeps a replica away from other groups. */
 class ReplicationUserIT {
   /** The default user and the replication user of both groups have this password. */
   private static final String PASSWORD = "replication-secret";
 
   private static String[] settings(String group) {
     return PageCommands.blocks().stream()
-        .filter(b -> b.page().endsWith("production.md") && b.text().startsWith("user replication-"))
+        .filter(b -> b.page().endsWith("redis-conf.md") && b.text().startsWith("user replication-"))
         .findFirst()
         .orElseThrow()
         .text()

@@ -35,7 +35,7 @@ class SecurityPageIT {
   private LocalMonitors monitors;
 
   /** Returns the name and rules from a page's command or ACL file. */
-  private static String rules(String page, String keyword, String user) {
+  static String rules(String page, String keyword, String user) {
     return PageCommands.read(Path.of("src/site/markdown", page))
         .lines()
         .filter(line -> line.startsWith(keyword + " " + user + " on "))
@@ -101,7 +101,10 @@ class SecurityPageIT {
   void theUsersWorkWithNodeElection() {
     String rules = rules("security.md", "user", "monitor");
     assertThat(rules)
-        .isEqualTo("monitor on >monitor-secret resetchannels " + ElectionChannels.ACL_RULES);
+        .isEqualTo(
+            "monitor on >monitor-secret resetchannels "
+                + ElectionChannels.ACL_RULES
+                + " &__jedis_failover__:leader");
     startNodes(rules);
     MonitorConfig monitor =
         MonitorConfig.builder()
