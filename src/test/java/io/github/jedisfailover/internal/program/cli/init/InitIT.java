@@ -69,14 +69,16 @@ class InitIT {
           shell
               .start(first.command("jedis-failover").replaceFirst("(?<=--http ).*", http))
               .prints("health is DOWN");
-      first.admin(steps.replaceFirst("(?s).* (settle [^\"]*)\".*", "$1"));
+      first.admin(steps.replaceFirst("(?s).* (settle [^\"]*)\".*", "$1 --timeout 20s"));
       awaitReplicas();
       await()
           .ignoreExceptions()
           .untilAsserted(
               () -> URI.create("http://" + http + "/readyz").toURL().openStream().close());
       await()
-          .untilAsserted(() -> first.admin("doctor --fail-on note --ignore members-on-one-host"));
+          .untilAsserted(
+              () ->
+                  first.admin("doctor --timeout 20s --fail-on note --ignore members-on-one-host"));
 
       // Only the monitor can replace the master.
       try (RedisFailoverClient client = application().mayLead(false).build()) {
