@@ -56,6 +56,9 @@
     <menu name="Reference">
       <item name="Supported versions" href="reference/compatibility.html"/>
       <item name="Command line" href="reference/command-line.html"/>
+      <item name="The init command" href="reference/init.html"/>
+      <item name="Server configuration" href="reference/redis-conf.html"/>
+      <item name="Network" href="reference/network.html"/>
       <item name="Metrics and events reference" href="reference/metrics.html"/>
       <item name="Log messages" href="reference/log-messages.html"/>
       <item name="Retry class of each command" href="reference/retry-classes.html"/>
