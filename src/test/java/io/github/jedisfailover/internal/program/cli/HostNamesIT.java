@@ -194,8 +194,8 @@ class HostNamesIT {
       assertChanged(run.apply("settle --node-election " + master + nodes(names)), master);
       assertShows(run.apply("status" + nodes(names[1])), names);
       assertThat(run.apply("doctor --sample=0" + nodes(names[1])).out())
-          .contains("NOTE tls-name-unannounced");
-      assertThat(run.apply("settle" + nodes(names[1])).out())
+          .contains("tls-name-unannounced");
+      assertThat(run.apply("promote " + replica + " -s " + names[1]).out())
           .contains("--tls --trust-store")
           .doesNotContain(TlsAccess.STORE_PASSWORD);
       assertChanged(run.apply("switchover --to " + replica + nodes(names[0])), replica);
