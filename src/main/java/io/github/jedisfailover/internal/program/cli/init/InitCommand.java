@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.program.cli.init;
 
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.internal.base.text.Addresses;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -9,8 +10,6 @@ import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -40,10 +39,8 @@ import picocli.CommandLine.Option;
       "  jedis-failover init --existing"
     })
 public final class InitCommand implements Callable<Integer> {
-  private static final int PASSWORD_BYTES = 24;
 
   private final CliEnvironment around;
-  private final SecureRandom random = new SecureRandom();
 
   @Option(
       names = "--name",
@@ -160,7 +157,7 @@ public final class InitCommand implements Callable<Integer> {
     Map<String, byte[]> files =
         encoded(
             users == null
-                ? GroupFiles.of(plan, user -> password())
+                ? GroupFiles.of(plan, user -> Entropy.id())
                 : GroupFiles.withUsers(plan, UsersFile.read(users)));
     if (tls != null) {
       files.putAll(encoded(CertificateFiles.of(plan, tls)));
@@ -186,12 +183,6 @@ public final class InitCommand implements Callable<Integer> {
     Path directory = output == null ? Path.of("state-file") : output;
     OutputDirectory.write(directory, encoded(GroupFiles.forExistingServers(server)));
     return NextSteps.forExistingServers(server, directory);
-  }
-
-  private String password() {
-    byte[] bytes = new byte[PASSWORD_BYTES];
-    random.nextBytes(bytes);
-    return HexFormat.of().formatHex(bytes);
   }
 
   private static Map<String, byte[]> encoded(Map<String, String> texts) {

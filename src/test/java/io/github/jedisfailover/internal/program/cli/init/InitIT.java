@@ -143,7 +143,7 @@ class InitIT {
               + "/unused.log\nappendonly yes\nrepl-diskless-sync-delay 0\nmaxmemory 300m");
     }
     for (Path file : files) {
-      Files.writeString(file, Files.readString(file).replaceAll("\\p{XDigit}{48}", "new-$0"));
+      Files.writeString(file, Files.readString(file).replaceAll("\\p{XDigit}{40}", "new-$0"));
     }
   }
 
