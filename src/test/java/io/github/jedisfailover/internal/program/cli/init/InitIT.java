@@ -69,7 +69,9 @@ class InitIT {
           shell
               .start(first.command("jedis-failover").replaceFirst("(?<=--http ).*", http))
               .prints("health is DOWN");
-      first.admin(steps.replaceFirst("(?s).* (settle [^\"]*)\".*", "$1 --timeout 20s"));
+      String settle = steps.replaceFirst("(?s).* (settle [^\"]*)\".*", "$1 --timeout 20s");
+      // On an overloaded machine, settle can lose the lead and abort, and must be run again.
+      await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> first.admin(settle));
       awaitReplicas();
       await()
           .ignoreExceptions()
