@@ -7,6 +7,9 @@ etc='/etc/jedis-failover/shop'
 jar='/usr/local/lib/jedis-failover/shop/jedis-failover-cli.jar'
 nodes='redis-0:6379,redis-1:6379,redis-2:6379'
 
+# A backup has all of the group's data.
+umask 077
+
 if [ ! -r "$etc/operator.password" ]; then
   echo "Cannot read $etc/operator.password. Run this command with sudo." >&2
   exit 2
@@ -34,4 +37,4 @@ case ${1:--} in
     done
     ;;
 esac
-exec java -jar "$jar" "$@"
+exec java '-Djedisfailover.program=sudo jedis-failover-shop' -jar "$jar" "$@"

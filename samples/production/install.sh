@@ -77,6 +77,12 @@ package_is_empty() {
   done
 }
 
+node_responds() {
+  set -- -h 'redis-0' -p 6379 --user operator
+  set -- "$@" --tls --cacert "$here/tls/ca.crt" --cert "$here/tls/tls.crt" --key "$here/tls/tls.key"
+  REDISCLI_AUTH=$(cat -- "$here/operator.password") timeout 10 "$server-cli" "$@" CLIENT INFO 2>/dev/null | grep -q ' user=operator '
+}
+
 [ "$(id -u)" = 0 ] || fail "This script needs root. $usage"
 for program in systemctl "$server-server" "$server-cli" ${monitor:+java}; do
   command -v "$program" >/dev/null || fail "$program is not installed."
@@ -86,6 +92,14 @@ case $("$server-server" --version) in
   *' v='[1-6].*) fail 'These files need Redis 7.0 or later, or Valkey.' ;;
 esac
 each_file check
+if [ ! -e "$etc/node.conf" ]; then
+  ! node_responds || fail "redis-0:6379 already runs on another host. Use this host's own directory. Nothing was changed."
+  for file in /etc/jedis-failover/*/node.conf; do
+    if grep -Eqsx '(tls-)?port 6379' "$file" && grep -Fqx 'bind * -::*' "$file"; then
+      fail "$file already uses port 6379. Run init with another port. Nothing was changed."
+    fi
+  done
+fi
 if [ -n "$monitor" ]; then
   java -jar "$here/jedis-failover-cli.jar" --version >/dev/null || fail 'The monitor does not start. It needs Java 17 or later.'
 fi

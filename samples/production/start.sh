@@ -5,6 +5,7 @@
 set -euf
 usage='Usage: start.sh STATE_FILE CONFIG_FILE... [--OPTION VALUE]...'
 header='# State file of jedis-failover. Each start rebuilds it, so put your settings into the included files.'
+aof_mark='# The data is in an append-only file.'
 origin=$PWD
 newline='
 '
@@ -157,7 +158,7 @@ if command -v flock >/dev/null; then
 fi
 
 divide "$configured"
-words=$own leftover=$election leftover_term=$term
+words=$own leftover=$election leftover_term=$term had_aof=''
 remove='remove the words that begin with jedis-failover: or jedis-failover-node= from ignore-warnings in your configuration files'
 if [ -e "$state" ] || [ -L "$state" ]; then
   text=$(cat -- "$state") || fail "Cannot read $state."
@@ -165,6 +166,7 @@ if [ -e "$state" ] || [ -L "$state" ]; then
     "${header%%.*}"*) ;;
     *) fail "$state is damaged or is not a state file, and was left unchanged. $usage" ;;
   esac
+  case $text in *"$aof_mark"*) had_aof=yes ;; esac
   lines=$(settings "$text") || fail "Cannot parse $state. Check it for unbalanced quotes."
   saved=''
   for line in $lines; do
@@ -179,6 +181,29 @@ elif [ -n "$leftover" ]; then
   log "Copying the election state from the configuration to $state. Once the server runs, $remove."
 fi
 
+# Redis loads either the append-only file or the snapshot, and ignores the other one even if only that has the data.
+found_aof=''
+[ ! -e "$aof" ] || found_aof=$PWD/$aof
+[ ! -e "$aof_directory/$aof.manifest" ] || found_aof=$PWD/$aof_directory
+case $appendonly in
+  [Yy][Ee][Ss])
+    header=$header$newline$aof_mark
+    if [ -s "$snapshot" ] && [ -z "$found_aof" ]; then
+      for file in "$aof_directory/$aof" $(set +f && printf '%s\n' "$aof_directory/$aof".*); do
+        [ ! -s "$file" ] || fail "$PWD/$aof_directory has data but no manifest. Restore the manifest, or move the directory away."
+      done
+      # The leader recognizes a master that restarts empty, but not always one that restarts with old data.
+      [ -z "$had_aof" ] || fail "The append-only file is missing, and $PWD/$snapshot may be outdated. If another node has the data, move the snapshot away. To load it, which can replace the other nodes' data, rename it to $aof."
+      # A snapshot is a valid append-only file.
+      log "There is no append-only file, so it is created from $PWD/$snapshot."
+      replace "$PWD/$aof" cat -- "$snapshot"
+    fi
+    ;;
+  *)
+    [ -z "$found_aof" ] || fail "appendonly is off, so Redis would ignore the data in $found_aof. If the server last ran with 'appendonly yes', restore that setting. Otherwise, move $found_aof away."
+    ;;
+esac
+
 # A rewrite cannot harm the next start, because the modules and users that it saves are dropped here.
 case "$words " in
   *' jedis-failover-rewrite=yes '* | *' jedis-failover-rewrite=no '*) ;;
@@ -190,19 +215,6 @@ replace "$state" printf '%s\n%signore-warnings "%s"\n' "$header" "$includes" "$w
 if [ -n "$password" ] && [ -n "$default_user" ]; then
   log 'The line "user default" takes precedence over requirepass. Remove it if CONFIG REWRITE added it.'
 fi
-
-# With "appendonly yes", Redis would ignore a snapshot, start empty and later overwrite it. A snapshot is a valid append-only file.
-case $appendonly in
-  [Yy][Ee][Ss])
-    if [ -s "$snapshot" ] && [ ! -e "$aof" ] && [ ! -e "$aof_directory/$aof.manifest" ]; then
-      for file in "$aof_directory/$aof" $(set +f && printf '%s\n' "$aof_directory/$aof".*); do
-        [ ! -s "$file" ] || fail "$PWD/$aof_directory has data but no manifest. Restore the manifest, or move the directory away to load $snapshot."
-      done
-      log "There is no append-only file, so it is created from $PWD/$snapshot."
-      replace "$PWD/$aof" cat -- "$snapshot"
-    fi
-    ;;
-esac
 
 # Nothing listens on port 1, so the server keeps its data and waits for the leader to assign its role.
 cd "$origin"

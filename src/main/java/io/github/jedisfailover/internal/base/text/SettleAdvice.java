@@ -20,9 +20,13 @@ import org.jspecify.annotations.NullMarked;
 public record SettleAdvice(List<String> options, String remark) {
   public static final String COMMAND = "jedis-failover settle";
 
+  /** A host from {@code init} has the command line only under the name of its group's script. */
+  private static final String LOCAL_COMMAND =
+      System.getProperty("jedisfailover.program", "jedis-failover") + " settle";
+
   /** Finds a completed command in a message. Group 1 omits the quotes and the punctuation. */
   public static final Pattern QUOTED =
-      Pattern.compile("\"(" + COMMAND + " (?:'[^']*'|\\\\'|[^\"'])*+)\"[.,]?");
+      Pattern.compile("\"(" + Pattern.quote(LOCAL_COMMAND) + " (?:'[^']*'|\\\\'|[^\"'])*+)\"[.,]?");
 
   /** Leaves messages as they are. */
   public static final SettleAdvice NONE = new SettleAdvice(List.of(), "");
@@ -92,6 +96,6 @@ public record SettleAdvice(List<String> options, String remark) {
   private static String line(Stream<String> words) {
     return words
         .map(w -> SHELL_WORD.matcher(w).matches() ? w : "'" + w.replace("'", "'\\''") + "'")
-        .collect(Collectors.joining(" ", COMMAND + " ", ""));
+        .collect(Collectors.joining(" ", LOCAL_COMMAND + " ", ""));
   }
 }

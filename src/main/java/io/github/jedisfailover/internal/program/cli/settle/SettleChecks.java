@@ -71,11 +71,11 @@ final class SettleChecks {
   }
 
   /** The risks that the operator accepts by forcing a master. */
-  static List<String> risks(Facts facts) {
+  static List<String> risks(Facts facts, boolean groupNamed) {
     List<String> risks = new ArrayList<>();
     int all = facts.voters();
     int responding = facts.watching().size();
-    facts.activeElection().ifPresent(election -> addRisks(risks, election));
+    facts.activeElection().ifPresent(election -> addRisks(risks, election, groupNamed));
     if (facts.activeElection().isEmpty() && responding <= all / 2) {
       String others =
           facts.monitors().stream()
@@ -104,13 +104,13 @@ final class SettleChecks {
     return risks;
   }
 
-  private static void addRisks(List<String> risks, ElectionFacts election) {
+  private static void addRisks(List<String> risks, ElectionFacts election, boolean groupNamed) {
     if (!election.missing().isEmpty()) {
       risks.add(
           "Too few nodes respond for an election. If the others %s are running behind a network partition, they may have another master (split brain). When the partition heals, your choice wins and the other side's writes are lost."
               .formatted(election.missing()));
     }
-    if (election.stored().isEmpty()) {
+    if (election.stored().isEmpty() && !groupNamed) {
       risks.add(
           "No node has election state, so the master name is taken to be '%s'. Clients with another masterName reject these nodes afterwards. Set it with --master-name."
               .formatted(election.group()));

@@ -106,13 +106,13 @@ public final class SettleCommand implements Callable<Integer> {
           named.monitors().isEmpty()
               ? elected(named, facts, collector, next)
               : monitored(facts, collector);
+      List<String> risks = new ArrayList<>(SettleChecks.risks(facts, named.groupNamed()));
       if (next == null) {
-        show(target, facts, collector.origins());
+        show(target, facts, collector.origins(), risks);
         return Exit.FINE;
       }
       next = facts.identify(next);
       check(facts, next);
-      List<String> risks = new ArrayList<>(SettleChecks.risks(facts));
       if (!collector.whyRejected(next).isEmpty()) {
         risks.add(
             "%s may not be a node of this group, because %s. Its data replaces the group's data."
@@ -150,9 +150,8 @@ public final class SettleCommand implements Callable<Integer> {
     return target;
   }
 
-  private void show(DeploymentAccess target, Facts facts, NodeOrigins origins) {
+  private void show(DeploymentAccess target, Facts facts, NodeOrigins origins, List<String> risks) {
     SettleText text = new SettleText(facts, origins, clock.wallNow());
-    List<String> risks = SettleChecks.risks(facts);
     if (json) {
       Map<String, Object> all = new LinkedHashMap<>();
       all.put("command", "settle");

@@ -7,6 +7,9 @@ etc='{{etc}}'
 jar='{{lib}}/jedis-failover-cli.jar'
 nodes='{{nodes}}'
 
+# A backup has all of the group's data.
+umask 077
+
 if [ ! -r "$etc/operator.password" ]; then
   echo "Cannot read $etc/operator.password. Run this command with sudo." >&2
   exit 2
@@ -34,4 +37,4 @@ case ${1:--} in
     done
     ;;
 esac
-exec java -jar "$jar" "$@"
+exec java '-Djedisfailover.program=sudo jedis-failover-{{instance}}' -jar "$jar" "$@"

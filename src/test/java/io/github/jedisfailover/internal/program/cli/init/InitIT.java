@@ -64,15 +64,26 @@ class InitIT {
       }
       shell.run("cp -r shop/application " + APPLICATION);
       StagedNode first = nodes.get(0);
+      // The first node's files on another host would announce the first node's name.
+      assertThat(first.installElsewhere()).contains("already runs on another host");
       String http = "127.0.0.1:" + kit.ports().any("127.0.0.1");
       Shell.Job monitor =
           shell
               .start(first.command("jedis-failover").replaceFirst("(?<=--http ).*", http))
               .prints("health is DOWN");
       String settle = steps.replaceFirst("(?s).* (settle [^\"]*)\".*", "$1 --timeout 20s");
+      if ("Redis 7.0".equals(release)) {
+        String advice = first.admin("settle --node-election --timeout 20s");
+        String wrapper = "sudo jedis-failover-shop-" + ports.get(0);
+        assertThat(advice).contains(wrapper + " settle ").doesNotContain("--master-name");
+        first.admin(
+            advice.replaceFirst("(?s).*" + wrapper + " settle \\S+([^\\n]*).*", "settle$1"));
+      }
       // On an overloaded machine, settle can lose the lead and abort, and must be run again.
       await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> first.admin(settle));
       awaitReplicas();
+      first.redis("--rdb backup.rdb");
+      assertThat(shell.run("stat -c %a backup.rdb")).isEqualTo("600");
       await()
           .ignoreExceptions()
           .untilAsserted(
@@ -218,6 +229,8 @@ class InitIT {
       assertThat(shell.run("cd etc/*/shop; stat -c %a operator.password users.acl"))
           .isEqualTo("600\n640");
       assertThat(shell.start("sh shop/b/install.sh").ends(1)).contains("node.conf already exists");
+      shell.run("mv etc/jedis-failover/shop etc/jedis-failover/other");
+      assertThat(shell.start(install).ends(1)).contains("other/node.conf already uses port 6379");
     }
   }
 }

@@ -64,6 +64,15 @@ final class StagedNode {
     assertThat(script.ends(0)).endsWith("is running.").doesNotContain("mask");
   }
 
+  /** Runs the installer of this running node as if on a host that has none of its files. */
+  String installElsewhere() throws IOException {
+    shell.run(
+        "cp -r shop/*+%s copy; sed -i 's|%s/|&elsewhere/|g' copy/install.sh".formatted(port, root));
+    String output = shell.start("sh copy/install.sh --no-monitor").ends(1);
+    assertThat(root.resolve("elsewhere")).doesNotExist();
+    return output;
+  }
+
   /** Returns the command of a unit, with its environment. */
   String command(String unit) throws IOException {
     return "exec env " + settings(unit, "Environment|ExecStart");

@@ -129,6 +129,37 @@ class StartScriptIT {
     assertRefused(START, "has data but no manifest");
   }
 
+  @Test
+  void aReplacedFileWithoutAppendonlyDoesNotDiscardTheData() throws IOException {
+    open(REDIS, "appendonly yes");
+    start().kill();
+    configure("");
+    assertRefused(START, "appendonly is off");
+    shell.run("mv appendonlydir unused");
+    start();
+  }
+
+  /** After a restart of all nodes, a master with an old snapshot would overwrite its replicas. */
+  @Test
+  void aSnapshotReplacesARemovedAppendOnlyFileOnlyOnRequest() throws IOException {
+    open(REDIS, "appendonly yes");
+    Shell.Job server = start();
+    for (String command : List.of("replicaof no one", "set key old", "save", "config rewrite")) {
+      assertThat(redis(command)).isEqualTo("OK");
+    }
+    server.kill();
+    shell.run("rm -r appendonlydir");
+    assertRefused(START, "may be outdated");
+    shell.run("cp dump.rdb appendonly.aof");
+    server = start();
+    assertThat(redis("get key")).isEqualTo("old");
+    server.kill();
+    shell.run("rm -r appendonlydir");
+    assertRefused(START, "may be outdated");
+    shell.run("rm dump.rdb");
+    start();
+  }
+
   private void assertRefused(String command, String message) throws IOException {
     String before = Files.readString(directory.resolve("state.conf"));
     assertThat(shell.start(command).ends(1)).contains(message);
