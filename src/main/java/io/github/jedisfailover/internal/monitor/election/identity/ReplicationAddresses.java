@@ -162,15 +162,25 @@ public final class ReplicationAddresses {
     boolean trusted = route == null || behindNat && source != null && !route.equals(source.local);
     boolean shared = trusted && (names.isLoopback(master) ? oneMachine : !serversDiffer);
     all.add(shared ? 0 : all.size(), master);
+    // Debian resolves a host's own name to 127.0.1.1, which would lead a remote replica to itself.
+    boolean remote = isRemote(servers.get(replica));
     return all.stream()
         .filter(address -> !leadsToItself(address, master, replica))
         .filter(
             address ->
                 source == null || shared && address.equals(master) || !isForwarded(address, source))
         .sorted(Comparator.comparing(a -> names.isLoopback(a) && !(shared && a.equals(master))))
-        .flatMap(a -> !indirect && isOwn(a, source) ? Stream.of(names.resolve(a), a) : Stream.of(a))
+        .flatMap(
+            a ->
+                !indirect && isOwn(a, source) && !(remote && names.isLoopback(a))
+                    ? Stream.of(names.resolve(a), a)
+                    : Stream.of(a))
         .distinct()
         .toList();
+  }
+
+  private boolean isRemote(@Nullable Server server) {
+    return server != null && server.local != null && !lookup.get().isLoopback(server.local);
   }
 
   /** Whether the address resolves to the server's end of this client's connection. */
@@ -268,7 +278,7 @@ public final class ReplicationAddresses {
       return reported;
     }
     Server from = servers.get(reporter);
-    boolean remote = from != null && from.local != null && !lookup.get().isLoopback(from.local);
+    boolean remote = isRemote(from);
     List<Map.Entry<NodeAddress, Server>> matches =
         servers.entrySet().stream()
             .filter(

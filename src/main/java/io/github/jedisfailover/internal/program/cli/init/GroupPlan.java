@@ -94,6 +94,7 @@ record GroupPlan(
     values.put(tls ? "tls" : "plain", "");
     values.put("name", name);
     values.put("nodes", nodes.stream().map(NodeAddress::toString).collect(Collectors.joining(",")));
+    values.put("hosts", nodes.stream().map(NodeAddress::host).collect(Collectors.joining(" ")));
     values.put("server", server);
     values.put("maxmemory", maxmemory);
     values.put(APPLICATION, ETC + name + "-application");

@@ -77,6 +77,10 @@ package_is_empty() {
   done
 }
 
+is_loopback() {
+  getent ahosts "$1" | grep -Eq '^(127\.|::1 )'
+}
+
 node_responds() {
   set -- -h '{{host}}' -p {{port}} --user operator
 {{?tls}}  set -- "$@" --tls --cacert "$here/tls/ca.crt" --cert "$here/tls/tls.crt" --key "$here/tls/tls.key"
@@ -92,6 +96,13 @@ case $("$server-server" --version) in
   *' v='[1-6].*) fail 'These files need Redis 7.0 or later, or Valkey.' ;;
 esac
 each_file check
+if is_loopback '{{host}}'; then
+  for other in {{hosts}}; do
+    is_loopback "$other" || fail "{{host}} resolves to a loopback address here, which the other nodes cannot use. Nothing was changed.
+In the line for {{host}} in /etc/hosts, replace that address (usually 127.0.1.1) with this host's network address, and run this script again.
+If cloud-init manages that file, also change its template in /etc/cloud/templates."
+  done
+fi
 if [ ! -e "$etc/node.conf" ]; then
   ! node_responds || fail "{{node}} already runs on another host. Use this host's own directory. Nothing was changed."
   for file in /etc/jedis-failover/*/node.conf; do

@@ -101,6 +101,16 @@ class ReplicationAddressesTest {
   }
 
   @Test
+  void aRemoteReplicaGetsTheNameOfAMasterThatResolvesToLoopbackOnItsOwnHost() {
+    NodeAddress own = new NodeAddress("127.0.1.1", 6379);
+    SeenGroup view = group().lastResolved(NAME, own).lastResolved(NAME_B, B);
+    ReplicationAddresses known = new ReplicationAddresses(view::lookup, view::map);
+    known.connected(SeenGroup.report(NAME, 'a', own), NAME);
+    known.connected(SeenGroup.report(NAME_B, 'b', B), NAME_B);
+    assertThat(known.candidates(NAME, NAME_B)).containsExactly(NAME);
+  }
+
+  @Test
   void aReusedAddressStandsForTheNodeThatHasItNow() {
     SeenGroup view = group().lastResolved(NAME, A).lastResolved(NAME_B, A);
     ReplicationAddresses known = new ReplicationAddresses(view::lookup, view::map);

@@ -212,6 +212,10 @@ class InitIT {
       String install = "sh shop/a/install.sh --no-monitor";
       String importing = install + " --import var/lib/redis/dump.rdb";
 
+      shell.stub("getent", "[ $2 = a ] && echo 127.0.1.1 STREAM || echo 192.0.2.1 STREAM");
+      assertThat(shell.start(install).ends(1)).contains("a resolves to a loopback address");
+      shell.stub("getent", "echo 192.0.2.1 STREAM");
+
       shell.run("touch active; redis-cli SET key value");
       assertThat(shell.start(install).ends(1)).contains("may have data");
       assertThat(shell.start(importing).ends(1)).contains("Run SAVE and stop");
