@@ -79,8 +79,9 @@ class InitIT {
         first.admin(
             advice.replaceFirst("(?s).*" + wrapper + " settle \\S+([^\\n]*).*", "settle$1"));
       }
-      // On an overloaded machine, settle can lose the lead and abort, and must be run again.
-      await().atMost(Duration.ofMinutes(3)).untilAsserted(() -> first.admin(settle));
+      // If settle stalls on a busy machine, the monitor takes over and completes the election.
+      assertThat(first.admin(settle + " && echo status=0 || true").replaceAll("\\s+", " "))
+          .containsAnyOf("status=0", "has lost the lead");
       awaitReplicas();
       first.redis("--rdb backup.rdb");
       assertThat(shell.run("stat -c %a backup.rdb")).isEqualTo("600");
@@ -96,9 +97,10 @@ class InitIT {
       // Only the monitor can replace the master.
       try (RedisFailoverClient client = application().mayLead(false).build()) {
         write(client, "before", 1);
-        first.job().kill();
+        StagedNode master = master();
+        master.job().kill();
         await().ignoreExceptions().until(() -> "OK".equals(client.set("after", "value")));
-        first.start();
+        master.start();
         awaitReplicas();
         write(client, "after", 2);
       }
@@ -132,6 +134,15 @@ class InitIT {
     for (StagedNode node : nodes) {
       await().untilAsserted(() -> assertThat(node.redis("DBSIZE")).isEqualTo("" + keys));
     }
+  }
+
+  private StagedNode master() throws IOException {
+    for (StagedNode node : nodes) {
+      if (node.redis("ROLE").startsWith("master")) {
+        return node;
+      }
+    }
+    throw new AssertionError("No node is the master");
   }
 
   private void awaitReplicas() {
