@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.monitor;
 
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.runtime.InterruptFlag;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.SupervisedThread;
@@ -16,6 +17,9 @@ import io.github.jedisfailover.metrics.MeterDefinition;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /**
  * The one thread that owns the core. Inputs wait in a bounded queue and get the time at which they
@@ -29,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
   private static final Log log = Log.of(CoreLoop.class);
   private static final int CAPACITY = 10_000;
+  private static final long SAVE_AT_CLOSE_MILLIS = 5_000;
   private static final CoreInput PERSIST_FAILED = new CoreInput.PersistFailed();
 
   /** For those that ask without waiting for this thread. */
@@ -39,6 +44,7 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
   private final MonotonicClock clock;
   private final MetricsQueue figures;
   private final MonitorLoop<CoreInput> loop;
+  private final Lock saving = new ReentrantLock();
 
   private final WarnPace storeWarnings = new WarnPace();
   private ActionSink sink; // set before the thread starts
@@ -184,14 +190,15 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
   }
 
   private boolean stored(CoreAction.Persist persist) {
+    saving.lock();
     try {
+      if (loop.isClosed()) {
+        return false;
+      }
       sink.store(persist.state());
       return true;
     } catch (IOException | RuntimeException e) {
       storeFailures++;
-      if (loop.isClosed()) {
-        return false; // closing interrupts the write
-      }
       if (storeWarnings.due(clock.millis())) {
         log.warn(
             "[{}] Cannot save the monitor's state ({} failures so far): {}. The monitor"
@@ -201,12 +208,27 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
             e.toString());
       }
       return false;
+    } finally {
+      saving.unlock();
     }
   }
 
-  /** Takes no more inputs; the thread itself is ended by its {@link DaemonThreads}. */
+  /**
+   * Takes no more inputs, and waits a bounded time for a save in progress. The thread is then ended
+   * by its {@link DaemonThreads} with an interrupt, which would abort that save.
+   */
   @Override
   public void close() {
     loop.close();
+    boolean interrupted = InterruptFlag.putAside();
+    try {
+      if (saving.tryLock(SAVE_AT_CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
+        saving.unlock();
+      }
+    } catch (InterruptedException e) {
+      interrupted = true;
+    } finally {
+      InterruptFlag.restore(interrupted);
+    }
   }
 }
