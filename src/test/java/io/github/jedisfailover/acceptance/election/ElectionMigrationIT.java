@@ -6,6 +6,7 @@ import static io.github.jedisfailover.acceptance.fixture.ElectionStage.record;
 import static io.github.jedisfailover.acceptance.fixture.ElectionStage.setting;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
@@ -87,7 +88,7 @@ class ElectionMigrationIT {
         assertThatThrownBy(client::switchover).hasMessageContaining("manage this group");
         long term = record(group.replicas().get(0)).term();
         failOver(client, load);
-        assertThat(voters.switches()).isNotEmpty();
+        await().untilAsserted(() -> assertThat(voters.switches()).isNotEmpty());
         assertThat(record(group.master()).term()).as("no client has led meanwhile").isEqualTo(term);
       }
       List<String> replicas =

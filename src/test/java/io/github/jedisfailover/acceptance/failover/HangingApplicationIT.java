@@ -157,7 +157,7 @@ class HangingApplicationIT {
             .until(
                 () ->
                     lines.stream().anyMatch(l -> l.contains("since " + old + " does not answer")));
-        assertThat(monitors.switches()).hasSize(1);
+        await().untilAsserted(() -> assertThat(monitors.switches()).hasSize(1));
         assertThat(monitors.events()).noneMatch(e -> e.startsWith("+tilt"));
         assertThat(lines)
             .filteredOn(l -> l.matches(".*(\\+odown|\\+switch-master|failover: ).*"))

@@ -48,6 +48,7 @@ class TwoGroupsIT {
         assertThat(load.unknown()).as("writes to the other group that were cut").isZero();
         assertThat(Stage.knows(cartsClient.topology(), oldCarts)).isTrue();
         assertThat(cartsClient.topology().current().version().configEpoch()).isZero();
+        await().until(() -> !monitors.switches().isEmpty());
         assertThat(monitors.switches())
             .isNotEmpty()
             .allMatch(e -> e.startsWith("+switch-master " + ORDERS + " "));

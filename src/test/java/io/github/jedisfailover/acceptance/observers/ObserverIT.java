@@ -34,7 +34,7 @@ class ObserverIT {
       assertThat(master.command("GET", "after")).isEqualTo("2");
       await().until(() -> Stage.knows(elsewhere.topology(), master));
       assertThat(elsewhere.set("mapped", "2")).isEqualTo("OK");
-      assertThat(stage.monitors().switches()).hasSize(1);
+      await().untilAsserted(() -> assertThat(stage.monitors().switches()).hasSize(1));
     }
   }
 

@@ -69,7 +69,7 @@ class TlsVotersIT {
         RedisNode master = group.awaitMasterOtherThan(old);
         await().until(() -> Stage.knows(observer.topology(), master));
         assertThat(observer.set("k", "v")).isEqualTo("OK");
-        assertThat(monitors.switches()).hasSize(1);
+        await().untilAsserted(() -> assertThat(monitors.switches()).hasSize(1));
       }
     }
   }
