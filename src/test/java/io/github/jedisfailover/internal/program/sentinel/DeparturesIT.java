@@ -49,7 +49,7 @@ class DeparturesIT {
       int port = servers.ports().any("127.0.0.1");
       try (SentinelMember member = new SentinelMember(port, directory, old, List.of())) {
         member.start(without(names)).awaitPong();
-        await("a replica that can be promoted").until(() -> member.told().fit() == 1);
+        await("a replica that is in sync").until(() -> member.told().fit() == 1);
         assertThat(SentinelProgram.ask(port, "SENTINEL FAILOVER m")).isEqualTo("+OK\r\n");
         group.awaitMasterOtherThan(old);
         assertThat(old.calls("client|pause") > 0).isEqualTo(names.isEmpty());
@@ -92,8 +92,15 @@ class DeparturesIT {
                 FailoverConfig.builder().masterName("m").nodes(group.addresses()).build());
         await("a replica that can be promoted")
             .until(() -> view.current().replicas().stream().anyMatch(r -> r.fitForReads()));
-        assertThatThrownBy(() -> monitor.switchover("m"))
-            .hasMessageEndingWith("could lose writes, because the handover is disabled");
+        // After the master's first INFO reply, a replica must reply again to be a candidate.
+        String runId = old.info("server").get("run_id");
+        await().until(() -> SentinelProgram.ask(voter.port(), "SENTINEL MASTER m").contains(runId));
+        await()
+            .untilAsserted(
+                () ->
+                    assertThatThrownBy(() -> monitor.switchover("m"))
+                        .hasMessageEndingWith(
+                            "could lose writes, because the handover is disabled"));
         assertThat(SentinelProgram.ask(voter.port(), "SENTINEL FAILOVER m")).isEqualTo("+OK\r\n");
         assertThat(group.awaitMasterOtherThan(old)).isNotEqualTo(old);
         assertThat(old.calls("client|pause")).isZero();
