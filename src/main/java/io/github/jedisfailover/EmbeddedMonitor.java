@@ -172,7 +172,8 @@ public final class EmbeddedMonitor implements AutoCloseable {
 
   /**
    * Stops the voter: closes its connections, its address and its state directory, and ends its
-   * threads. Waiting readers of its topology views return. Later calls do nothing.
+   * threads. It first waits up to 5 s for a save in progress. Waiting readers of its topology views
+   * return. Later calls do nothing.
    */
   @Override
   public void close() {

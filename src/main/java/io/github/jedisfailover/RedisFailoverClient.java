@@ -218,7 +218,11 @@ public final class RedisFailoverClient extends RoutedJedis {
     return runtime.isClosed();
   }
 
-  /** Ends all threads and connections; waiting callers fail at once. Later calls do nothing. */
+  /**
+   * Ends all threads and connections; waiting callers fail at once. If the client has its own
+   * voter, the connections close after a save in progress, which is awaited for up to 5 s. Later
+   * calls do nothing.
+   */
   @Override
   public void close() {
     runtime.close();

@@ -199,6 +199,9 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
       return true;
     } catch (IOException | RuntimeException e) {
       storeFailures++;
+      if (loop.isClosed()) {
+        return false; // closing interrupts the write
+      }
       if (storeWarnings.due(clock.millis())) {
         log.warn(
             "[{}] Cannot save the monitor's state ({} failures so far): {}. The monitor"
@@ -219,10 +222,14 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
    */
   @Override
   public void close() {
+    close(SAVE_AT_CLOSE_MILLIS);
+  }
+
+  void close(long saveMillis) {
     loop.close();
     boolean interrupted = InterruptFlag.putAside();
     try {
-      if (saving.tryLock(SAVE_AT_CLOSE_MILLIS, TimeUnit.MILLISECONDS)) {
+      if (saving.tryLock(saveMillis, TimeUnit.MILLISECONDS)) {
         saving.unlock();
       }
     } catch (InterruptedException e) {

@@ -62,7 +62,7 @@ class CloseDuringSaveTest {
         new Thread(
             () -> {
               InterruptFlag.restore(interrupted);
-              loop.close();
+              loop.close(Waits.NEVER_EXPIRES.toMillis());
               boolean flag = InterruptFlag.putAside();
               threads.close();
               flagAfterClose.complete(flag);
@@ -78,7 +78,7 @@ class CloseDuringSaveTest {
 
   @Test
   void closeReturnsIfTheDiskHangs() throws Exception {
-    Waits.resultOf(CompletableFuture.runAsync(loop::close));
+    Waits.resultOf(CompletableFuture.runAsync(() -> loop.close(1)));
     assertThat(disk.hasQueuedThreads()).isTrue();
   }
 

@@ -277,7 +277,7 @@ final class ApplicationHost implements MonitorHost, AutoCloseable {
     return threads.problems();
   }
 
-  /** Closes the store last, because the core may save its state until its thread has ended. */
+  /** Closes the store last, because a slow save can last until the core's thread has ended. */
   @Override
   public void close() {
     monitor.close();

@@ -49,7 +49,7 @@ class DeparturesIT {
       int port = servers.ports().any("127.0.0.1");
       try (SentinelMember member = new SentinelMember(port, directory, old, List.of())) {
         member.start(without(names)).awaitPong();
-        await("a replica that is in sync").until(() -> member.told().fit() == 1);
+        await("a replica that can be promoted").until(() -> member.told().fit() == 1);
         assertThat(SentinelProgram.ask(port, "SENTINEL FAILOVER m")).isEqualTo("+OK\r\n");
         group.awaitMasterOtherThan(old);
         assertThat(old.calls("client|pause") > 0).isEqualTo(names.isEmpty());
@@ -90,7 +90,7 @@ class DeparturesIT {
         TopologyView view =
             monitor.watch(
                 FailoverConfig.builder().masterName("m").nodes(group.addresses()).build());
-        await("a replica that can be promoted")
+        await("a replica that is in sync")
             .until(() -> view.current().replicas().stream().anyMatch(r -> r.fitForReads()));
         // After the master's first INFO reply, a replica must reply again to be a candidate.
         String runId = old.info("server").get("run_id");
