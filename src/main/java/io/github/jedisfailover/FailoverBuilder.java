@@ -416,7 +416,8 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
    *
    * @param listen {@code host:port}, or {@code host} for port 26379; the host {@code 0.0.0.0} means
    *     all interfaces
-   * @param peers the addresses of all such ports, which only Redisson needs
+   * @param peers the addresses of all such ports; Redisson and node-redis need them, and a port
+   *     queries them while it cannot confirm a master itself
    * @return this builder
    * @throws IllegalArgumentException if an address is invalid
    */

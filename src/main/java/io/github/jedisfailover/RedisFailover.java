@@ -194,8 +194,9 @@ public final class RedisFailover implements AutoCloseable {
     private Builder() {}
 
     /**
-     * Starts everything and waits for the master, at most the start timeout. If a step fails,
-     * whatever was started is closed again. The builder stays as it was.
+     * Starts everything and waits for the master, at most the start timeout, or six times as long
+     * in a JVM that lacks CPU. If a step fails, whatever was started is closed again. The builder
+     * stays as it was.
      *
      * @return the running pair
      * @throws IllegalArgumentException if settings are missing or exclude each other
