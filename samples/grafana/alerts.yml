@@ -138,4 +138,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'A monitor of {{ $labels.client }} was paused for {{ $value | humanizeDuration }} and temporarily suspends its failover decisions (TILT).'
-          runbook: failure-modes.md#the-monitors
+          runbook: runbook.md#a-monitor-runs-late

@@ -103,7 +103,7 @@ class RunbookIT {
   private Check reproduce(Runbook.Incident incident) throws Exception {
     Check again = () -> {};
     switch (incident.title()) {
-      case "Startup errors" -> start();
+      case "Startup errors", "A monitor runs late" -> start();
       case "No master is elected" -> killMasterWithoutCandidates();
       case "The master is frozen", "A write has an unknown outcome" -> {
         start();
