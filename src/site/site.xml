@@ -70,7 +70,7 @@
       <item name="Voter protocol and files" href="reference/voter-protocol.html"/>
       <item name="Differences from Redis Sentinel" href="reference/sentinel-compatibility.html"/>
       <item name="Voters on Kubernetes" href="reference/voters-on-kubernetes.html"/>
-      <item name="Upgrading from early releases" href="reference/upgrading.html"/>
+      <item name="Upgrading" href="reference/upgrading.html"/>
       <item name="Javadoc" href="apidocs/index.html"/>
     </menu>
     <menu name="Contribute">
