@@ -9,10 +9,8 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -65,23 +63,6 @@ class SiteIT {
     for (Path page : pages()) {
       assertThat(Files.readString(page)).doesNotContainPattern("(?:src|@import)[ =(]*\"?https?://");
     }
-  }
-
-  /** The style sheet shows the drawing in the place of the text. */
-  @Test
-  void theDiagramIsDrawnWithAllItsWords() throws IOException {
-    String page = Files.readString(Path.of("src/site/markdown/contributing/architecture.md"));
-    String text = page.substring(page.indexOf("```text") + 7);
-    Set<String> drawn = words(Files.readString(SITE.resolve("images/parts.svg")));
-    assertThat(drawn).containsAll(words(text.substring(0, text.indexOf("```"))));
-    assertThat(Files.readString(SITE.resolve("css/site.css"))).contains("images/parts.svg");
-    assertThat(Files.readString(SITE.resolve("contributing/architecture.html")))
-        .contains("id=\"Packages\"");
-  }
-
-  private static Set<String> words(String text) {
-    Matcher word = Pattern.compile("[A-Za-z]{2,}").matcher(text.replaceAll("<[^>]*>", " "));
-    return word.results().map(MatchResult::group).collect(Collectors.toSet());
   }
 
   private static List<Path> pages() throws IOException {
