@@ -44,11 +44,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Checks which packages are pure, and which may use time, threads and each library. */
+@Tag("slow")
 class ArchitectureTest {
   private static final String HA = "io.github.jedisfailover";
   private static final String INTERNAL = HA + ".internal..";

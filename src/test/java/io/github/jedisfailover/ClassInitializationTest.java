@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
  * happens once in hundreds of starts, and thread dumps do not report it as a deadlock. The analysis
  * follows declared call targets, but not overriding methods or lambdas.
  */
+@Tag("slow")
 class ClassInitializationTest {
   private static final String OURS = "io.github.jedisfailover";
 

@@ -15,11 +15,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Checks which package may use which. Names begin below the project's root package. */
+@Tag("slow")
 class DependencyOrderTest {
   private static final String ROOT = "io.github.jedisfailover";
   private static final String INTERNAL = ROOT + ".internal.";

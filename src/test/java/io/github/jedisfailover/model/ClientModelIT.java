@@ -6,11 +6,13 @@ import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import io.github.jedisfailover.testing.Partition;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.OptionalLong;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -19,7 +21,9 @@ import org.junit.jupiter.api.TestFactory;
  *
  * <ul>
  *   <li>By default a fixed set of seeds runs, which takes about three minutes. {@code
- *       -Dmodel.first=N} alone omits those below N.
+ *       -Dmodel.first=N} alone omits those below N. The gate runs only three of them.
+ *   <li>{@code -Dseeds.start=N -Dseeds.seconds=S} runs new seeds of each range in turn, and at
+ *       least one of each.
  *   <li>{@code -Dmodel.seed=N} replays one seed, or several that are separated by commas. A seed
  *       determines the configuration, the programs and the faults, but not the timing of threads,
  *       so a race may need several replays.
@@ -41,6 +45,7 @@ import org.junit.jupiter.api.TestFactory;
  * </ul>
  */
 @NeedsRedis7("EVAL_RO")
+@Tag("random")
 class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of
@@ -54,20 +59,56 @@ class ClientModelIT {
       "12,13,32,39,40,47,136,138,451,567,1000011,2000020,2000039,4000000,4000004,4000005,4000008,4000009,5192386"
           + ",6000002,6000003,6000010,6000016,6000045";
 
+  /** One seed with voters, one with node election, and one with interrupts of platform threads. */
+  private static final String GATE_ROUND = "12,1000011,6000016";
+
+  private static final int RANGES = 7;
+  private static final long RANGE_SIZE = 1_000_000;
+
   @TestFactory
   Stream<DynamicTest> keepsItsGuarantees() {
-    Long minutes = Long.getLong("model.minutes");
-    if (minutes != null) {
-      long first = Long.getLong("model.first", 1000);
-      return Stream.of(
-          dynamicTest("seeds from " + first, () -> explore(first, Duration.ofMinutes(minutes))));
-    }
-    return Stream.of(System.getProperty("model.seed", SHORT_ROUND).split(","))
-        .map(Long::parseLong)
-        .filter(
+    return seeds()
+        .mapToObj(
             seed ->
-                System.getProperty("model.seed") != null || seed >= Long.getLong("model.first", 0))
-        .map(seed -> dynamicTest("seed " + seed, () -> replay(seed)));
+                dynamicTest(
+                    "seed " + seed,
+                    () -> Seeds.runOne(seed, "-Dmodel.seed=" + seed, ClientModelIT::replay)));
+  }
+
+  /** The stream is lazy, so a limit on its time includes the runs of the seeds. */
+  private static LongStream seeds() {
+    OptionalLong first = Seeds.option("model.first", 0);
+    OptionalLong minutes = Seeds.option("model.minutes", 0);
+    if (minutes.isPresent()) {
+      return new Seeds.LongRun(first.orElse(1000), Duration.ofMinutes(minutes.getAsLong()))
+          .seeds(1)
+          .filter(ClientModelIT::canRun);
+    }
+    String given = System.getProperty("model.seed");
+    if (given != null) {
+      return parse(given);
+    }
+    return Seeds.longRun()
+        .map(run -> run.seeds(RANGES).map(ClientModelIT::spread).filter(ClientModelIT::canRun))
+        .orElseGet(
+            () ->
+                parse(Seeds.tier() == Seeds.Tier.GATE ? GATE_ROUND : SHORT_ROUND)
+                    .filter(seed -> seed >= first.orElse(0)));
+  }
+
+  private static LongStream parse(String seeds) {
+    if (!seeds.matches("\\d{1,18}(,\\d{1,18})*")) {
+      throw new IllegalArgumentException(
+          "model.seed must be whole numbers separated by commas, was '" + seeds + "'");
+    }
+    return Stream.of(seeds.split(",")).mapToLong(Long::parseLong);
+  }
+
+  /** Maps consecutive numbers to the ranges in turn. Multiples of four use platform threads. */
+  private static long spread(long number) {
+    long range = number % RANGES;
+    boolean platformOnly = range == RANGES - 1 && Caller.Kind.VIRTUAL.factory().isEmpty();
+    return range * RANGE_SIZE + number / RANGES * (platformOnly ? 4 : 1) % RANGE_SIZE;
   }
 
   private static void replay(long seed) {
@@ -77,24 +118,12 @@ class ClientModelIT {
     assertTrue(run.passed(), run::report);
   }
 
-  private static void explore(long first, Duration time) {
-    List<String> failures = new ArrayList<>();
-    long end = System.nanoTime() + time.toNanos();
-    long seed = first;
-    do {
-      Scenario scenario = Scenario.draw(seed++);
-      if (!missing(scenario).isEmpty()) {
-        System.out.println("seed " + scenario.seed() + " skipped: " + missing(scenario));
-        continue;
-      }
-      ScenarioRun run = runAndPrint(scenario);
-      if (!run.passed()) {
-        failures.add(run.report());
-      }
-    } while (end - System.nanoTime() > 0);
-    String heading = "%d of the seeds %d to %d failed".formatted(failures.size(), first, seed - 1);
-    System.out.println(heading);
-    assertTrue(failures.isEmpty(), () -> heading + "\n" + String.join("\n", failures));
+  private static boolean canRun(long seed) {
+    String missing = missing(Scenario.draw(seed));
+    if (!missing.isEmpty()) {
+      System.out.println("seed " + seed + " skipped: " + missing);
+    }
+    return missing.isEmpty();
   }
 
   /** Returns why the scenario cannot run here, or an empty string if it can. */

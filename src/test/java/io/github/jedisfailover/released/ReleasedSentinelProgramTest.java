@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Service managers can still start the monitor instead of {@code redis-sentinel}. Its other options
  * are those of the configuration file.
  */
+@Tag("slow")
 class ReleasedSentinelProgramTest {
   private static final String CONF = "sentinel.conf";
   private static final String OUTPUT = "output";

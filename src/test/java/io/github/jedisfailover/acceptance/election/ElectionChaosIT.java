@@ -7,6 +7,7 @@ import io.github.jedisfailover.acceptance.election.ChaosWrite.Outcome;
 import io.github.jedisfailover.testing.RedisBinary;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,10 +39,9 @@ import redis.clients.jedis.exceptions.JedisException;
  * server of embedded-redis. Partitions are left out unless the test has root and iptables. {@code
  * -Dchaos.unreachableAfter=3s} adds that setting, and raises {@code downAfter} from 1 s to 10 s.
  */
+@Tag("random")
 class ElectionChaosIT {
-  private static final int ROUNDS = Integer.getInteger("rounds", 2);
-  private static final int FIRST = Integer.getInteger("chaos.first", 1);
-  private static final long SEED = Long.getLong("chaos.seed", 8);
+  private static final long SEED = Seeds.option("chaos.seed", 0).orElse(8);
   private static final boolean CARRIED = "6.2".equals(System.getProperty("chaos.server"));
 
   /** Three new JVMs can take a minute to start on an overloaded machine. */
@@ -50,15 +51,16 @@ class ElectionChaosIT {
   private Path logs;
 
   private ChaosStage stage;
+  private List<ChaosWrite> settled;
+  private int audited;
 
   @Test
-  void everyAcknowledgedWriteSurvivesOnceAndTheGroupRecovers()
-      throws InterruptedException, IOException {
+  void everyAcknowledgedWriteSurvivesOnceAndTheGroupRecovers() throws IOException {
     try (RedisServers servers = CARRIED ? RedisServers.carried() : RedisServers.open();
         ChaosStage opened = new ChaosStage(servers, logs)) {
       stage = opened;
       try {
-        playAll();
+        summarize(servers.binary(), playAll());
       } catch (AssertionError | RuntimeException e) {
         for (RedisNode node : stage.group().nodes()) {
           Files.writeString(logs.resolve("redis-" + node.port() + ".log"), node.output());
@@ -66,21 +68,22 @@ class ElectionChaosIT {
         System.out.printf("The logs are in %s.%n%s%n", logs, stage.describe());
         throw e;
       }
-      summarize(servers.binary());
     }
   }
 
-  private void playAll() throws InterruptedException {
-    List<ChaosWrite> writes = recover();
-    int audited = 0;
-    for (int number = FIRST; number < FIRST + ROUNDS; number++) {
-      int before = writes.size();
-      writes = play(number);
-      // A fault can also destroy older writes, so the audit includes the previous round.
-      audit("round " + number, writes.subList(audited, writes.size()));
-      audited = before;
-    }
-    audit("all rounds", writes);
+  private Seeds.Range playAll() {
+    settled = recover();
+    Seeds.Range rounds = Seeds.chaos(2).run(this::playAndAudit);
+    rounds.check(count -> audit("all rounds", settled));
+    return rounds;
+  }
+
+  private void playAndAudit(long number) throws InterruptedException {
+    int before = settled.size();
+    settled = play(Math.toIntExact(number));
+    // A fault can also destroy older writes, so the audit includes the previous round.
+    audit("round " + number, settled.subList(audited, settled.size()));
+    audited = before;
   }
 
   /** Returns the writes that every node must now reflect. */
@@ -152,16 +155,16 @@ class ElectionChaosIT {
         .ignoreExceptionsInstanceOf(JedisException.class);
   }
 
-  private void summarize(RedisBinary server) {
+  private void summarize(RedisBinary server, Seeds.Range rounds) {
     Map<Outcome, Long> outcomes =
         stage.writes().stream()
             .collect(
                 Collectors.groupingBy(ChaosWrite::outcome, TreeMap::new, Collectors.counting()));
     System.out.printf(
-        "%s %s: %d rounds %s partitions, %d JVMs, epoch %d, writes %s%n",
+        "%s %s: %s %s partitions, %d JVMs, epoch %d, writes %s%n",
         server.serverName(),
         server.version(),
-        ROUNDS,
+        rounds,
         stage.canPartition() ? "with" : "without",
         stage.jvms().stream().mapToInt(ChaosJvm::starts).sum(),
         stage.jvms().get(0).status().epoch(),

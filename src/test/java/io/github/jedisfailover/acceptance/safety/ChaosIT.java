@@ -16,6 +16,7 @@ import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,10 +39,9 @@ import org.junit.jupiter.api.Test;
  * <p>Use {@code -Drounds=200} for a longer run, {@code -Dchaos.seed=...} for other faults, and
  * {@code -Dchaos.first=40 -Drounds=1} for one specific round.
  */
+@Tag("random")
 class ChaosIT {
-  private static final int ROUNDS = Integer.getInteger("rounds", 3);
-  private static final int FIRST = Integer.getInteger("chaos.first", 1);
-  private static final long SEED = Long.getLong("chaos.seed", 1);
+  private static final long SEED = Seeds.option("chaos.seed", 0).orElse(1);
   private static final int WRITERS = 4;
   private static final Duration LIMIT = Duration.ofSeconds(90);
   private static final String[] WAITS_FOR_A_REPLICA = {
@@ -74,7 +75,7 @@ class ChaosIT {
   }
 
   @Test
-  void noAcknowledgedWriteIsLostWithoutACause() throws InterruptedException {
+  void noAcknowledgedWriteIsLostWithoutACause() {
     try (RedisServers servers = RedisServers.open()) {
       group = group(servers);
       monitors = LocalMonitors.start(servers, group, Stage.DOWN_AFTER);
@@ -87,15 +88,14 @@ class ChaosIT {
               .callTimeout(Duration.ofSeconds(20))
               .build();
       try {
-        for (int round = FIRST; round < FIRST + ROUNDS; round++) {
-          runRound(round, new Random(SEED * 1_000 + round));
-        }
+        Seeds.Range rounds =
+            Seeds.chaos(3).run(round -> runRound(round, new Random(SEED * 1_000 + round)));
+        System.out.printf("chaos: %s, %d writes, lost: %s%n", rounds, written, lost);
       } finally {
         client.close();
         monitors.close();
       }
     }
-    System.out.printf("chaos: %d rounds, %d writes, lost: %s%n", ROUNDS, written, lost);
   }
 
   /** Gives each node its own IP address so that it can be partitioned separately. */
@@ -113,7 +113,7 @@ class ChaosIT {
     return group;
   }
 
-  private void runRound(int round, Random dice) throws InterruptedException {
+  private void runRound(long round, Random dice) throws InterruptedException {
     String key = "round:" + round;
     List<Fault> faults = List.of(any(dice), any(dice));
     try (Workload writes = Workload.start("chaos", WRITERS, (t, turn) -> write(key, t, turn))) {
@@ -243,7 +243,7 @@ class ChaosIT {
     return fields.get(fields.indexOf(name) + 1).toString();
   }
 
-  private void account(int round, List<Fault> faults, String key) {
+  private void account(long round, List<Fault> faults, String key) {
     RedisNode master = group.master();
     monitors.awaitAgreement(group, master);
     Set<String> kept = client.smembers(key);

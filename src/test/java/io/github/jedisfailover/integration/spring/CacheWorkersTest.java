@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +21,7 @@ import org.springframework.dao.QueryTimeoutException;
 import reactor.core.publisher.Mono;
 
 /** Checks the limits of the queue of cache writes. */
+@Tag("slow")
 class CacheWorkersTest {
   private final CompletableFuture<Boolean> recovery = new CompletableFuture<>();
 

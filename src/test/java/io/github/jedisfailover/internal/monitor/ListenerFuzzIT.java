@@ -12,6 +12,7 @@ import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LoopDelays;
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.testsupport.Waits;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -26,10 +27,9 @@ import org.junit.jupiter.api.Test;
  * loop is for busy machines; the figures are printed.
  */
 @Tag("alone") // measures how late the loop is
+@Tag("random")
 class ListenerFuzzIT {
-  private static final Duration TIME = Duration.ofSeconds(Integer.getInteger("fuzz.seconds", 5));
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
-  private static final int CLIENTS = Integer.getInteger("fuzz.clients", 4);
+  private static final long CLIENTS = Seeds.option("fuzz.clients", 1).orElse(4);
   private static final Duration DOWN_AFTER = Duration.ofSeconds(5);
   private static final int LATE_MILLIS = 1_000;
   private static final long HEAP_GROWTH = 64L << 20;
@@ -38,6 +38,16 @@ class ListenerFuzzIT {
 
   @Test
   void aVoterUnderFireWorksOnAndIsAsBeforeAfterwards() {
+    Seeds.LongRun usual = Seeds.longRun().orElse(new Seeds.LongRun(0, Duration.ofSeconds(5)));
+    long first = Seeds.option("fuzz.first", 0).orElse(usual.start());
+    long seconds = Seeds.option("fuzz.seconds", 1).orElse(Math.max(1, usual.time().toSeconds()));
+    Seeds.runOne(
+        first,
+        "-Dfuzz.first=" + first + " -Dfuzz.seconds=" + seconds,
+        seed -> fuzz(seed, Duration.ofSeconds(seconds)));
+  }
+
+  private void fuzz(long first, Duration time) {
     try (RedisServers servers = RedisServers.open()) {
       RedisGroup group = servers.group(2);
       LoopDelays delays = new LoopDelays();
@@ -55,7 +65,7 @@ class ListenerFuzzIT {
         int threads = Leaks.haThreads().size();
         long heap = heap();
 
-        underFire(victim, delays);
+        underFire(victim, delays, first, time);
 
         report(sent + " hostile inputs", delays);
         assertThat(delays.longest()).as("longest delay, ms").isLessThan(LATE_MILLIS);
@@ -73,15 +83,15 @@ class ListenerFuzzIT {
     }
   }
 
-  private void underFire(LocalVoter victim, LoopDelays delays) {
-    long until = System.nanoTime() + TIME.toNanos();
+  private void underFire(LocalVoter victim, LoopDelays delays, long first, Duration time) {
+    long until = System.nanoTime() + time.toNanos();
     try (DaemonThreads attackers = new DaemonThreads("attackers")) {
       for (int i = 0; i < CLIENTS; i++) {
         BooleanSupplier goesOn = () -> System.nanoTime() - until < 0;
         int port = victim.address().port();
-        attackers.start("attack-" + i, new HostileClient(port, FIRST + i, goesOn, sent));
+        attackers.start("attack-" + i, new HostileClient(port, first + i, goesOn, sent));
       }
-      measure(delays, TIME);
+      measure(delays, time);
     }
   }
 

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.base.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,11 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class NodeInfoTest {
-  private static final long INPUTS = Long.getLong("fuzz.inputs", 2_000);
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final List<String> VALUES =
       List.of(
           "", "0", "1", "-1", "up", "master", "slave", "ip=,port=x", "a,1,online", "keys=x", ":");
@@ -65,31 +65,35 @@ class NodeInfoTest {
 
   /** The input mixes valid and malformed fields in random order. */
   @Test
+  @Tag("random")
   void parsesValidFieldsAmongMalformedOnes() {
-    for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
-      Random dice = new Random(seed);
-      Map<String, String> good =
-          Map.of(
-              "role", "master",
-              "master_repl_offset", "" + dice.nextLong(),
-              "slave7", "ip=10.0.0.7,port=6379,state=online,offset=12,lag=" + dice.nextInt(100),
-              "db3", "keys=" + dice.nextInt(1000) + ",expires=0");
-      Map<String, String> fields = shuffled(good, dice);
-      StringBuilder text = new StringBuilder("# Keyspace\r\n");
-      fields.forEach((name, value) -> text.append(name + ":" + value + "\r\n"));
+    Seeds.fuzz(2_000)
+        .run(
+            seed -> {
+              Random dice = new Random(seed);
+              Map<String, String> good =
+                  Map.of(
+                      "role", "master",
+                      "master_repl_offset", "" + dice.nextLong(),
+                      "slave7",
+                          "ip=10.0.0.7,port=6379,state=online,offset=12,lag=" + dice.nextInt(100),
+                      "db3", "keys=" + dice.nextInt(1000) + ",expires=0");
+              Map<String, String> fields = shuffled(good, dice);
+              StringBuilder text = new StringBuilder("# Keyspace\r\n");
+              fields.forEach((name, value) -> text.append(name + ":" + value + "\r\n"));
 
-      NodeInfo info = NodeInfo.parse(text.toString());
-      assertThat(info.fields()).as("seed %d", seed).containsExactlyEntriesOf(fields);
-      assertThat(info.offset()).hasValue(Long.parseLong(good.get("master_repl_offset")));
-      assertThat(info.replicas())
-          .filteredOn(r -> r.address().equals(new NodeAddress("10.0.0.7", 6379)))
-          .singleElement()
-          .satisfies(r -> assertThat(good.get("slave7")).endsWith("lag=" + r.lagSeconds()));
-      assertThat(good.get("db3")).startsWith("keys=" + info.keys().orElseThrow() + ",");
-      assertThat(info.after("role").fields())
-          .doesNotContainKey("role")
-          .hasSizeLessThan(fields.size());
-    }
+              NodeInfo info = NodeInfo.parse(text.toString());
+              assertThat(info.fields()).containsExactlyEntriesOf(fields);
+              assertThat(info.offset()).hasValue(Long.parseLong(good.get("master_repl_offset")));
+              assertThat(info.replicas())
+                  .filteredOn(r -> r.address().equals(new NodeAddress("10.0.0.7", 6379)))
+                  .singleElement()
+                  .satisfies(r -> assertThat(good.get("slave7")).endsWith("lag=" + r.lagSeconds()));
+              assertThat(good.get("db3")).startsWith("keys=" + info.keys().orElseThrow() + ",");
+              assertThat(info.after("role").fields())
+                  .doesNotContainKey("role")
+                  .hasSizeLessThan(fields.size());
+            });
   }
 
   private static Map<String, String> shuffled(Map<String, String> good, Random dice) {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.ArrayList;
@@ -9,12 +10,15 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Simulates random partitions and delays between a master, its voters and a client. While the
  * client holds a lease, no quorum may mark the master as down. A failure reports its seed.
  */
+@Tag("random")
 class LeaseRuleRandomTest {
   private static final int SEEDS = 400;
   private static final int STEPS = 600;
@@ -23,21 +27,29 @@ class LeaseRuleRandomTest {
 
   @Test
   void noQuorumMarksTheMasterDownDuringALease() {
-    int leases = 0;
-    int downs = 0;
-    for (long seed = 0; seed < SEEDS; seed++) {
-      World world = new World(new Random(seed));
-      for (int i = 0; i < STEPS; i++) {
-        world.step();
-        boolean leased = world.leased();
-        boolean down = world.voters.stream().filter(v -> v.callsDown).count() >= world.quorum;
-        assertThat(leased && down).as("seed %s, step %s", seed, i).isFalse();
-        leases += leased ? 1 : 0;
-        downs += down ? 1 : 0;
-      }
-    }
-    assertThat(leases).as("steps with a lease").isGreaterThan(SEEDS * STEPS / 5);
-    assertThat(downs).as("steps with a quorum").isGreaterThan(SEEDS * STEPS / 20);
+    AtomicLong leases = new AtomicLong();
+    AtomicLong downs = new AtomicLong();
+    Seeds.Range seeds =
+        Seeds.fuzz(SEEDS)
+            .run(
+                seed -> {
+                  World world = new World(new Random(seed));
+                  for (int i = 0; i < STEPS; i++) {
+                    world.step();
+                    boolean leased = world.leased();
+                    boolean down =
+                        world.voters.stream().filter(v -> v.callsDown).count() >= world.quorum;
+                    assertThat(leased && down).as("step %s", i).isFalse();
+                    leases.addAndGet(leased ? 1 : 0);
+                    downs.addAndGet(down ? 1 : 0);
+                  }
+                });
+    seeds.checkFrom(
+        SEEDS,
+        n -> {
+          assertThat(leases.get()).as("steps with a lease").isGreaterThan(n * STEPS / 5);
+          assertThat(downs.get()).as("steps with a quorum").isGreaterThan(n * STEPS / 20);
+        });
   }
 
   private static final class World {

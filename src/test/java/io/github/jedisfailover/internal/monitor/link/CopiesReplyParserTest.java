@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class CopiesReplyParserTest {
@@ -33,14 +36,16 @@ class CopiesReplyParserTest {
   }
 
   @Test
+  @Tag("random")
   void randomRepliesDoNotThrowAndIncompleteRepliesYieldNoReport() {
-    Random random = new Random(1);
-    for (int i = 0; i < 20_000; i++) {
-      Object reply = any(random, 3);
-      assertThatCode(() -> CopiesReplyParser.parse(reply))
-          .as("%s", reply)
-          .doesNotThrowAnyException();
-    }
+    Seeds.fuzz(20_000)
+        .run(
+            seed -> {
+              Object reply = any(new Random(new SplittableRandom(seed).nextLong()), 3);
+              assertThatCode(() -> CopiesReplyParser.parse(reply))
+                  .as("%s", reply)
+                  .doesNotThrowAnyException();
+            });
     assertThat(CopiesReplyParser.parse(null)).isEqualTo(SyncReplicaReport.NONE);
     assertThat(CopiesReplyParser.parse(List.of(1L, 7L))).isEqualTo(SyncReplicaReport.NONE);
   }

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.Hello;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.RecordReply;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,9 +18,8 @@ import org.junit.jupiter.api.Test;
  * and what is read holds. Each input comes from its seed: {@code -Dfuzz.inputs=10000000
  * -Dfuzz.first=0} for a longer or another run.
  */
+@Tag("random")
 class ParserFuzzTest {
-  private static final long INPUTS = Long.getLong("fuzz.inputs", 20_000);
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final List<String> PIECES =
       List.of(
           ",",
@@ -98,14 +99,16 @@ class ParserFuzzTest {
   }
 
   private static void each(String sample, Consumer<String> check) {
-    for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
-      String text = damaged(sample, new Random(seed));
-      try {
-        check.accept(text);
-      } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError("seed " + seed + ": " + text, e);
-      }
-    }
+    Seeds.fuzz(20_000)
+        .run(
+            seed -> {
+              String text = damaged(sample, new Random(seed));
+              try {
+                check.accept(text);
+              } catch (RuntimeException | AssertionError e) {
+                throw new AssertionError(text, e);
+              }
+            });
   }
 
   private static String damaged(String sample, Random dice) {

@@ -3,20 +3,21 @@ package io.github.jedisfailover.internal.monitor.wire;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Wherever a network cuts the bytes of requests, right or wrong, they read the same. Every input
  * comes from its seed: {@code -Dfuzz.inputs=10000000 -Dfuzz.first=0} for a longer or another run.
  */
+@Tag("random")
 class RespChunksFuzzTest {
-  private static final long INPUTS = Long.getLong("fuzz.inputs", 20_000);
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final String ALPHABET = "*$-0123456789\r\n\r\n\"'\\x PING\0\u00ff";
 
   /** So narrow that many inputs go beyond them. */
@@ -24,15 +25,17 @@ class RespChunksFuzzTest {
 
   @Test
   void cutsChangeNothing() {
-    for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
-      Random dice = new Random(seed);
-      byte[] bytes = bytes(dice);
-      List<Object> whole = read(bytes, left -> left);
-      assertThat(read(bytes, left -> 1)).as("seed %d, byte by byte", seed).isEqualTo(whole);
-      assertThat(read(bytes, left -> 1 + dice.nextInt(Math.min(left, 9))))
-          .as("seed %d, cut", seed)
-          .isEqualTo(whole);
-    }
+    Seeds.fuzz(20_000)
+        .run(
+            seed -> {
+              Random dice = new Random(seed);
+              byte[] bytes = bytes(dice);
+              List<Object> whole = read(bytes, left -> left);
+              assertThat(read(bytes, left -> 1)).as("byte by byte").isEqualTo(whole);
+              assertThat(read(bytes, left -> 1 + dice.nextInt(Math.min(left, 9))))
+                  .as("cut")
+                  .isEqualTo(whole);
+            });
   }
 
   /** The requests, and whether the end is wrong. */

@@ -4,10 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -136,27 +138,31 @@ class RespCodecTest {
   }
 
   @Test
+  @Tag("random")
   void randomBytesGiveRequestsOrTheDeclaredErrorAndBoundedMemory() {
     String alphabet = "*$:+-0123456789\r\n\r\nPING \0\u00ff";
-    for (int seed = 0; seed < 3_000; seed++) {
-      Random random = new Random(seed);
-      RespCodec fuzzed = new RespCodec(RequestLimits.DEFAULT);
-      try {
-        for (int i = 0; i < 40; i++) {
-          byte[] bytes = new byte[1 + random.nextInt(8_000)];
-          for (int b = 0; b < bytes.length; b++) {
-            bytes[b] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
-          }
-          fuzzed.feed(bytes, 0, bytes.length);
-          while (fuzzed.next().isPresent()) {
-            // only reading
-          }
-        }
-      } catch (RespProtocolException expected) {
-        assertThat(expected).hasMessageStartingWith("Protocol error");
-      }
-      assertThat(fuzzed.capacity()).isLessThanOrEqualTo(4 * RequestLimits.DEFAULT.requestBytes());
-    }
+    Seeds.fuzz(3_000)
+        .run(
+            seed -> {
+              Random random = new Random(seed);
+              RespCodec fuzzed = new RespCodec(RequestLimits.DEFAULT);
+              try {
+                for (int i = 0; i < 40; i++) {
+                  byte[] bytes = new byte[1 + random.nextInt(8_000)];
+                  for (int b = 0; b < bytes.length; b++) {
+                    bytes[b] = (byte) alphabet.charAt(random.nextInt(alphabet.length()));
+                  }
+                  fuzzed.feed(bytes, 0, bytes.length);
+                  while (fuzzed.next().isPresent()) {
+                    // only reading
+                  }
+                }
+              } catch (RespProtocolException expected) {
+                assertThat(expected).hasMessageStartingWith("Protocol error");
+              }
+              assertThat(fuzzed.capacity())
+                  .isLessThanOrEqualTo(4 * RequestLimits.DEFAULT.requestBytes());
+            });
   }
 
   /** Quadratic work here would take minutes: whoever drips must not keep a core busy. */

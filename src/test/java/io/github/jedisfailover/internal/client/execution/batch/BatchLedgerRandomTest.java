@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.client.execution.batch.BatchLedger.Effect;
 import io.github.jedisfailover.internal.client.execution.batch.BatchLedger.Reply;
 import io.github.jedisfailover.internal.client.execution.batch.BatchLedger.Verdict;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -18,16 +19,18 @@ import org.junit.jupiter.api.Test;
  * seed.
  */
 @Tag("slow")
+@Tag("random")
 class BatchLedgerRandomTest {
-  private static final int SEEDS = 200_000;
 
   @Test
   void nothingRunsTwiceAndNothingRunsOutOfOrder() {
-    for (long seed = 0; seed < SEEDS; seed++) {
-      Run run = new Run(new Random(seed));
-      run.toTheEnd();
-      run.check("seed " + seed);
-    }
+    Seeds.slowFuzz(200_000)
+        .run(
+            seed -> {
+              Run run = new Run(new Random(seed));
+              run.toTheEnd();
+              run.check("seed " + seed);
+            });
   }
 
   private static final class Run {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,9 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * With {@code copies}, voters replace a failed master without an operator if its replicas have all
  * acknowledged writes. {@link SimCopies} checks every promotion for lost writes.
  */
+@Tag("random")
 class CopiesRecoverySimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(5, 50);
 
   @Test
   void theNewMasterCrashesJustAfterASwitchover() {
@@ -147,7 +146,7 @@ class CopiesRecoverySimulationTest {
   }
 
   private static void play(Consumer<SimWorld> script) {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> play(seed, script));
+    Seeds.simulation(10, 50).runInParallel(seed -> play(seed, script));
   }
 
   private static void play(long seed, Consumer<SimWorld> script) {
@@ -164,7 +163,7 @@ class CopiesRecoverySimulationTest {
       w.invariants.check(w.copies.confirmations > 0, "no write was acknowledged");
       script.accept(w);
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+      throw new AssertionError(e.getMessage() + "\n" + story, e);
     }
   }
 

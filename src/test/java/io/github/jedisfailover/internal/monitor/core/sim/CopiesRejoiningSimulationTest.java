@@ -2,15 +2,15 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.function.Consumer;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * With voters and {@code copies}, the master crashes while the former one rejoins. {@link
  * SimCopies} checks every promotion for lost writes.
  */
+@Tag("random")
 class CopiesRejoiningSimulationTest {
-  private static final long SEEDS = Seeds.count(10, 100);
 
   @Test
   void aCaughtUpReplicaIsPromotedWhileTheFormerMasterWaits() {
@@ -72,7 +72,7 @@ class CopiesRejoiningSimulationTest {
   }
 
   private static void play(Consumer<Stage> script) {
-    LongStream.range(Seeds.FIRST, Seeds.FIRST + SEEDS).forEach(seed -> play(seed, script));
+    Seeds.simulation(20, 100).run(seed -> play(seed, script));
   }
 
   private static void play(long seed, Consumer<Stage> script) {
@@ -85,7 +85,7 @@ class CopiesRejoiningSimulationTest {
       w.runFor(6_000);
       script.accept(new Stage(w, new Accidents(w), w.random));
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+      throw new AssertionError(e.getMessage() + "\n" + story, e);
     }
   }
 }

@@ -1,15 +1,15 @@
 package io.github.jedisfailover.internal.monitor.core.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.github.jedisfailover.internal.monitor.core.sim.CopiesRun.Exemption;
 import io.github.jedisfailover.testsupport.Seeds;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -20,8 +20,6 @@ import org.junit.jupiter.params.provider.ValueSource;
  * -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class CopiesSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(50, 500);
 
   /** How many of 1,000 runs may need each exemption. */
   private static final Map<Exemption, Integer> CAPS =
@@ -38,13 +36,18 @@ class CopiesSimulationTest {
   private final Map<Exemption, Long> exemptions = new ConcurrentSkipListMap<>();
 
   @Test
+  @Tag("random")
   void losesNoAcknowledgedWrite() {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> run(seed, false));
+    Seeds.Range seeds = Seeds.simulation(200, 500).runInParallel(seed -> run(seed, false));
     System.out.printf(
-        "simulation of copies: %d seeds from %d, %d confirmations, %d promotions, %s%n",
-        SEEDS, FIRST, confirmations.get(), promotions.get(), exemptions);
-    assertThat(promotions.get()).as("promotions").isGreaterThanOrEqualTo(SEEDS / 2);
-    Caps.check(exemptions, CAPS, SEEDS);
+        "simulation of copies: %s, %d confirmations, %d promotions, %s%n",
+        seeds, confirmations.get(), promotions.get(), exemptions);
+    seeds.checkFrom(
+        50,
+        n -> {
+          assertThat(promotions.get()).as("promotions").isGreaterThanOrEqualTo(n / 2);
+          Caps.check(exemptions, CAPS, n);
+        });
   }
 
   /**
@@ -58,47 +61,52 @@ class CopiesSimulationTest {
   }
 
   @Test
+  @Tag("random")
   void losesNoWriteThatARestartedMasterLacks() {
-    for (long seed = FIRST; seed < FIRST + 50; seed++) {
-      CopiesRun run = CopiesRun.of(seed, true);
-      assertThatCode(run::masterReturnsWithoutItsLastWrites)
-          .as("seed %d", seed)
-          .doesNotThrowAnyException();
-      assertThat(run.confirmations()).isPositive();
-      assertThat(run.leftToPeople()).as("seed %d", seed).isFalse();
-    }
+    Seeds.simulation(50, 50)
+        .run(
+            seed -> {
+              CopiesRun run = CopiesRun.of(seed, true);
+              run.masterReturnsWithoutItsLastWrites();
+              assertThat(run.confirmations()).isPositive();
+              assertThat(run.leftToPeople()).isFalse();
+            });
   }
 
-  /** Uses the seeds with {@code copies} 1, because too few replicas may remain for 2. */
+  /**
+   * Uses the odd worlds, which have {@code copies} 1, because too few replicas may remain for 2.
+   */
   @ParameterizedTest(name = "the voters have had their time: {0}")
   @ValueSource(booleans = {false, true})
+  @Tag("random")
   void losesNoWriteThatARemovedReplicaHasAcknowledged(boolean calm) {
-    for (long seed = FIRST | 1; seed < FIRST + Math.max(2, SEEDS / 10); seed += 2) {
-      CopiesRun run = CopiesRun.of(seed, calm);
-      assertThatCode(run::replicaIsRemoved).as("seed %d", seed).doesNotThrowAnyException();
-      assertThat(run.confirmations()).isPositive();
-      assertThat(calm && run.leftToPeople()).as("seed %d is left to people", seed).isFalse();
-    }
+    Seeds.simulation(10, 25)
+        .run(
+            seed -> {
+              CopiesRun run = CopiesRun.of(2 * seed - 1, calm);
+              run.replicaIsRemoved();
+              assertThat(run.confirmations()).isPositive();
+              assertThat(calm && run.leftToPeople()).as("needs an operator").isFalse();
+            });
   }
 
   /** The group recovers between the faults. */
   @Test
+  @Tag("random")
   void survivesEachSingleFaultWithoutAnOperator() {
-    LongStream.range(FIRST, FIRST + Math.max(1, SEEDS / 5))
-        .parallel()
-        .forEach(seed -> run(seed, true));
-    assertThat(exemptions).isEmpty();
+    Seeds.simulation(20, 100).runInParallel(seed -> assertThat(run(seed, true)).isEmpty());
   }
 
-  private void run(long seed, boolean calm) {
+  /** Returns the exemptions that the run needed. */
+  private List<Exemption> run(long seed, boolean calm) {
     CopiesRun run = CopiesRun.of(seed, calm);
     if (run.failure() != null) {
       throw new AssertionError(CopiesRun.story(seed, calm));
     }
     confirmations.addAndGet(run.confirmations());
     promotions.addAndGet(run.promotions());
-    Stream.of(Exemption.values())
-        .filter(run::needed)
-        .forEach(e -> exemptions.merge(e, 1L, Long::sum));
+    List<Exemption> needed = Stream.of(Exemption.values()).filter(run::needed).toList();
+    needed.forEach(e -> exemptions.merge(e, 1L, Long::sum));
+    return needed;
   }
 }

@@ -7,10 +7,8 @@ import io.github.jedisfailover.testsupport.Seeds;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,13 +20,12 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A failure prints its history; {@code -Dsimulation.first=SEED -Dsimulation.seeds=1} replays it.
  */
 class DataSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
   private static final String OPERATOR = "operator needed";
 
   /** The totals of fewer histories are not significant. */
   private static final long ENOUGH = 500;
 
-  private static final long SEEDS = Seeds.count(50, ENOUGH);
+  private static final long ENOUGH_FOR_CAPS = 50;
 
   /** How many of 1,000 histories may need each exemption. {@link Verdict} gives the reasons. */
   private static final Map<Verdict, Integer> CAPS =
@@ -65,53 +62,60 @@ class DataSimulationTest {
 
   private final Map<String, Long> totals = new TreeMap<>();
 
-  private final SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
-
   @Test
+  @Tag("random")
   void isNeverWorseThanSentinelExceptWhereDocumented() {
     compareAll(false);
   }
 
   /** Sentinel's nodes keep their addresses, so a move must cost no more than a restart. */
   @Test
+  @Tag("random")
   void followsHostNamesToOtherAddresses() {
-    compareAll(true);
-    assertThat(totals.get("moves")).isGreaterThanOrEqualTo(SEEDS / 2);
-    assertThat(exemptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
-        .isLessThanOrEqualTo(1 + SEEDS / 1_000);
+    compareAll(true)
+        .checkFrom(
+            ENOUGH_FOR_CAPS,
+            n -> {
+              assertThat(totals.get("moves")).isGreaterThanOrEqualTo(n / 2);
+              assertThat(exemptions.getOrDefault(Verdict.MISSED_MOVE, 0L))
+                  .isLessThanOrEqualTo(1 + n / 1_000);
+            });
   }
 
   /** Monitors without state start while the master's name does not resolve. */
   @ParameterizedTest
   @ValueSource(longs = {5336, 7496, 10744, 15684})
+  @Tag("slow")
   void replacesAnUnresolvedNameWithItsAddress(long seed) {
     compare(seed, true);
-    assertThat(failures).isEmpty();
   }
 
-  private void compareAll(boolean names) {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(seed -> compare(seed, names));
+  private Seeds.Range compareAll(boolean names) {
+    Seeds.Range seeds =
+        Seeds.simulation(ENOUGH, ENOUGH).runInParallel(seed -> compare(seed, names));
 
-    System.out.printf("simulation of data: %d seeds from %d, %s%n", SEEDS, FIRST, totals);
+    System.out.printf("simulation of data: %s, %s%n", seeds, totals);
     histories.forEach(
         (verdict, count) ->
             System.out.printf(
                 "%7d histories, %5d exempted: %s%n",
                 count, exemptions.getOrDefault(verdict, 0L), verdict.text));
-    if (!failures.isEmpty()) {
-      long first = failures.firstKey();
-      throw new AssertionError(
-          "seeds " + failures.keySet() + " fail. The first:\n" + story(first, names),
-          failures.get(first));
-    }
-    Caps.check(exemptions, CAPS, SEEDS);
-    Caps.check(Map.of(OPERATOR, totals.get(OPERATOR)), OPERATOR_CAP, SEEDS);
-    if (SEEDS >= ENOUGH) {
-      assertThat(totals.get("decisions")).isGreaterThan(SEEDS / 2);
-      assertThat(totals.get("writes lost")).isLessThan(totals.get("writes lost by Sentinel"));
-      // With names, more nodes have an AOF and fewer refuse connections, so fewer decisions differ.
-      assertThat(histories.get(Verdict.BETTER)).isGreaterThan(SEEDS / (names ? 15 : 10));
-    }
+    seeds.checkFrom(
+        ENOUGH_FOR_CAPS,
+        n -> {
+          Caps.check(exemptions, CAPS, n);
+          Caps.check(Map.of(OPERATOR, totals.get(OPERATOR)), OPERATOR_CAP, n);
+        });
+    seeds.checkFrom(
+        ENOUGH,
+        n -> {
+          assertThat(totals.get("decisions")).isGreaterThan(n / 2);
+          assertThat(totals.get("writes lost")).isLessThan(totals.get("writes lost by Sentinel"));
+          // With names, more nodes have an AOF and fewer refuse connections, so fewer decisions
+          // differ.
+          assertThat(histories.get(Verdict.BETTER)).isGreaterThan(n / (names ? 15 : 10));
+        });
+    return seeds;
   }
 
   private void compare(long seed, boolean names) {
@@ -120,8 +124,7 @@ class DataSimulationTest {
       DataRun ours = new DataRun(seed, Departures.ALL, names, null).play();
       count(ours.comparedWith(sentinel), ours, sentinel);
     } catch (AssertionError | RuntimeException e) {
-      System.out.println("seed " + seed + " fails: " + e);
-      failures.put(seed, e);
+      throw new AssertionError(e + "\n" + story(seed, names), e);
     }
   }
 

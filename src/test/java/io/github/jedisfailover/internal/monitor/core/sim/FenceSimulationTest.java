@@ -7,9 +7,8 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -18,46 +17,41 @@ import org.junit.jupiter.api.Test;
  * -Dsimulation.seeds=1} replays a failure.
  */
 class FenceSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(12, 250);
 
   private final AtomicLong confirmed = new AtomicLong();
   private final AtomicLong refused = new AtomicLong();
 
   @Test
+  @Tag("random")
   void noWriteOfAReplacedMasterIsAcknowledged() {
-    List<AssertionError> failures =
-        LongStream.range(FIRST, FIRST + SEEDS)
-            .parallel()
-            .mapToObj(this::failureOf)
-            .flatMap(Optional::stream)
-            .toList();
-    assertThat(failures).isEmpty();
+    Seeds.Range seeds = Seeds.simulation(50, 250).runInParallel(this::run);
     System.out.printf(
-        "simulation of the fence: %d seeds from %d, %d writes confirmed, %d of replaced masters refused%n",
-        SEEDS, FIRST, confirmed.get(), refused.get());
-    assertThat(confirmed.get()).isGreaterThan(SEEDS);
-    assertThat(refused.get()).isGreaterThanOrEqualTo(SEEDS / 2);
+        "simulation of the fence: %s, %d writes confirmed, %d of replaced masters refused%n",
+        seeds, confirmed.get(), refused.get());
+    seeds.checkFrom(
+        12,
+        n -> {
+          assertThat(confirmed.get()).isGreaterThan(n);
+          assertThat(refused.get()).isGreaterThanOrEqualTo(n / 2);
+        });
   }
 
   /** A voter elects a leader, loses its state, and restarts next to the replaced master. */
   @Test
   void aVoterThatLostItsStateGrantsNoLease() {
-    assertThat(failureOf(16_185)).isEmpty();
+    run(16_185);
   }
 
-  private Optional<AssertionError> failureOf(long seed) {
+  private void run(long seed) {
     Story story = new Story();
     SimWorld w = new SimWorld(seed, false, story);
     try {
       play(w);
     } catch (AssertionError e) {
-      return Optional.of(
-          new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e));
+      throw new AssertionError(e.getMessage() + "\n" + story, e);
     }
     confirmed.addAndGet(w.fence.confirmed);
     refused.addAndGet(w.fence.refused);
-    return Optional.empty();
   }
 
   private static void play(SimWorld w) {

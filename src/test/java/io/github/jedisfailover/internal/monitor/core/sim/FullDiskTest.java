@@ -3,23 +3,26 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.testsupport.Seeds;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One voter cannot store its votes when the master crashes. */
+@Tag("random")
 class FullDiskTest {
   /** Some seeds begin with a split vote, in which every other voter is needed. */
-  private static final long SEEDS = Seeds.count(20, 200);
+  private static final Seeds SEEDS = Seeds.simulation(50, 200);
 
   @Test
   void theOtherVotersFailOverWithoutDelay() {
-    for (long seed = Seeds.FIRST; seed < Seeds.FIRST + SEEDS; seed++) {
-      SimWorld world = new SimWorld(seed);
-      world.faults = false;
-      world.runFor(6_000);
-      world.monitors.get((int) (seed % world.monitors.size())).diskFull = true;
-      world.nodes.get(world.nodeOrder.get(0)).alive = false;
-      world.runFor(3_000);
-      assertThat(world.invariants.promotions).as("seed %d", seed).isOne();
-    }
+    SEEDS.run(
+        seed -> {
+          SimWorld world = new SimWorld(seed);
+          world.faults = false;
+          world.runFor(6_000);
+          world.monitors.get((int) (seed % world.monitors.size())).diskFull = true;
+          world.nodes.get(world.nodeOrder.get(0)).alive = false;
+          world.runFor(3_000);
+          assertThat(world.invariants.promotions).isOne();
+        });
   }
 }

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -21,8 +21,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * groups with configured voters, half to groups that sit in one quorum with Sentinels.
  */
 class SentinelSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(50, 500);
 
   /** Every seed that ever failed. */
   @ParameterizedTest(name = "seed {0}: {1}")
@@ -33,6 +31,7 @@ class SentinelSimulationTest {
     "8013, a voter without memory took another node for the master of a group in epoch 0",
     "13226, two voters lost their memory in turn while a vote request was under way",
   })
+  @Tag("slow")
   void staysMended(long seed, String story) {
     assertThat(run(seed).allAgreeOnAReachableMaster()).as(story).isTrue();
   }
@@ -45,28 +44,33 @@ class SentinelSimulationTest {
   }
 
   @Test
+  @Tag("random")
   void staysSafeUnderFaultsAndRecoversAfterThem() {
-    runAll(false, SEEDS);
+    runAll(false, Seeds.simulation(100, 500), 50);
   }
 
   /** Groups with members that follow exactly Sentinel's rules. */
   @Test
+  @Tag("random")
   void sitsInOneQuorumWithSentinels() {
-    runAll(true, Math.max(1, SEEDS / 2));
+    runAll(true, Seeds.simulation(50, 250), 25);
   }
 
   /** All members ours, nothing else goes wrong: the data must be saved each time. */
   @Test
+  @Tag("random")
   void aMasterThatReturnsEmptyIsReplacedBeforeItEmptiesItsReplicas() {
-    for (long seed = FIRST; seed < FIRST + 50; seed++) {
-      SimWorld world = new SimWorld(seed);
-      world.faults = false;
-      world.runFor(6_000);
-      MixedGroup.emptyMaster(world, 50 + seed % 900);
-      world.runFor(60_000);
-      assertThat(world.allAgreeOnAReachableMaster()).as("seed %d", seed).isTrue();
-      assertThat(world.nodes.values()).as("seed %d", seed).allMatch(n -> n.data.keys() > 0);
-    }
+    Seeds.simulation(50, 50)
+        .run(
+            seed -> {
+              SimWorld world = new SimWorld(seed);
+              world.faults = false;
+              world.runFor(6_000);
+              MixedGroup.emptyMaster(world, 50 + seed % 900);
+              world.runFor(60_000);
+              assertThat(world.allAgreeOnAReachableMaster()).isTrue();
+              assertThat(world.nodes.values()).allMatch(n -> n.data.keys() > 0);
+            });
   }
 
   /**
@@ -74,23 +78,26 @@ class SentinelSimulationTest {
    * replaced; a master that does not come back is, within seconds and not after 30 s of TILT.
    */
   @Test
+  @Tag("random")
   void aStallOfTheWholeMachineIsNoReasonForAFailoverAndDelaysNone() {
-    for (long seed = FIRST; seed < FIRST + 100; seed++) {
-      SimWorld world = new SimWorld(seed);
-      world.faults = false;
-      world.runFor(8_000);
-      int stall = 2_500 + (int) (seed * 97 % 20_000);
-      world.monitors.forEach(m -> m.stalledUntil = world.now + stall);
-      world.nodes.values().forEach(n -> n.frozenUntil = world.now + stall);
-      world.runFor(stall + 12_000);
-      assertThat(world.invariants.promotions).as("seed %d", seed).isZero();
+    Seeds.simulation(100, 100)
+        .run(
+            seed -> {
+              SimWorld world = new SimWorld(seed);
+              world.faults = false;
+              world.runFor(8_000);
+              int stall = 2_500 + (int) (seed * 97 % 20_000);
+              world.monitors.forEach(m -> m.stalledUntil = world.now + stall);
+              world.nodes.values().forEach(n -> n.frozenUntil = world.now + stall);
+              world.runFor(stall + 12_000);
+              assertThat(world.invariants.promotions).isZero();
 
-      world.monitors.forEach(m -> m.stalledUntil = world.now + stall);
-      world.nodes.values().forEach(n -> n.frozenUntil = world.now + stall);
-      world.nodes.get(world.nodeOrder.get(0)).alive = false;
-      world.runFor(stall + 12_000);
-      assertThat(world.invariants.promotions).as("seed %d", seed).isEqualTo(1);
-    }
+              world.monitors.forEach(m -> m.stalledUntil = world.now + stall);
+              world.nodes.values().forEach(n -> n.frozenUntil = world.now + stall);
+              world.nodes.get(world.nodeOrder.get(0)).alive = false;
+              world.runFor(stall + 12_000);
+              assertThat(world.invariants.promotions).isEqualTo(1);
+            });
   }
 
   /**
@@ -98,50 +105,55 @@ class SentinelSimulationTest {
    * is no death. A real one is noticed long before the time that silence takes.
    */
   @Test
+  @Tag("random")
   void aDeadMasterIsReplacedAtOnceAndOneThatOnlyRefusesMonitorsIsNot() {
-    for (long seed = FIRST; seed < FIRST + 100; seed++) {
-      SimWorld world = new SimWorld(seed);
-      world.faults = false;
-      world.runFor(8_000);
-      SimRedis master = world.nodes.get(world.nodeOrder.get(0));
-      world.monitors.forEach(m -> world.refuse(m.address, master.address, 700));
-      world.runFor(5_000);
-      assertThat(world.invariants.promotions).as("seed %d", seed).isZero();
+    Seeds.simulation(100, 100)
+        .run(
+            seed -> {
+              SimWorld world = new SimWorld(seed);
+              world.faults = false;
+              world.runFor(8_000);
+              SimRedis master = world.nodes.get(world.nodeOrder.get(0));
+              world.monitors.forEach(m -> world.refuse(m.address, master.address, 700));
+              world.runFor(5_000);
+              assertThat(world.invariants.promotions).isZero();
 
-      master.end(world.now, false);
-      world.runFor(700);
-      assertThat(world.invariants.promotions).as("seed %d", seed).isEqualTo(1);
-    }
+              master.end(world.now, false);
+              world.runFor(700);
+              assertThat(world.invariants.promotions).isEqualTo(1);
+            });
   }
 
   /** An operator's orders while everything else goes wrong; the invariants are the same. */
   @Test
+  @Tag("random")
   void switchoversStaySafeUnderFaults() {
     AtomicLong handovers = new AtomicLong();
-    long seeds = Math.max(1, SEEDS / 10);
-    LongStream.range(FIRST, FIRST + seeds)
-        .parallel()
-        .forEach(
-            seed ->
-                handovers.addAndGet(
-                    run(seed, false, later(SentinelSimulationTest::switchOver)).handovers));
-    System.out.printf(
-        "switchovers under faults: %d seeds, %d handed over%n", seeds, handovers.get());
-    assertThat(handovers.get()).isGreaterThanOrEqualTo(seeds / 2);
+    Seeds.Range seeds =
+        Seeds.simulation(20, 50)
+            .runInParallel(
+                seed ->
+                    handovers.addAndGet(
+                        run(seed, false, later(SentinelSimulationTest::switchOver)).handovers));
+    System.out.printf("switchovers under faults: %s, %d handed over%n", seeds, handovers.get());
+    seeds.checkFrom(5, n -> assertThat(handovers.get()).isGreaterThanOrEqualTo(n / 2));
   }
 
   /** People decide, on both sides of a cut too, while everything else goes wrong. */
   @Test
+  @Tag("random")
   void decisionsOfPeopleAreFollowedByAllOnceTheyMeet() {
     AtomicLong promotions = new AtomicLong();
-    LongStream.range(FIRST, FIRST + Math.max(1, SEEDS / 10))
-        .parallel()
-        .forEach(
-            seed ->
-                promotions.addAndGet(
-                    run(seed, false, later(SentinelSimulationTest::decide)).invariants.promotions));
+    Seeds.Range seeds =
+        Seeds.simulation(20, 50)
+            .runInParallel(
+                seed ->
+                    promotions.addAndGet(
+                        run(seed, false, later(SentinelSimulationTest::decide))
+                            .invariants
+                            .promotions));
     System.out.printf("decisions of people: %d promotions%n", promotions.get());
-    assertThat(promotions.get()).isPositive();
+    seeds.checkFrom(5, n -> assertThat(promotions.get()).isPositive());
   }
 
   /** In the middle of what the fault leads to. */
@@ -163,13 +175,12 @@ class SentinelSimulationTest {
 
   /** Nothing else goes wrong: whatever was written is there after the switch. */
   @Test
+  @Tag("random")
   void aSwitchoverLosesNothing() {
-    long handovers =
-        LongStream.range(FIRST, FIRST + 100)
-            .parallel()
-            .map(SentinelSimulationTest::handoversWithoutLoss)
-            .sum();
-    assertThat(handovers).isGreaterThan(250);
+    AtomicLong handovers = new AtomicLong();
+    Seeds.simulation(100, 100)
+        .runInParallel(seed -> handovers.addAndGet(handoversWithoutLoss(seed)))
+        .checkFrom(100, n -> assertThat(handovers.get()).isGreaterThan(n * 5 / 2));
   }
 
   private static long handoversWithoutLoss(long seed) {
@@ -180,8 +191,8 @@ class SentinelSimulationTest {
       switchOver(world, new Random(seed * 31 + i));
       world.runFor(20_000);
     }
-    assertThat(world.lostInHandover).as("seed %d", seed).isZero();
-    assertThat(world.allAgreeOnAReachableMaster()).as("seed %d", seed).isTrue();
+    assertThat(world.lostInHandover).isZero();
+    assertThat(world.allAgreeOnAReachableMaster()).isTrue();
     return world.handovers;
   }
 
@@ -191,23 +202,25 @@ class SentinelSimulationTest {
     world.input(monitor, monitor.life, new CoreInput.Operator(-1, order));
   }
 
-  private static void runAll(boolean mixed, long seeds) {
+  private static void runAll(boolean mixed, Seeds seeds, long enough) {
     AtomicLong promotions = new AtomicLong();
     AtomicLong steps = new AtomicLong();
-    LongStream.range(FIRST, FIRST + seeds)
-        .parallel()
-        .forEach(
+    Seeds.Range range =
+        seeds.runInParallel(
             seed -> {
               SimWorld world = run(seed, mixed);
               promotions.addAndGet(world.invariants.promotions);
               steps.addAndGet(world.steps);
             });
     System.out.printf(
-        "simulation%s: %d seeds from %d, %d steps, %d promotions, 0 violations%n",
-        mixed ? " with Sentinels" : "", seeds, FIRST, steps.get(), promotions.get());
-    assertThat(promotions.get())
-        .as("the faults must make the monitors work, or nothing was tested")
-        .isGreaterThanOrEqualTo(seeds / 2);
+        "simulation%s: %s, %d steps, %d promotions, 0 violations%n",
+        mixed ? " with Sentinels" : "", range, steps.get(), promotions.get());
+    range.checkFrom(
+        enough,
+        n ->
+            assertThat(promotions.get())
+                .as("the faults must make the monitors work, or nothing was tested")
+                .isGreaterThanOrEqualTo(n / 2));
   }
 
   private static SimWorld run(long seed) {

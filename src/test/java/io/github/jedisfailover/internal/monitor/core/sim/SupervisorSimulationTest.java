@@ -3,7 +3,7 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.internal.monitor.core.settings.Departures;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -11,13 +11,12 @@ import org.junit.jupiter.api.Test;
  * each voter can see it at a different step. {@code -Dsimulation.first=SEED -Dsimulation.seeds=1}
  * replays a failure.
  */
+@Tag("random")
 class SupervisorSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(50, 500);
 
   @Test
   void writesResumeBeforeTheTimeoutAndEveryVoterReportsTheCause() {
-    LongStream.range(FIRST, FIRST + SEEDS).parallel().forEach(SupervisorSimulationTest::run);
+    Seeds.simulation(100, 500).runInParallel(SupervisorSimulationTest::run);
   }
 
   static void run(long seed) {
@@ -29,7 +28,7 @@ class SupervisorSimulationTest {
     try {
       play(w);
     } catch (AssertionError e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+      throw new AssertionError(e.getMessage() + "\n" + story, e);
     }
   }
 

@@ -3,20 +3,20 @@ package io.github.jedisfailover.internal.monitor.core.sim;
 import io.github.jedisfailover.internal.monitor.core.settings.MasterOption;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * All nodes restart in a group with {@code copies} and {@code whenUncertain: promote}. The last
  * master's append-only file has all acknowledged writes, so {@link SimCopies} must find none lost.
  */
+@Tag("random")
 class UncertainRestartSimulationTest {
-  private static final long SEEDS = Seeds.count(10, 100);
   private static final int LIMIT_MILLIS = 30_000;
 
   @Test
   void votersKeepTheLastMastersWrites() {
-    LongStream.range(Seeds.FIRST, Seeds.FIRST + SEEDS).parallel().forEach(seed -> play(seed));
+    Seeds.simulation(20, 100).runInParallel(seed -> play(seed));
   }
 
   private static void play(long seed) {
@@ -27,7 +27,7 @@ class UncertainRestartSimulationTest {
     try {
       restartAll(new Stage(w, new Accidents(w), w.random));
     } catch (AssertionError | RuntimeException e) {
-      throw new AssertionError("seed " + seed + ": " + e.getMessage() + "\n" + story, e);
+      throw new AssertionError(e.getMessage() + "\n" + story, e);
     }
   }
 

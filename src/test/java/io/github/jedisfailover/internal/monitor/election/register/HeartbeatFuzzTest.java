@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -65,6 +66,7 @@ class HeartbeatFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void aHeartbeatSurvivesTheRoundTrip() {
     forEachSeed(
         random -> {
@@ -74,6 +76,7 @@ class HeartbeatFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void aDamagedHeartbeatIsRejectedOrKeepsItsRecord() {
     forEachSeed(
         random -> {

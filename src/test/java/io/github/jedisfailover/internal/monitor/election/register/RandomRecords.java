@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.election.register;
 
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.testsupport.Seeds;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Creates random records and damages texts, for the fuzz tests of this package. */
 final class RandomRecords {
-  private static final long INPUTS = Long.getLong("fuzz.inputs", 500);
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final List<String> PIECES =
       List.of(
           " ",
@@ -45,13 +44,7 @@ final class RandomRecords {
 
   /** Runs the check for each seed, and names the seed if it fails. */
   static void forEachSeed(Consumer<Random> check) {
-    for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
-      try {
-        check.accept(new Random(new SplittableRandom(seed).nextLong()));
-      } catch (AssertionError | RuntimeException e) {
-        throw new AssertionError("Replay with -Dfuzz.inputs=1 -Dfuzz.first=" + seed, e);
-      }
-    }
+    Seeds.fuzz(500).run(seed -> check.accept(new Random(new SplittableRandom(seed).nextLong())));
   }
 
   static String id(Random random) {

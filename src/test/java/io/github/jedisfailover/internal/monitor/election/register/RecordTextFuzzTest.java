@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.Test;
  */
 class RecordTextFuzzTest {
   @Test
+  @Tag("random")
   void aRecordIsOneWordAndSurvivesTheRoundTrip() {
     forEachSeed(
         random -> {
@@ -33,6 +35,7 @@ class RecordTextFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void aDamagedWordIsRejectedOrUnchanged() {
     forEachSeed(
         random -> {
@@ -43,6 +46,7 @@ class RecordTextFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void damagedLinesAreRejectedOrGiveARecordThatCanBeWritten() {
     forEachSeed(
         random ->

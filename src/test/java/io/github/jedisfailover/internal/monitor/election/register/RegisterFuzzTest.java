@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ class RegisterFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void aRegisterNeedsNoQuotesAndSurvivesTheRoundTrip() {
     forEachSeed(
         random -> {
@@ -41,6 +43,7 @@ class RegisterFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void aDamagedRegisterIsNeverTrusted() {
     forEachSeed(
         random -> {
@@ -58,6 +61,7 @@ class RegisterFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void anyTextWithACorrectChecksumIsParsedWithoutAnException() {
     forEachSeed(
         random -> {

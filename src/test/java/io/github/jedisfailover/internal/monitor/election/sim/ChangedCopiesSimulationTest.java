@@ -6,13 +6,12 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.LongStream;
+import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Deployments change {@code copies}. {@link WriteCheck} fails if an acknowledged write is lost. */
 class ChangedCopiesSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
-  private static final long SEEDS = Seeds.count(10, 100);
 
   @Test
   void theValueStaysIfAllClientsAskForMoreThanThereAreReplicas() {
@@ -29,6 +28,7 @@ class ChangedCopiesSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void writesBetweenALoweringAndARaiseSurviveAFailover() {
     Scene.play(
         5,
@@ -50,6 +50,7 @@ class ChangedCopiesSimulationTest {
   }
 
   @Test
+  @Tag("slow")
   void aClientThatReachesOnlyTheMasterUsesARaisedValue() {
     Scene.play(
         5,
@@ -69,6 +70,7 @@ class ChangedCopiesSimulationTest {
 
   /** One register cannot show whether the lower value was committed. */
   @Test
+  @Tag("slow")
   void aClientThatReachesOnlyANewMasterDoesNotAdoptALoweredValue() {
     Scene.play(
         5,
@@ -95,13 +97,12 @@ class ChangedCopiesSimulationTest {
   }
 
   @Test
+  @Tag("random")
   void noAcknowledgedWriteIsLostUnderRandomFaults() {
-    long writes =
-        LongStream.range(FIRST, FIRST + SEEDS)
-            .parallel()
-            .map(ChangedCopiesSimulationTest::acknowledgedWrites)
-            .sum();
-    assertThat(writes).isGreaterThanOrEqualTo((SEEDS - 1) * 100);
+    AtomicLong writes = new AtomicLong();
+    Seeds.simulation(20, 100)
+        .runInParallel(seed -> writes.addAndGet(acknowledgedWrites(seed)))
+        .checkFrom(10, n -> assertThat(writes.get()).isGreaterThanOrEqualTo((n - 1) * 100));
   }
 
   private static long acknowledgedWrites(long seed) {
@@ -110,7 +111,7 @@ class ChangedCopiesSimulationTest {
     } catch (AssertionError | RuntimeException e) {
       StringBuilder story = new StringBuilder();
       catchThrowable(() -> play(seed, story));
-      throw new AssertionError("seed " + seed + ": " + e + "\n" + story, e);
+      throw new AssertionError(e + "\n" + story, e);
     }
   }
 

@@ -3,11 +3,13 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only a leader drops members, and a dropped member's register does not count in an election. */
+@Tag("slow")
 class DroppedMemberSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})

@@ -4,9 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.testsupport.Seeds;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -16,9 +15,13 @@ import org.junit.jupiter.api.Test;
  * -Dsimulation.seeds=1} replays it.
  */
 class ElectionSimulationTest {
-  private static final long FIRST = Seeds.FIRST;
   private static final long ENOUGH_FOR_TOTALS = 25;
-  private static final long SEEDS = Seeds.count(50, 500);
+
+  /** The rarest events are required once in 200 runs, so the gate needs that many. */
+  private static final Seeds SEEDS = Seeds.simulation(200, 500);
+
+  /** The rarest event of {@link RestartRun} is required once in 100 runs. */
+  private static final Seeds RESTART_SEEDS = Seeds.simulation(100, 200);
 
   /** How often each exemption may occur in 1,000 runs. {@link Tally} gives the reasons. */
   private static final Map<Tally, Integer> CAPS =
@@ -67,101 +70,100 @@ class ElectionSimulationTest {
     }
   }
 
+  private final Map<Tally, Long> sums = new ConcurrentSkipListMap<>();
+
   @Test
+  @Tag("random")
   void staysSafeUnderFaultsAndRecoversAfterThem() {
-    Map<Tally, Long> sums = play(Kind.ADDRESSES, SEEDS);
-    if (SEEDS >= ENOUGH_FOR_TOTALS) {
-      assertEnoughHasHappened(sums);
-      assertThat(sums.get(Tally.PRIVATE_ROUTES)).isGreaterThan(SEEDS / 5);
-    }
-  }
-
-  @Test
-  void followsHostNamesToOtherAddresses() {
-    Map<Tally, Long> sums = play(Kind.NAMES, SEEDS);
-    if (SEEDS >= ENOUGH_FOR_TOTALS) {
-      assertEnoughHasHappened(sums);
-      assertThat(sums.get(Tally.MOVES)).isGreaterThan(SEEDS / 2);
-    }
-  }
-
-  @Test
-  void electsWhileOneNodeIsDownAndOthersRestart() {
-    long seeds = Seeds.count(30, 200);
-    Map<Tally, Long> sums = play(Kind.RESTARTS, seeds);
-    if (seeds >= ENOUGH_FOR_TOTALS) {
-      assertAtLeast(
-          sums,
-          Map.of(
-              Tally.SAVED_ELECTIONS,
-              seeds / 2,
-              Tally.DEMANDED_RECOVERIES,
-              seeds / 5,
-              Tally.SLOW_REWRITES,
-              seeds / 10,
-              Tally.FAILED_REWRITES,
-              seeds / 10,
-              Tally.CRASHES_BEFORE_REWRITE,
-              seeds / 40,
-              Tally.RESTORED_DISKS,
-              seeds / 100,
-              Tally.MOVES,
-              seeds / 5,
-              Tally.LEASES,
-              seeds,
-              Tally.ACKNOWLEDGED_WRITES,
-              seeds * 10));
-      assertCapped(sums, RESTART_CAPS, seeds);
-    }
-  }
-
-  private static Map<Tally, Long> play(Kind kind, long seeds) {
-    Map<Tally, Long> sums = new ConcurrentSkipListMap<>();
-    SortedMap<Long, Throwable> failures = new ConcurrentSkipListMap<>();
-    LongStream.range(FIRST, FIRST + seeds)
-        .parallel()
-        .forEach(
-            seed -> {
-              RandomRun run = kind.run(seed, null);
-              try {
-                run.play();
-              } catch (AssertionError | RuntimeException e) {
-                System.out.println("seed " + seed + " fails: " + e);
-                failures.put(seed, e);
-              }
-              for (Tally tally : Tally.values()) {
-                sums.merge(tally, run.world().count(tally), Long::sum);
-              }
+    play(Kind.ADDRESSES, SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertEnoughHasHappened(seeds);
+              assertThat(sums.get(Tally.PRIVATE_ROUTES)).isGreaterThan(seeds / 5);
             });
-    System.out.printf(
-        "simulation of node election (%s): %d seeds from %d, %s%n", kind, seeds, FIRST, sums);
-    if (!failures.isEmpty()) {
-      long first = failures.firstKey();
-      throw new AssertionError(
-          "seeds " + failures.keySet() + " fail. The first:\n" + trace(first, kind),
-          failures.get(first));
-    }
-    return sums;
   }
 
-  private static void assertEnoughHasHappened(Map<Tally, Long> sums) {
+  @Test
+  @Tag("random")
+  void followsHostNamesToOtherAddresses() {
+    play(Kind.NAMES, SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertEnoughHasHappened(seeds);
+              assertThat(sums.get(Tally.MOVES)).isGreaterThan(seeds / 2);
+            });
+  }
+
+  @Test
+  @Tag("random")
+  void electsWhileOneNodeIsDownAndOthersRestart() {
+    play(Kind.RESTARTS, RESTART_SEEDS)
+        .checkFrom(
+            ENOUGH_FOR_TOTALS,
+            seeds -> {
+              assertAtLeast(
+                  sums,
+                  Map.of(
+                      Tally.SAVED_ELECTIONS,
+                      seeds / 2,
+                      Tally.DEMANDED_RECOVERIES,
+                      seeds / 5,
+                      Tally.SLOW_REWRITES,
+                      seeds / 10,
+                      Tally.FAILED_REWRITES,
+                      seeds / 10,
+                      Tally.CRASHES_BEFORE_REWRITE,
+                      seeds / 40,
+                      Tally.RESTORED_DISKS,
+                      seeds / 100,
+                      Tally.MOVES,
+                      seeds / 5,
+                      Tally.LEASES,
+                      seeds,
+                      Tally.ACKNOWLEDGED_WRITES,
+                      seeds * 10));
+              assertCapped(sums, RESTART_CAPS, seeds);
+            });
+  }
+
+  private Seeds.Range play(Kind kind, Seeds seeds) {
+    Seeds.Range range = seeds.runInParallel(seed -> play(kind, seed));
+    System.out.printf("simulation of node election (%s): %s, %s%n", kind, range, sums);
+    return range;
+  }
+
+  private void play(Kind kind, long seed) {
+    RandomRun run = kind.run(seed, null);
+    try {
+      run.play();
+    } catch (AssertionError | RuntimeException e) {
+      throw new AssertionError(trace(seed, kind), e);
+    }
+    for (Tally tally : Tally.values()) {
+      sums.merge(tally, run.world().count(tally), Long::sum);
+    }
+  }
+
+  private void assertEnoughHasHappened(long seeds) {
     assertAtLeast(
         sums,
         Map.of(
-            Tally.ELECTIONS, SEEDS * 5 / 4,
-            Tally.FAILOVERS, SEEDS / 4,
-            Tally.RECOVERIES, SEEDS / 25,
-            Tally.MEMBER_CHANGES, SEEDS / 10,
-            Tally.ORDERS_DONE, SEEDS / 20,
-            Tally.BLANK_RESTARTS, SEEDS / 10,
-            Tally.OLD_REGISTER_RESTARTS, SEEDS / 10,
-            Tally.LEASES, SEEDS,
-            Tally.ACKNOWLEDGED_WRITES, SEEDS * 10));
-    assertThat(sums.get(Tally.JOBS)).isGreaterThanOrEqualTo(SEEDS / 10);
-    assertThat(sums.get(Tally.PAUSES)).isGreaterThanOrEqualTo(SEEDS / 10);
-    assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(SEEDS / 200);
-    assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(SEEDS / 200);
-    assertCapped(sums, CAPS, SEEDS);
+            Tally.ELECTIONS, seeds * 5 / 4,
+            Tally.FAILOVERS, seeds / 4,
+            Tally.RECOVERIES, seeds / 25,
+            Tally.MEMBER_CHANGES, seeds / 10,
+            Tally.ORDERS_DONE, seeds / 20,
+            Tally.BLANK_RESTARTS, seeds / 10,
+            Tally.OLD_REGISTER_RESTARTS, seeds / 10,
+            Tally.LEASES, seeds,
+            Tally.ACKNOWLEDGED_WRITES, seeds * 10));
+    assertThat(sums.get(Tally.JOBS)).isGreaterThanOrEqualTo(seeds / 10);
+    assertThat(sums.get(Tally.PAUSES)).isGreaterThanOrEqualTo(seeds / 10);
+    assertThat(sums.get(Tally.UNREACHABLE_MASTERS)).isGreaterThanOrEqualTo(seeds / 200);
+    assertThat(sums.get(Tally.SHUTDOWN_SWITCHOVERS)).isGreaterThanOrEqualTo(seeds / 200);
+    assertCapped(sums, CAPS, seeds);
   }
 
   private static void assertAtLeast(Map<Tally, Long> sums, Map<Tally, Long> minimums) {
@@ -189,10 +191,15 @@ class ElectionSimulationTest {
   }
 
   @Test
+  @Tag("random")
   void aSeedAlwaysGivesTheSameRun() {
-    for (Kind kind : Kind.values()) {
-      assertThat(trace(FIRST, kind)).isEqualTo(trace(FIRST, kind));
-    }
+    Seeds.simulation(1, 1)
+        .run(
+            seed -> {
+              for (Kind kind : Kind.values()) {
+                assertThat(trace(seed, kind)).isEqualTo(trace(seed, kind));
+              }
+            });
   }
 
   private static String trace(long seed, Kind kind) {

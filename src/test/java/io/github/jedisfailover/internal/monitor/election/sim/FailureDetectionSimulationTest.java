@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -13,6 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Each row of the failure table, with the default {@code downAfter} and a client that holds a
  * lease.
  */
+@Tag("slow")
 class FailureDetectionSimulationTest {
   private static final int DOWN_AFTER = 30_000;
   private static final int UNREACHABLE_AFTER = 3_000;

@@ -3,12 +3,14 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A failover finishes although the disks that hold the configuration files are full or slow. */
+@Tag("slow")
 class FaultyRewriteSimulationTest {
   private static final int DEFAULT_DOWN_AFTER = 30_000;
 

@@ -7,12 +7,14 @@ import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A new client finds no election state on the nodes in its list. */
+@Tag("slow")
 class FoundingSimulationTest {
   private static final int NO_PERSISTENCE = 0;
 

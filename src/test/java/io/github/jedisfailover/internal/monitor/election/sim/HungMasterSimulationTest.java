@@ -2,11 +2,13 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader changes while the master does not answer it. */
+@Tag("slow")
 class HungMasterSimulationTest {
   private static final int DOWN_AFTER = 30_000;
   private static final Setup SETUP = new Setup(3, 0, DOWN_AFTER, 1, 1, true, true, "");

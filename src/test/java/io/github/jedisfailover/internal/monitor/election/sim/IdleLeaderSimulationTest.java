@@ -3,12 +3,14 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The leader of a healthy group sleeps between its requests, and still notices a fault in time. */
+@Tag("slow")
 class IdleLeaderSimulationTest {
   private static final int SECONDS = 20;
 

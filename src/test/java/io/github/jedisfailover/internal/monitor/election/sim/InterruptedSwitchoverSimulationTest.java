@@ -2,11 +2,13 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code copies}, the promoted node fails during a switchover or just after it. */
+@Tag("slow")
 class InterruptedSwitchoverSimulationTest {
   @ParameterizedTest(name = "{0} nodes, copies {1}, the leader crashes too: {2}")
   @CsvSource({"3, 1, false", "3, 1, true", "5, 1, false", "5, 2, true"})

@@ -4,12 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Host names move. {@link WriteCheck} fails if a lease or a replicated write is violated. */
+@Tag("slow")
 class MovedNodeSimulationTest {
   static Stream<Setup> setups() {
     return IntStream.range(0, 4)

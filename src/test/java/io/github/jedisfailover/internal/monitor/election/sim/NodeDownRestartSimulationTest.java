@@ -2,10 +2,12 @@ package io.github.jedisfailover.internal.monitor.election.sim;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One node is down while others restart. The limits are in simulated time. */
+@Tag("slow")
 class NodeDownRestartSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import java.util.List;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Crashes that the leader does not see as an exit, with the default {@code downAfter}. */
+@Tag("slow")
 class OrdinaryCrashSimulationTest {
   private static final int DOWN_AFTER = 30_000;
   private static final int UNREACHABLE_AFTER = 3_000;

@@ -20,11 +20,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients reach the nodes through forwarded ports. {@link RouteCheck} watches the record. */
+@Tag("slow")
 class PrivateRouteSimulationTest {
   private static final NodeAddress PORT = new NodeAddress("127.0.0.1", 7_002);
 

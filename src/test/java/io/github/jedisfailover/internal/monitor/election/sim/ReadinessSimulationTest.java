@@ -5,7 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.internal.monitor.wire.HelloCodec;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,23 +18,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  * healthy. A follower alone does not suffice, because it lags by one heartbeat.
  */
 class ReadinessSimulationTest {
+  private static final int LATENCIES = 40;
+
   @Test
+  @Tag("random")
   void aGroupIsHealthyOnlyAfterTheRestartedMasterCountsForAFailover() {
-    for (int i = 0; i < 80; i++) {
-      boolean newLeader = i % 2 == 0;
-      Scene.play(
-          new Setup(3, 1, Scene.DOWN_AFTER, 1 + i / 2, 1, true, true, ""),
-          s -> restartMaster(s, newLeader));
-    }
+    Seeds.simulation(75, 80)
+        .run(seed -> play(3, 1, (seed + 1) / 2, s -> restartMaster(s, seed % 2 == 1)));
   }
 
   @Test
+  @Tag("random")
   void anObstacleRemainsUntilTheCommitAlthoughHealthAlsoReportsAnAbsentMember() {
-    for (int latency = 1; latency <= 40; latency++) {
-      Scene.play(
-          new Setup(5, 2, Scene.DOWN_AFTER, latency, 1, true, true, ""),
-          ReadinessSimulationTest::restartReplicaBesideAbsentMember);
-    }
+    Seeds.simulation(35, 40)
+        .run(seed -> play(5, 2, seed, ReadinessSimulationTest::restartReplicaBesideAbsentMember));
   }
 
   @ParameterizedTest(name = "the leader is frozen: {0}")
@@ -83,6 +83,13 @@ class ReadinessSimulationTest {
 
           assertThat(client.status.readiness().obstacles()).isEmpty();
         });
+  }
+
+  /** Consecutive variants try each latency, and then start again with other random delays. */
+  private static void play(int nodes, int copies, long variant, Consumer<Scene> script) {
+    int latency = 1 + Math.floorMod(variant - 1, LATENCIES);
+    Setup setup = new Setup(nodes, copies, Scene.DOWN_AFTER, latency, 1, true, true, "");
+    Scene.play(setup, 1 + Math.floorDiv(variant - 1, LATENCIES), script);
   }
 
   private static void restartReplicaBesideAbsentMember(Scene s) {

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.sim.NodeData;
 import java.util.List;
 import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** With {@code copies}, the master crashes while the former one waits for its synchronization. */
+@Tag("slow")
 class RejoiningSimulationTest {
   @ParameterizedTest(name = "the former master has restarted: {0}")
   @ValueSource(booleans = {false, true})

@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.core.message.OrderResult;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** A script moves the master of a healthy group repeatedly, and retries only {@code INPROG}. */
+@Tag("slow")
 class RepeatedSwitchoverSimulationTest {
   static Stream<Arguments> latenciesAndCopies() {
     return IntStream.rangeClosed(1, 20)

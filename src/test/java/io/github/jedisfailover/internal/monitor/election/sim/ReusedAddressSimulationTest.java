@@ -15,11 +15,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another node or server gets a node's address. {@link IdentityCheck} protects the strangers. */
+@Tag("slow")
 class ReusedAddressSimulationTest {
   private static Setup setup(int copies, boolean hasFiles) {
     return new Setup(

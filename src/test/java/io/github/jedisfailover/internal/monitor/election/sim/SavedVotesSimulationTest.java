@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each scene fails without one of the conditions under which a restarted node may vote. */
+@Tag("slow")
 class SavedVotesSimulationTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1})

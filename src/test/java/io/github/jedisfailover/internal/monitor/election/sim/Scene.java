@@ -15,12 +15,17 @@ final class Scene {
   static final int DOWN_AFTER = 2_000;
   private static final long FOR_EVER = Long.MAX_VALUE / 4;
 
-  final SimClock clock = new SimClock(1);
+  final SimClock clock;
   final ElectionWorld world;
 
   private final StringBuilder story = new StringBuilder();
 
   Scene(Setup setup) {
+    this(setup, 1);
+  }
+
+  private Scene(Setup setup, long seed) {
+    clock = new SimClock(seed);
     world = new ElectionWorld(clock, setup, story);
   }
 
@@ -34,7 +39,11 @@ final class Scene {
 
   /** Plays the script, and then ends all pauses and partitions and awaits a healthy group. */
   static void play(Setup setup, Consumer<Scene> script) {
-    Scene scene = new Scene(setup);
+    play(setup, 1, script);
+  }
+
+  static void play(Setup setup, long seed, Consumer<Scene> script) {
+    Scene scene = new Scene(setup, seed);
     try {
       script.accept(scene);
       scene.world.trap = (connection, command) -> {};

@@ -3,9 +3,11 @@ package io.github.jedisfailover.internal.monitor.listener.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,19 +63,22 @@ class AclUserTest {
 
   /** What ACL SAVE writes must be what ACL LOAD reads, for any mixture of rules. */
   @Test
+  @Tag("random")
   void aDescriptionLeadsToTheSameUser() {
     List<String> pieces = new ArrayList<>(List.of("+@all", "-@all", "on", "nopass", ">a", "&x"));
     CommandCatalog.CATEGORIES.forEach(c -> pieces.addAll(List.of("+@" + c, "-@" + c)));
     CommandCatalog.all().forEach(c -> pieces.addAll(List.of("+" + c.name(), "-" + c.name())));
-    for (int seed = 0; seed < 2_000; seed++) {
-      Random random = new Random(seed);
-      AclUser user = AclUser.fresh("u");
-      for (int i = random.nextInt(12); i >= 0; i--) {
-        user = user.with(pieces.get(random.nextInt(pieces.size())));
-      }
-      Users read = Users.read("f", List.of(user.describe()));
-      assertThat(read.find("u")).as("seed %s", seed).contains(user);
-    }
+    Seeds.fuzz(2_000)
+        .run(
+            seed -> {
+              Random random = new Random(seed);
+              AclUser user = AclUser.fresh("u");
+              for (int i = random.nextInt(12); i >= 0; i--) {
+                user = user.with(pieces.get(random.nextInt(pieces.size())));
+              }
+              Users read = Users.read("f", List.of(user.describe()));
+              assertThat(read.find("u")).contains(user);
+            });
   }
 
   @Test

@@ -17,6 +17,7 @@ import io.github.jedisfailover.internal.monitor.listener.clients.ServerFacts;
 import io.github.jedisfailover.internal.monitor.wire.RequestLimits;
 import io.github.jedisfailover.internal.monitor.wire.RespCodec;
 import io.github.jedisfailover.internal.monitor.wire.RespProtocolException;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,9 +31,8 @@ import org.junit.jupiter.api.Test;
  * {@code -Dfuzz.inputs=10000000 -Dfuzz.first=0} for a longer or another run.
  */
 @Tag("slow")
+@Tag("random")
 class RequestFuzzTest {
-  private static final int INPUTS = Integer.getInteger("fuzz.inputs", 20_000);
-  private static final int FIRST = Integer.getInteger("fuzz.first", 0);
   private static final RequestLimits LIMITS = RequestLimits.DEFAULT;
   private static final String ALPHABET = "*$:+-0123456789\r\n\r\n\"'\\x PING\0\u00ff";
   private static final List<String> WORDS =
@@ -135,14 +135,7 @@ class RequestFuzzTest {
 
   @Test
   void anyBytesLeadToRepliesOrTheDeclaredError() {
-    for (int i = 0; i < INPUTS; i++) {
-      int seed = FIRST + i;
-      try {
-        run(new Random(seed));
-      } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError("seed " + seed, e);
-      }
-    }
+    Seeds.slowFuzz(20_000).run(seed -> run(new Random(seed)));
   }
 
   private void run(Random random) {

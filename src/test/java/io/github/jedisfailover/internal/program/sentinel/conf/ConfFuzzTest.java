@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,8 +23,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("slow")
 class ConfFuzzTest {
-  private static final long INPUTS = Long.getLong("fuzz.inputs", 5_000);
-  private static final long FIRST = Long.getLong("fuzz.first", 0);
   private static final int ROUNDS = 4;
 
   /** So many that both kinds of files must be among them. */
@@ -38,19 +38,13 @@ class ConfFuzzTest {
   }
 
   @Test
+  @Tag("random")
   void anyFileIsReadAndKeptOrRefusedWithItsLine() {
-    long refused = 0;
-    for (long seed = FIRST; seed < FIRST + INPUTS; seed++) {
-      String text = FuzzFiles.of(new Random(seed));
-      try {
-        refused += takes(text) ? 0 : 1;
-      } catch (RuntimeException | AssertionError e) {
-        throw new AssertionError("seed " + seed, e);
-      }
-    }
-    if (INPUTS >= ENOUGH) {
-      assertThat(refused).as("refused of %d", INPUTS).isBetween(INPUTS / 4, 3 * INPUTS / 4);
-    }
+    AtomicLong refused = new AtomicLong();
+    Seeds.slowFuzz(5_000)
+        .run(seed -> refused.addAndGet(takes(FuzzFiles.of(new Random(seed))) ? 0 : 1))
+        .checkFrom(
+            ENOUGH, n -> assertThat(refused.get()).as("refused").isBetween(n / 4, 3 * n / 4));
   }
 
   /** The real one starts with these, and never reaches what they name. */

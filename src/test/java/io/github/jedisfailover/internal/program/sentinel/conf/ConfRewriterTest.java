@@ -7,10 +7,12 @@ import io.github.jedisfailover.internal.program.sentinel.conf.option.ConfWords;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.ProcessSettings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.Surroundings;
 import io.github.jedisfailover.internal.program.sentinel.conf.option.UncheckedSurroundings;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -185,25 +187,30 @@ class ConfRewriterTest {
   }
 
   @Test
-  void randomFactsOverRandomFilesAreReadBack() throws ConfException {
-    for (int seed = 0; seed < 1_000; seed++) {
-      Random random = new Random(seed);
-      RandomConf facts = new RandomConf(random);
-      String old = facts.document();
-      SentinelConf conf = facts.conf();
+  @Tag("random")
+  void randomFactsOverRandomFilesAreReadBack() {
+    Seeds.fuzz(1_000)
+        .run(
+            seed -> {
+              Random random = new Random(seed);
+              RandomConf facts = new RandomConf(random);
+              String old = facts.document();
+              SentinelConf conf = facts.conf();
 
-      String written = ConfRewriter.rewrite(old, conf);
+              String written = ConfRewriter.rewrite(old, conf);
 
-      String why = "seed " + seed + ":\n" + old + "\n->\n" + written;
-      SentinelConf readBack = ConfReader.read(written, "", HOME);
-      assertThat(readBack).as(why).isEqualTo(conf);
-      assertThat(comments(written)).as(why).isEqualTo(comments(old));
-      assertThat(written).as(why).doesNotContain("\n\n\n");
-      String again = ConfRewriter.rewrite(written, conf);
-      assertThat(again).as(why).isEqualTo(written.endsWith("\n\n") ? written : written + "\n");
-      assertThat(ConfRewriter.rewrite(again, conf)).as(why).isEqualTo(again);
-      assertThat(ConfRewriter.rewrite(written, readBack)).as(why).isEqualTo(again);
-    }
+              String why = old + "\n->\n" + written;
+              SentinelConf readBack = ConfReader.read(written, "", HOME);
+              assertThat(readBack).as(why).isEqualTo(conf);
+              assertThat(comments(written)).as(why).isEqualTo(comments(old));
+              assertThat(written).as(why).doesNotContain("\n\n\n");
+              String again = ConfRewriter.rewrite(written, conf);
+              assertThat(again)
+                  .as(why)
+                  .isEqualTo(written.endsWith("\n\n") ? written : written + "\n");
+              assertThat(ConfRewriter.rewrite(again, conf)).as(why).isEqualTo(again);
+              assertThat(ConfRewriter.rewrite(written, readBack)).as(why).isEqualTo(again);
+            });
   }
 
   /** What no rewrite may touch, in its order. */

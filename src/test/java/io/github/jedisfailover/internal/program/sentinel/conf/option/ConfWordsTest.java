@@ -3,9 +3,12 @@ package io.github.jedisfailover.internal.program.sentinel.conf.option;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.github.jedisfailover.internal.base.text.QuotedWords;
+import io.github.jedisfailover.testsupport.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,20 +71,25 @@ public class ConfWordsTest {
   }
 
   @Test
+  @Tag("random")
   void whatIsQuotedIsReadBack() {
-    Random random = new Random(7);
-    for (int run = 0; run < 20_000; run++) {
-      List<String> words = new ArrayList<>();
-      StringBuilder line = new StringBuilder();
-      for (int i = random.nextInt(4); i >= 0; i--) {
-        String word = word(random);
-        words.add(word);
-        line.append(
-                random.nextBoolean() ? QuotedWords.quoted(word) : ConfWords.quotedIfNeeded(word))
-            .append(" \t\f".charAt(random.nextInt(2)));
-      }
-      assertThat(QuotedWords.split(line.toString())).as("run %d: %s", run, line).contains(words);
-    }
+    Seeds.fuzz(20_000)
+        .run(
+            seed -> {
+              Random random = new Random(new SplittableRandom(seed).nextLong());
+              List<String> words = new ArrayList<>();
+              StringBuilder line = new StringBuilder();
+              for (int i = random.nextInt(4); i >= 0; i--) {
+                String word = word(random);
+                words.add(word);
+                line.append(
+                        random.nextBoolean()
+                            ? QuotedWords.quoted(word)
+                            : ConfWords.quotedIfNeeded(word))
+                    .append(" \t\f".charAt(random.nextInt(2)));
+              }
+              assertThat(QuotedWords.split(line.toString())).as("%s", line).contains(words);
+            });
   }
 
   /** Short words of few characters: each rule is met often. */
