@@ -13,24 +13,24 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Runs shell commands in a directory, and ends those that still run when it is closed. */
-final class Shell implements AutoCloseable {
+public final class Shell implements AutoCloseable {
   private final Path directory;
   private final String path;
   private final List<Job> jobs = new ArrayList<>();
 
   /** A started command. */
-  record Job(Process process, Path log) {
+  public record Job(Process process, Path log) {
     String output() throws IOException {
       return Files.readString(log);
     }
 
-    String ends(int status) throws IOException {
+    public String ends(int status) throws IOException {
       await().untilAsserted(() -> assertThat(process.isAlive()).as(output()).isFalse());
       assertThat(process.exitValue()).as(output()).isEqualTo(status);
       return output().strip();
     }
 
-    Job prints(String text) {
+    public Job prints(String text) {
       await().untilAsserted(() -> assertThat(output()).contains(text));
       return this;
     }
@@ -48,7 +48,7 @@ final class Shell implements AutoCloseable {
   }
 
   /** Puts the programs of a server from the compatibility matrix first on the PATH. */
-  Shell(Path directory, String release) throws IOException {
+  public Shell(Path directory, String release) throws IOException {
     this.directory = directory;
     Path bin = Files.createDirectories(directory.resolve("bin"));
     Server server =
@@ -72,7 +72,7 @@ final class Shell implements AutoCloseable {
         PosixFilePermissions.fromString("rwx------"));
   }
 
-  Job start(String command) throws IOException {
+  public Job start(String command) throws IOException {
     Path log = Files.createTempFile(directory, "job", ".log");
     ProcessBuilder builder = new ProcessBuilder("sh", "-ec", command).directory(directory.toFile());
     builder.environment().put("PATH", path);
