@@ -40,9 +40,19 @@ public interface BuiltInSource extends TopologySource {
     return Set.of();
   }
 
-  /** Why no lease is granted until an operator acts; otherwise empty. It does no I/O. */
-  default String leaseDenial() {
-    return "";
+  /** It does no I/O. */
+  default LeaseDenial leaseDenial() {
+    return LeaseDenial.NONE;
+  }
+
+  /**
+   * Why no lease is granted until an operator acts.
+   *
+   * @param text empty if nothing denies the lease
+   * @param lacksPermission whether one of the causes is a missing ACL permission
+   */
+  record LeaseDenial(String text, boolean lacksPermission) {
+    public static final LeaseDenial NONE = new LeaseDenial("", false);
   }
 
   /** Why node election may not replace a failed master even without obstacles; otherwise empty. */

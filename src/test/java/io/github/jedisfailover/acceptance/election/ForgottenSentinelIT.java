@@ -132,6 +132,7 @@ class ForgottenSentinelIT {
       assertThatThrownBy(() -> client.durable().within(Duration.ofSeconds(1)).set("k", "v"))
           .as("Sentinels that reach their quorum would promote a node without regard to leases")
           .isInstanceOf(MasterUnavailableException.class)
+          .hasMessageContaining("and was not applied: the master is not protected")
           .hasMessageContaining("Outdated Sentinels");
     }
     stage.awaitHealthy(client);

@@ -127,6 +127,7 @@ class NeverLeadingIT {
 
     assertThatThrownBy(() -> job.durable().incr("runs"))
         .isInstanceOf(MasterUnavailableException.class)
+        .hasMessageContaining("INCR was not sent: the master is not protected")
         .hasMessageContaining("+config|get");
     grant("+config|get");
 

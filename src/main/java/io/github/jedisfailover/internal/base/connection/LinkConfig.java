@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.base.connection;
 
 import io.github.jedisfailover.internal.base.jedis.JedisFeatures;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import java.util.function.Supplier;
 import javax.net.ssl.HostnameVerifier;
 import javax.net.ssl.SSLParameters;
@@ -34,7 +35,7 @@ public final class LinkConfig implements JedisClientConfig {
 
   /** As Sentinel names its connections: people find them in CLIENT LIST. */
   public static String clientName(String myId, String purpose) {
-    return "sentinel-" + myId.substring(0, 8) + "-" + purpose;
+    return ProtocolText.MONITOR_NAME_PREFIX + myId.substring(0, 8) + "-" + purpose;
   }
 
   @Override

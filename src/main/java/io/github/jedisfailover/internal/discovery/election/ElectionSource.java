@@ -133,8 +133,9 @@ public final class ElectionSource implements SwitchoverSource {
   }
 
   @Override
-  public String leaseDenial() {
-    return status.leaseDenial();
+  public LeaseDenial leaseDenial() {
+    ElectionAction.Status now = status;
+    return new LeaseDenial(now.leaseDenial(), now.leaseLacksPermission());
   }
 
   @Override

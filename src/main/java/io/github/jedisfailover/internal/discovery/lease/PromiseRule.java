@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.discovery.lease;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.WritePromise;
 import java.util.Collection;
 import java.util.Comparator;
@@ -27,9 +28,6 @@ public final class PromiseRule {
   static final WritePromise INCOMPLETE =
       new WritePromise(0, "'copies' is not set on at least one monitor");
 
-  /** The obstacle that a monitor of any release reports until it has heard from a majority. */
-  private static final String STARTING = "most voters have not told yet what they count";
-
   private PromiseRule() {}
 
   /**
@@ -39,7 +37,7 @@ public final class PromiseRule {
    */
   public static WritePromise ofOwnVoter(Optional<WritePromise> own) {
     WritePromise promise = own.orElse(UNREPORTED);
-    return promise.obstacle().equals(STARTING)
+    return promise.obstacle().equals(ProtocolText.COPIES_UNREPORTED)
         ? new WritePromise(
             promise.copies(), "most monitors have not reported their 'copies' setting yet")
         : promise;
@@ -47,7 +45,7 @@ public final class PromiseRule {
 
   /** Whether a reply replaces the monitor's previous one. */
   static boolean replacesPrevious(VoterStatus status) {
-    return !status.promise().obstacle().equals(STARTING);
+    return !status.promise().obstacle().equals(ProtocolText.COPIES_UNREPORTED);
   }
 
   /**

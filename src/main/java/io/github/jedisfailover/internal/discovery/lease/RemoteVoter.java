@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.lease;
 
 import io.github.jedisfailover.internal.base.connection.KeptConnection;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -22,7 +23,9 @@ public final class RemoteVoter implements LeaseVoter {
     this.masterName = masterName;
     this.connection =
         new KeptConnection(
-            voter, new LinkConfig(login, "observer-lease", TIMEOUT_MILLIS, TIMEOUT_MILLIS));
+            voter,
+            new LinkConfig(
+                login, ProtocolText.OBSERVER_NAME + "-lease", TIMEOUT_MILLIS, TIMEOUT_MILLIS));
   }
 
   @Override

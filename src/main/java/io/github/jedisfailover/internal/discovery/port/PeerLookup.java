@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.Optional;
 import org.jspecify.annotations.NullMarked;
@@ -132,7 +133,7 @@ final class PeerLookup implements AutoCloseable {
   private static boolean isPort(Connection open) {
     open.sendCommand(Command.SENTINEL, "EPOCH");
     return open.getMany(1).get(0) instanceof JedisException refusal
-        && String.valueOf(refusal.getMessage()).startsWith("ERR This Sentinel port");
+        && String.valueOf(refusal.getMessage()).startsWith(ProtocolText.SENTINEL_PORT);
   }
 
   @Override

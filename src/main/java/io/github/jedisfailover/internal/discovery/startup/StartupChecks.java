@@ -4,6 +4,7 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.ClosableGate;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.RemoteMonitors;
 import io.github.jedisfailover.internal.discovery.startup.ServerDiagnosis.State;
@@ -50,7 +51,7 @@ public final class StartupChecks implements AutoCloseable {
         source instanceof BuiltInSource builtIn ? builtIn.monitors() : RemoteMonitors.NONE;
     this.masterProblem = source instanceof BuiltInSource builtIn ? builtIn::trouble : master -> "";
     this.nodeCheck = check(config.clientConfig(), config.clientName(), permanent);
-    this.monitorCheck = check(remote.login(), "observer", permanent);
+    this.monitorCheck = check(remote.login(), ProtocolText.OBSERVER_NAME, permanent);
   }
 
   private static ServerCheck check(

@@ -90,6 +90,7 @@ final class ElectionHealth {
             context.managers().senders(),
             verdict.kind() == SurveyVerdict.Kind.REFUSED ? verdict.problem() : "",
             context.managers().remark() + follower.lease().denial(),
+            !follower.lease().denial().isEmpty(),
             failoverDoubt(managed));
     if (!next.equals(status)) {
       status = next;

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.GroupRecord;
@@ -25,7 +26,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 public final class PeerLink implements CommandLink.Dialogue {
   private static final Log log = Log.of(PeerLink.class);
 
-  private static final String NO_SUCH_MASTER = "ERR No such master";
+  private static final String NO_SUCH_MASTER = ProtocolText.NO_SUCH_MASTER_PREFIX;
 
   /** A monitor that does not watch a group cannot vote on it. */
   private static final RecordReply NOT_WATCHING =

@@ -13,6 +13,7 @@ import io.github.jedisfailover.internal.client.execution.call.RoutingExecutor;
 import io.github.jedisfailover.internal.client.execution.call.ScriptMemory;
 import io.github.jedisfailover.internal.client.execution.call.WriteOutcomeLookup;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.durability.UnconfirmedWrite;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
@@ -57,7 +58,7 @@ final class BatchCall {
   private String where = "no node";
   private Error error; // ended the last attempt, and the call
   private UnconfirmedWrite doubt; // null unless there are replies that may not last
-  private String obstacle; // null unless what is written now would not last
+  private Obstacle obstacle; // null unless what is written now would not last
 
   BatchCall(
       CallContext context,

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.ReplicaUnavailableException;
+import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.Causes;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
@@ -24,7 +25,7 @@ public final class CallMessages {
       CallContext context,
       String what,
       CandidateRounds rounds,
-      @Nullable String obstacle,
+      @Nullable Obstacle obstacle,
       @Nullable RuntimeException last) {
     if (rounds.refusal() != null) {
       return rounds.refusal();
@@ -90,7 +91,7 @@ public final class CallMessages {
   private static String withoutMaster(
       CallContext context,
       CandidateRounds rounds,
-      @Nullable String obstacle,
+      @Nullable Obstacle obstacle,
       @Nullable RuntimeException last) {
     Lane master = rounds.round().master();
     String reason =
@@ -98,7 +99,7 @@ public final class CallMessages {
             ? "no master is available"
             : "master " + master.pool().address() + " is unavailable";
     return " and was not applied: "
-        + (obstacle == null ? reason + outage(context, last) : obstacle);
+        + (obstacle == null ? reason + outage(context, last) : obstacle.text());
   }
 
   /** The last failure, followed by what prevents a failover if that is known. */

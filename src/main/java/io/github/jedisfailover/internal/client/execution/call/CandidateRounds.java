@@ -6,7 +6,7 @@ import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
-import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
+import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
@@ -382,9 +382,9 @@ public final class CandidateRounds {
    * As {@link #awaitNews}, for a write that would not be durable now. Ends the call if waiting
    * cannot help.
    */
-  public void awaitDurability(String obstacle, long mostNanos) {
-    if (DurabilityGuard.isPermanent(obstacle)) {
-      refuse(obstacle, null);
+  public void awaitDurability(Obstacle obstacle, long mostNanos) {
+    if (obstacle.isPermanent()) {
+      refuse(obstacle.text(), null);
     } else {
       awaitNews(mostNanos);
     }

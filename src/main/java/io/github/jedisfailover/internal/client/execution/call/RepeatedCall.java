@@ -8,6 +8,7 @@ import io.github.jedisfailover.internal.base.jedis.SpringCalls;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.client.execution.consistency.SessionState;
 import io.github.jedisfailover.internal.client.execution.durability.DurableWrite;
+import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.Failure;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
@@ -49,7 +50,7 @@ final class RepeatedCall<T> {
   private RuntimeException last;
   private boolean maybeApplied;
   private boolean warned;
-  private String obstacle; // null unless the write would not last now
+  private Obstacle obstacle; // null unless the write would not last now
 
   /**
    * @param session {@code null} for none

@@ -3,10 +3,12 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.config.Durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.TimedWait;
+import io.github.jedisfailover.internal.client.execution.durability.Obstacle.Kind;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
+import io.github.jedisfailover.internal.discovery.BuiltInSource.LeaseDenial;
 import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.topology.MasterLease;
 import io.github.jedisfailover.topology.NodeView;
@@ -39,18 +41,24 @@ public final class DurabilityGuard {
       "durability must not be fenced without monitors or Sentinels: the client needs them to rule"
           + " out that another master has been promoted";
 
-  private static final String LEASE_EXPIRED =
-      "too few monitors have responded recently, so this client may be partitioned together with"
-          + " a former master";
+  private static final Obstacle LEASE_EXPIRED =
+      Obstacle.temporary(
+          "too few monitors have responded recently, so this client may be partitioned together with"
+              + " a former master");
 
-  private static final String NO_COPIES =
-      "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is not set."
-          + " Set 'copies' on all monitors. Redis Sentinels and 'staticNodes' do not support it";
+  private static final Obstacle NO_COPIES =
+      new Obstacle(
+          Kind.CONFIGURATION,
+          "durability 'replicated' requires 'copies' of at least 1 on every monitor, but it is not set."
+              + " Set 'copies' on all monitors. Redis Sentinels and 'staticNodes' do not support it");
 
-  private static final String SINGLE_SERVER =
-      "durability 'fenced' and 'replicated' require at least three nodes, but 'nodes' has only one address. List the nodes of a group, or use durability 'async'";
+  private static final Obstacle SINGLE_SERVER =
+      new Obstacle(
+          Kind.CONFIGURATION,
+          "durability 'fenced' and 'replicated' require at least three nodes, but 'nodes' has only one address. List the nodes of a group, or use durability 'async'");
 
-  private static final String SYNCHRONIZING = "the new master's replicas are still synchronizing";
+  private static final Obstacle SYNCHRONIZING =
+      Obstacle.temporary("the new master's replicas are still synchronizing");
 
   private final TopologySource source;
   private final MasterLease lease;
@@ -129,7 +137,7 @@ public final class DurabilityGuard {
    *
    * @throws IllegalStateException if the source has no leases, so that a write can never be fenced
    */
-  @Nullable String obstacle(CallScope context, Durability durability, Deadline deadline) {
+  @Nullable Obstacle obstacle(CallScope context, Durability durability, Deadline deadline) {
     if (source instanceof SingleServerSource) {
       return SINGLE_SERVER;
     }
@@ -141,7 +149,7 @@ public final class DurabilityGuard {
     if (now != null && !now.holds()) {
       return now.equals(WritePromise.NONE)
           ? NO_COPIES
-          : "the write might not survive a failover because " + now.obstacle();
+          : Obstacle.temporary("the write might not survive a failover because " + now.obstacle());
     }
     if (now != null && awaitsReplicas(context, now.copies(), deadline)) {
       return SYNCHRONIZING;
@@ -150,9 +158,14 @@ public final class DurabilityGuard {
     return leased || now != null && mayDoWithoutLease(context) ? null : whyNoLease();
   }
 
-  private String whyNoLease() {
-    String denial = source instanceof BuiltInSource builtIn ? builtIn.leaseDenial() : "";
-    return denial.isEmpty() ? LEASE_EXPIRED : "the master is not protected. " + denial;
+  private Obstacle whyNoLease() {
+    LeaseDenial denial =
+        source instanceof BuiltInSource builtIn ? builtIn.leaseDenial() : LeaseDenial.NONE;
+    if (denial.text().isEmpty()) {
+      return LEASE_EXPIRED;
+    }
+    Kind kind = denial.lacksPermission() ? Kind.PERMISSION : Kind.TEMPORARY;
+    return new Obstacle(kind, "the master is not protected. " + denial.text());
   }
 
   /** A call that runs out of time is sent nevertheless, and keeps its {@code copyTimeout}. */
@@ -166,13 +179,6 @@ public final class DurabilityGuard {
                 config.callTimeout().toNanos())
         && !context.failsFast()
         && deadline.leftNanos() > 2 * config.copyTimeout().toNanos();
-  }
-
-  /** Whether this {@link #obstacle} remains until the configuration is changed. */
-  public static boolean isPermanent(String obstacle) {
-    return NO_COPIES.equals(obstacle)
-        || SINGLE_SERVER.equals(obstacle)
-        || obstacle.contains("NOPERM");
   }
 
   private boolean mayDoWithoutLease(CallScope context) {
@@ -209,25 +215,25 @@ public final class DurabilityGuard {
    *
    * @param callName identifies the call among the waiting ones
    */
-  @Nullable String lastingObstacle(
+  @Nullable Obstacle lastingObstacle(
       CallScope context, Durability durability, Deadline deadline, String callName) {
     return awaitNone(
         context, () -> obstacle(context, durability, deadline), deadline::leftNanos, callName);
   }
 
-  private static @Nullable String awaitNone(
+  private static @Nullable Obstacle awaitNone(
       CallScope context,
-      Supplier<@Nullable String> obstacles,
+      Supplier<@Nullable Obstacle> obstacles,
       LongSupplier leftNanos,
       String callName) {
-    String obstacle = obstacles.get();
+    Obstacle obstacle = obstacles.get();
     if (obstacle == null) {
       return null;
     }
     long start = context.clock().nanos();
     try (Parking.Visit parked = context.watch().parking().visit(callName, start)) {
       while (obstacle != null
-          && !isPermanent(obstacle)
+          && !obstacle.isPermanent()
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
         long nanos = Math.min(leftNanos.getAsLong(), POLL_NANOS);
@@ -258,7 +264,7 @@ public final class DurabilityGuard {
       return null;
     }
     try {
-      Supplier<@Nullable String> obstacle =
+      Supplier<@Nullable Obstacle> obstacle =
           () -> lease.leftNanos() > 0 || master.isRetired() ? null : LEASE_EXPIRED;
       // After a pause beyond the deadline, the lease still needs time to be renewed.
       TimedWait wait = new TimedWait();
@@ -270,9 +276,9 @@ public final class DurabilityGuard {
       boolean known = awaitNone(context, obstacle, limit, "lease") == null;
       return known && (inTime || !master.isRetired())
           ? null
-          : new UnconfirmedWrite("the master replied, but " + whyNoLease(), null);
+          : new UnconfirmedWrite("the master replied, but " + whyNoLease().text(), null);
     } catch (JedisException interrupted) {
-      return new UnconfirmedWrite("the master replied, but " + whyNoLease(), interrupted);
+      return new UnconfirmedWrite("the master replied, but " + whyNoLease().text(), interrupted);
     }
   }
 }

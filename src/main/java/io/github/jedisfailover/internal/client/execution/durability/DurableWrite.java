@@ -60,7 +60,7 @@ public final class DurableWrite implements WriteCheck {
   }
 
   /** Returns why the write must not be sent now, or null if it may. */
-  public @Nullable String obstacle() {
+  public @Nullable Obstacle obstacle() {
     return guard.obstacle(context, durability, deadline);
   }
 
@@ -70,9 +70,9 @@ public final class DurableWrite implements WriteCheck {
    * @throws MasterUnavailableException if the deadline passes first
    */
   public void await(String callName) {
-    String obstacle = guard.lastingObstacle(context, durability, deadline, callName);
+    Obstacle obstacle = guard.lastingObstacle(context, durability, deadline, callName);
     if (obstacle != null) {
-      String message = context.notSent(callName, obstacle);
+      String message = context.notSent(callName, obstacle.text());
       throw context
           .watch()
           .refused(CallWatch.BORROW, new MasterUnavailableException(message, null));
@@ -120,10 +120,13 @@ public final class DurableWrite implements WriteCheck {
    * @throws LeaseFailedException if the write must not be sent now
    */
   public void requireSendable() {
-    String obstacle =
-        deadline.hasPassed() ? "the deadline passed before the write could be sent" : obstacle();
+    if (deadline.hasPassed()) {
+      throw new LeaseFailedException(
+          Reason.LATE, "the deadline passed before the write could be sent", null);
+    }
+    Obstacle obstacle = obstacle();
     if (obstacle != null) {
-      throw new LeaseFailedException(Reason.LATE, obstacle, null);
+      throw new LeaseFailedException(Reason.LATE, obstacle.text(), null);
     }
   }
 

@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.connection.KeptConnection;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Optional;
@@ -21,7 +22,8 @@ public final class VoterClient {
     this.voter = voter;
     this.masterName = access.masterName();
     this.connection =
-        new KeptConnection(voter, access.config("observer", VoterAccess.TIMEOUT_MILLIS));
+        new KeptConnection(
+            voter, access.config(ProtocolText.OBSERVER_NAME, VoterAccess.TIMEOUT_MILLIS));
   }
 
   public NodeAddress voter() {

@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,7 +24,7 @@ public final class VoterOrders {
       Pattern.compile("(?i)ERR (wrong number|unknown|syntax)|NOGOODPRIMARY");
 
   /** Another voter can do what this one cannot. */
-  private static final String BUSY_WITH_ITSELF = "TILT";
+  private static final String BUSY_WITH_ITSELF = ProtocolText.TILT;
 
   private final List<NodeAddress> voters;
   private final VoterAccess access;
@@ -32,7 +33,9 @@ public final class VoterOrders {
   public VoterOrders(List<NodeAddress> voters, VoterAccess access) {
     this.voters = voters;
     this.access = access;
-    this.talks = new BriefTalks(access.config("observer-order", VoterAccess.TIMEOUT_MILLIS));
+    this.talks =
+        new BriefTalks(
+            access.config(ProtocolText.OBSERVER_NAME + "-order", VoterAccess.TIMEOUT_MILLIS));
   }
 
   /**

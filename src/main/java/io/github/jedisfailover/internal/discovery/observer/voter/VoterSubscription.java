@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.discovery.observer.voter;
 
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkSocket;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -32,7 +33,8 @@ public final class VoterSubscription {
     this.voter = voter;
     this.access = access;
     this.silenceMillis = silenceMillis;
-    this.socket = access.socket(voter, "observer-events", VoterAccess.TIMEOUT_MILLIS);
+    this.socket =
+        access.socket(voter, ProtocolText.OBSERVER_EVENTS_NAME, VoterAccess.TIMEOUT_MILLIS);
   }
 
   NodeAddress voter() {

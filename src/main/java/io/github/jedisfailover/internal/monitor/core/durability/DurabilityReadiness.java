@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.durability;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.safety.AddressAliasRule;
 import io.github.jedisfailover.internal.monitor.core.state.CoreState;
@@ -54,7 +55,7 @@ public final class DurabilityReadiness {
     String obstacle = SyncReplicaJoinRule.obstacle(g);
     if (!obstacle.isEmpty()) {
       String why =
-          obstacle.equals(SyncReplicaJoinRule.STARTING)
+          obstacle.equals(ProtocolText.COPIES_UNREPORTED)
               ? "most monitors have not yet reported their 'copies'"
               : obstacle;
       limits.add(

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.durability;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.decision.ReplicationStatus;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
@@ -35,8 +36,6 @@ import org.jspecify.annotations.Nullable;
  */
 @NullMarked
 public final class SyncReplicaJoinRule {
-  /** Clients of every release compare the obstacle with this text, so it must not change. */
-  static final String STARTING = "most voters have not told yet what they count";
 
   private static final long RETRY_MILLIS = 200;
 
@@ -269,6 +268,6 @@ public final class SyncReplicaJoinRule {
       }
       matching += theirs == null ? 0 : 1;
     }
-    return matching <= g.opinions.size() / 2 ? STARTING : "";
+    return matching <= g.opinions.size() / 2 ? ProtocolText.COPIES_UNREPORTED : "";
   }
 }

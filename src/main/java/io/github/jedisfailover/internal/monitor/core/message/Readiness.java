@@ -22,6 +22,7 @@ public record Readiness(List<String> obstacles, List<String> limits, List<String
 
   public static final String SETTLE = "choose the master with " + SettleAdvice.COMMAND;
 
+  /** The command line of every release compares a leader's obstacles with this text. */
   public static final String PAUSED =
       "An operator has paused failovers. After the maintenance, run jedis-failover resume";
 

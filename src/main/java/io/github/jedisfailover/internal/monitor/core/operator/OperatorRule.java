@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.core.operator;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.durability.SyncReplicaJoinRule;
 import io.github.jedisfailover.internal.monitor.core.failover.FailoverFlow;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
@@ -20,7 +21,6 @@ import java.util.Optional;
  * first, the answer comes after the {@link CoreAction.Persist} of the same step.
  */
 public final class OperatorRule {
-  static final String NO_SUCH_MASTER = "ERR No such master with that name";
   static final String NOT_SAVED = "ERR Failed to save config file. Check server logs.";
   private static final String CONFIGURED =
       "ERR this monitor is embedded in an application, which configures its masters";
@@ -100,7 +100,9 @@ public final class OperatorRule {
     if (obstacle.isPresent()) {
       refuse(ticket, obstacle.get());
     } else if (s.tilt) {
-      refuse(ticket, "TILT this monitor is in TILT mode after a pause. Use another monitor");
+      refuse(
+          ticket,
+          ProtocolText.TILT + " this monitor is in TILT mode after a pause. Use another monitor");
     } else if (g.master().sDown() || !g.master().link.up()) {
       refuse(ticket, "ERR the master is unreachable. A failover starts if it stays unreachable");
     } else if (!s.departures.handover()) {
@@ -114,14 +116,14 @@ public final class OperatorRule {
   private void settle(long ticket, Order.Settle o) {
     Group g = s.groups.get(o.master());
     Optional<String> obstacle =
-        g == null ? Optional.of(NO_SUCH_MASTER) : settling.settle(g, o.node(), ticket);
+        g == null ? Optional.of(ProtocolText.NO_SUCH_MASTER) : settling.settle(g, o.node(), ticket);
     obstacle.ifPresent(text -> refuse(ticket, text));
   }
 
   private void attach(long ticket, Order.Attach o) {
     Group g = s.groups.get(o.master());
     if (g == null) {
-      refuse(ticket, NO_SUCH_MASTER);
+      refuse(ticket, ProtocolText.NO_SUCH_MASTER);
     } else if (!attaching.agrees(g, o.epoch(), o.node())) {
       refuse(
           ticket, "NOATTACH this monitor has another configuration, or an election is in progress");
@@ -135,7 +137,7 @@ public final class OperatorRule {
 
   private Optional<String> obstacle(Group g, Optional<NodeAddress> to) {
     if (g == null) {
-      return Optional.of(NO_SUCH_MASTER);
+      return Optional.of(ProtocolText.NO_SUCH_MASTER);
     } else if (g.failingOver()) {
       return Optional.of("INPROG Failover already in progress");
     } else if (!s.remembers) {
@@ -200,7 +202,7 @@ public final class OperatorRule {
   private void remove(long ticket, Order.Remove o) {
     Group g = s.groups.get(o.master());
     if (g == null) {
-      refuse(ticket, NO_SUCH_MASTER);
+      refuse(ticket, ProtocolText.NO_SUCH_MASTER);
     } else if (!s.discovers) {
       refuse(ticket, CONFIGURED);
     } else {
@@ -212,7 +214,7 @@ public final class OperatorRule {
   private void set(long ticket, Order.Set o) {
     Group g = s.groups.get(o.master());
     if (g == null) {
-      refuse(ticket, NO_SUCH_MASTER);
+      refuse(ticket, ProtocolText.NO_SUCH_MASTER);
       return;
     }
     MasterSettings before = g.settings;

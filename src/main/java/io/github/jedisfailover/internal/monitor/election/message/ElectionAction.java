@@ -51,6 +51,7 @@ public sealed interface ElectionAction {
    * @param managers those that have sent a hello message
    * @param refusal why node election cannot work with these settings; empty if it may
    * @param leaseDenial why no lease is granted until an operator acts; otherwise empty
+   * @param leaseLacksPermission whether the denial includes a missing ACL permission
    * @param failoverDoubt why a failover is uncertain even without obstacles; otherwise empty
    */
   record Status(
@@ -62,11 +63,13 @@ public sealed interface ElectionAction {
       List<NodeAddress> managers,
       String refusal,
       String leaseDenial,
+      boolean leaseLacksPermission,
       String failoverDoubt)
       implements ElectionAction {
     public static final String NO_LEADER =
         "No client is known to lead node election and to have checked the nodes. If this persists, run jedis-failover doctor";
     public static final Status STARTING =
-        new Status(false, "node election", Readiness.FULL, -1, false, List.of(), "", "", NO_LEADER);
+        new Status(
+            false, "node election", Readiness.FULL, -1, false, List.of(), "", "", false, NO_LEADER);
   }
 }

@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.clients;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.listener.acl.Users;
 import java.util.regex.Pattern;
 
@@ -21,7 +22,8 @@ public record ClientState(
     Tracking tracking) {
 
   private static final Pattern OWN_NAME =
-      Pattern.compile("sentinel-\\w{8}-\\w+|jedis-failover-cli");
+      Pattern.compile(
+          ProtocolText.MONITOR_NAME_PREFIX + "\\w{8}-\\w+|" + ProtocolText.COMMAND_LINE_NAME);
 
   /** Whether replies are sent, as CLIENT REPLY sets it. */
   public enum Replies {
@@ -86,7 +88,7 @@ public record ClientState(
 
   /** Whether this library is the client. It checks the master's run ID itself. */
   public boolean isObserver() {
-    return name.startsWith("observer");
+    return name.startsWith(ProtocolText.OBSERVER_NAME);
   }
 
   /**

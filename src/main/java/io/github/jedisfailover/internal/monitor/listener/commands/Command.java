@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +14,8 @@ import java.util.function.Function;
  */
 record Command(int arity, Function<Request, Served> body) {
   static String unknownSubcommand(String container, String sub) {
-    return "ERR unknown subcommand '"
+    return ProtocolText.UNKNOWN_SUBCOMMAND
+        + " '"
         + head(sub)
         + "'. Try "
         + container.toUpperCase(Locale.ROOT)

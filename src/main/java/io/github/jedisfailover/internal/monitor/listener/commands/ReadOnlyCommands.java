@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.base.text.ReadinessFields;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.Readiness;
@@ -14,13 +15,12 @@ import org.jspecify.annotations.NullMarked;
 @NullMarked
 final class ReadOnlyCommands {
   private static final String READ_ONLY =
-      "ERR This Sentinel port is read-only, because the group uses node election. Change the group with the command line, for example 'jedis-failover switchover --nodes <nodes>'";
+      ProtocolText.SENTINEL_PORT
+          + " is read-only, because the group uses node election. Change the group with the command line, for example 'jedis-failover switchover --nodes <nodes>'";
 
-  /** Peers of other releases recognize a port by the first four words. */
   private static final String NO_VOTE =
-      "ERR This Sentinel port has no vote and grants no lease, because the group uses node election";
-
-  private static final String NO_SUCH_MASTER = "ERR No such master with that name";
+      ProtocolText.SENTINEL_PORT
+          + " has no vote and grants no lease, because the group uses node election";
 
   private ReadOnlyCommands() {}
 
@@ -71,9 +71,9 @@ final class ReadOnlyCommands {
   private static Served explained(Request request, Served served) {
     boolean unknown =
         served instanceof Served.Answer answer
-            && answer.reply().equals(new Reply.Error(NO_SUCH_MASTER));
+            && answer.reply().equals(new Reply.Error(ProtocolText.NO_SUCH_MASTER));
     return unknown && request.server().view(Purpose.LISTING).masters().isEmpty()
-        ? request.error(NO_SUCH_MASTER + ". " + request.server().whyNoGroup())
+        ? request.error(ProtocolText.NO_SUCH_MASTER + ". " + request.server().whyNoGroup())
         : served;
   }
 
@@ -87,7 +87,7 @@ final class ReadOnlyCommands {
             .map(CoreView.Master::readiness)
             .orElse(null);
     if (readiness == null) {
-      return request.error(NO_SUCH_MASTER);
+      return request.error(ProtocolText.NO_SUCH_MASTER);
     }
     List<String> limits = readiness.limits();
     return readiness.obstacles().isEmpty()

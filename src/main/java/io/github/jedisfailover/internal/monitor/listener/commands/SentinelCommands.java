@@ -2,6 +2,7 @@ package io.github.jedisfailover.internal.monitor.listener.commands;
 
 import io.github.jedisfailover.internal.base.text.Numbers;
 import io.github.jedisfailover.internal.base.text.Parsed;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.SyncReplicaReport;
 import io.github.jedisfailover.internal.monitor.listener.clients.Served;
@@ -21,7 +22,6 @@ import java.util.stream.Stream;
 
 /** The subcommands of SENTINEL. */
 final class SentinelCommands {
-  private static final String NO_SUCH_MASTER = "ERR No such master with that name";
 
   Map<String, Command> subcommands() {
     Map<String, Command> all = new HashMap<>();
@@ -72,7 +72,7 @@ final class SentinelCommands {
     boolean votes = view.canVote() && request.server().diskTrouble().isEmpty();
     return view.master(request.arg(2))
         .map(m -> request.answer(Reply.bulks(RecordCodec.encode(m, votes).toArray(String[]::new))))
-        .orElseGet(() -> request.error(NO_SUCH_MASTER));
+        .orElseGet(() -> request.error(ProtocolText.NO_SUCH_MASTER));
   }
 
   /**
@@ -102,7 +102,7 @@ final class SentinelCommands {
         .view()
         .master(request.arg(2))
         .map(m -> request.answer(reply.apply(m)))
-        .orElseGet(() -> request.error(NO_SUCH_MASTER));
+        .orElseGet(() -> request.error(ProtocolText.NO_SUCH_MASTER));
   }
 
   /** Observers of ours are told which processes to use, beside what a Sentinel says. */
@@ -129,8 +129,8 @@ final class SentinelCommands {
         .orElseGet(
             () ->
                 early
-                    ? lookup(request, new Reply.Error(NO_SUCH_MASTER), true)
-                    : request.error(NO_SUCH_MASTER));
+                    ? lookup(request, new Reply.Error(ProtocolText.NO_SUCH_MASTER), true)
+                    : request.error(ProtocolText.NO_SUCH_MASTER));
   }
 
   /** Sentinel replies nil only to an unknown name, so clients such as Predis take it as final. */

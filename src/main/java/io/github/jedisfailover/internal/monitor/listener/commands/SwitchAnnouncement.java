@@ -1,5 +1,6 @@
 package io.github.jedisfailover.internal.monitor.listener.commands;
 
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.listener.clients.ClientState;
 import io.github.jedisfailover.internal.monitor.wire.Reply;
@@ -28,7 +29,7 @@ public final class SwitchAnnouncement {
 
   /** Whether this is an observer's event connection. No other client expects the frame. */
   public static boolean isFor(ClientState client) {
-    return client.name().equals("observer-events") && !client.resp3();
+    return client.name().equals(ProtocolText.OBSERVER_EVENTS_NAME) && !client.resp3();
   }
 
   /** The replies in the order in which an observer asks for them. */

@@ -7,6 +7,7 @@ import io.github.jedisfailover.internal.base.connection.TlsProbe;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.text.NodeInfo;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
 import io.github.jedisfailover.internal.program.doctor.Facts;
@@ -37,7 +38,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Asks everybody at the same time, then those that the answers name. Used by one thread. */
 public final class Collector implements AutoCloseable {
-  private static final String NAME = "jedis-failover-cli";
+  private static final String NAME = ProtocolText.COMMAND_LINE_NAME;
 
   /** A named node's replicas, and the replicas of those; more is no group. */
   private static final int ROUNDS = 4;

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.program.cli.deployment;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.InstanceFields;
 import io.github.jedisfailover.internal.base.connection.SentinelQueries;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.program.doctor.MonitorFacts;
 import io.github.jedisfailover.topology.NodeAddress;
 import java.net.InetAddress;
@@ -16,7 +17,7 @@ import redis.clients.jedis.exceptions.JedisDataException;
 
 /** What a monitor or a Redis Sentinel is asked; nothing that changes it. */
 final class MonitorQuestions {
-  private static final String NO_SUCH_MASTER = "ERR No such master";
+  private static final String NO_SUCH_MASTER = ProtocolText.NO_SUCH_MASTER_PREFIX;
   private static final String UNKNOWN_COMMAND = "ERR unknown command";
 
   private static final Pattern GROUP = Pattern.compile("(?m)^master\\d+:name=(.*),status=");

@@ -4,6 +4,7 @@ import io.github.jedisfailover.internal.base.connection.BriefTalks;
 import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.base.text.SettleAdvice;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
@@ -205,7 +206,7 @@ public final class SettleCommand implements Callable<Integer> {
         new BriefTalks(
             new LinkConfig(
                 target.nodeLogin(),
-                "jedis-failover-cli",
+                ProtocolText.COMMAND_LINE_NAME,
                 target.timeoutMillis(),
                 DUMP_TIMEOUT_MILLIS))) {
       for (NodeFacts loser :

@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.connection.Connections;
 import io.github.jedisfailover.internal.base.connection.LinkConfig;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.text.ProtocolText;
 import io.github.jedisfailover.internal.base.text.ServerError;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
 import io.github.jedisfailover.internal.program.cli.console.ExitException;
@@ -48,7 +49,7 @@ final class SettleRequest {
         new BriefTalks(
             new LinkConfig(
                 target.monitorLogin(),
-                "jedis-failover-cli",
+                ProtocolText.COMMAND_LINE_NAME,
                 target.timeoutMillis(),
                 REPLY_MILLIS))) {
       for (NodeAddress monitor : monitors) {
@@ -71,7 +72,9 @@ final class SettleRequest {
       } catch (JedisDataException e) {
         String error = String.valueOf(e.getMessage());
         if (!awaitsRetry(error, start)) {
-          return error.matches("(?i)ERR unknown subcommand.*") ? unsupported(master) : error;
+          return error.matches("(?i)" + ProtocolText.UNKNOWN_SUBCOMMAND + ".*")
+              ? unsupported(master)
+              : error;
         }
       } catch (JedisException e) {
         return Connections.reason(e);
