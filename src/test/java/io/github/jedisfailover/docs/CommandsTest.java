@@ -16,9 +16,10 @@ import org.junit.jupiter.api.Test;
 
 /** Every command that a reader may copy is run: by a test, or, if it is Maven's, by a script. */
 class CommandsTest {
-  private static final Pattern PROPERTY = Pattern.compile("-D([\\w.-]+)=(\"[^\"]*\"|'[^']*'|\\S+)");
+  private static final Pattern PROPERTY =
+      Pattern.compile("(?<![\\w-])-D([\\w.-]+)=?(\"[^\"]*\"|'[^']*'|\\S*)");
   private static final Set<String> MAVENS_OWN =
-      Set.of("test", "it.test", "surefire.failIfNoSpecifiedTests", "maven.repo.local");
+      Set.of("test", "it.test", "skipTests", "surefire.failIfNoSpecifiedTests", "maven.repo.local");
 
   private final Set<String> commands = PageCommands.all();
 
@@ -31,8 +32,9 @@ class CommandsTest {
   @Test
   void eachOfMavenNamesWhatExists() throws IOException {
     String pom = Files.readString(Path.of("pom.xml"));
-    String tests = sources(Path.of("src/test/java")) + pom;
-    for (String command : commands.stream().filter(c -> c.contains("mvn ")).toList()) {
+    Set<String> read = ReadProperties.ofTestsAndPom();
+    for (String command :
+        commands.stream().filter(c -> c.contains("mvn ") || c.contains(".ci/")).toList()) {
       Matcher profile = Pattern.compile("-P(\\S+)").matcher(command);
       while (profile.find()) {
         assertThat(pom).as(command).contains("<id>" + profile.group(1) + "</id>");
@@ -40,10 +42,12 @@ class CommandsTest {
       Matcher property = PROPERTY.matcher(command);
       while (property.find()) {
         String value = property.group(2).replaceAll("[\"']", "");
-        if (property.group(1).endsWith("test")) {
+        if (property.group(1).matches("(it\\.)?test")) {
           assertThat(testsNamed(value)).as(command).isTrue();
         } else if (!MAVENS_OWN.contains(property.group(1))) {
-          assertThat(tests).as(command).contains(property.group(1));
+          assertThat(read)
+              .as("properties that are read, for %s", command)
+              .contains(property.group(1));
         }
       }
     }

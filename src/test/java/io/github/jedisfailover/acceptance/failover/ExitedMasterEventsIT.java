@@ -7,6 +7,8 @@ import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.ReplicatedRedis;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The events about a master that was replaced before {@code downAfter} had passed. */
@@ -19,13 +21,17 @@ class ExitedMasterEventsIT {
       RedisNode killed = redis.killMaster();
       redis.awaitMasterOtherThan(killed);
 
+      String down =
+          "+sdown master %s %s %d"
+              .formatted(redis.masterName(), killed.address().host(), killed.port());
+      List<String> reports = new ArrayList<>();
       for (LocalVoter monitor : redis.monitors()) {
         await()
             .until(() -> monitor.events().stream().anyMatch(e -> e.startsWith("+switch-master")));
-        assertThat(monitor.events())
-            .noneMatch(
-                e -> e.startsWith("-sdown master") && e.endsWith(" " + killed.address().port()));
+        monitor.events().stream().filter(e -> e.contains("sdown master")).forEach(reports::add);
       }
+      // The leader must have marked the master as down, so a changed format cannot pass unnoticed.
+      assertThat(reports).containsOnly(down);
     }
   }
 }
