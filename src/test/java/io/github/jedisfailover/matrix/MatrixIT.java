@@ -7,21 +7,29 @@ import io.github.jedisfailover.testsupport.ChildJvm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs selected tests on each supported server in the full tier, and whole classes with {@code
- * -Pmatrix}. A table shows the results. Missing servers are skipped, and {@code .ci/newer-servers}
- * downloads them.
+ * Runs tests on other servers and Jedis versions than the rest of the build uses. {@link Scope}
+ * selects them, and a table shows the results. Missing servers are skipped, and {@code
+ * .ci/newer-servers} downloads them.
  */
+@Tag("alone") // It runs several JVMs, and then the time-sensitive tests one at a time.
 class MatrixIT {
   private static final String HA = "io.github.jedisfailover.";
 
@@ -103,8 +111,10 @@ class MatrixIT {
           .map(HA::concat)
           .toList();
 
-  /** The full tier runs all of {@link #ELECTION_ALL} on these servers. */
   private static final Set<String> NEWEST = Set.of("Redis 8.8", "Valkey 9.1");
+
+  /** All other tests of the build run on this server. */
+  private static final String INSTALLED = "Redis 7.0";
 
   /** Tests that older servers skip, by the server that runs them. */
   private static final Map<String, List<String>> NEWER_FEATURES =
@@ -128,61 +138,100 @@ class MatrixIT {
   private static final List<String> CLIENT_TYPES =
       List.of(HA + "matrix.EachClientTypeIT", HA + "matrix.SharingIT");
 
-  private static final boolean WHOLE = Boolean.getBoolean("matrix.all");
+  /** The values of the property {@code matrix.scope}. */
+  private enum Scope {
+    /** {@code .ci/run} selects a few tests on the newest servers, and the oldest Jedis. */
+    GATE,
+    /** The full tier adds the other servers and Jedis versions, and more tests of node election. */
+    FULL,
+    /** {@code -Pmatrix} runs whole classes, and each Jedis version on each server. */
+    ALL
+  }
+
+  private static final Scope SCOPE =
+      Scope.valueOf(System.getProperty("matrix.scope", "full").toUpperCase(Locale.ROOT));
+
+  private static final ExecutorService JVMS = Executors.newFixedThreadPool(5);
 
   @TestFactory
   Stream<DynamicTest> passesOn() {
-    String classPath = ChildJvm.classPath();
-    return Server.all(scratch).stream()
-        .map(server -> checked(new Row(server, classPath, "core"), testsOn(server)));
+    return checked(
+        otherServers().map(server -> new Row(server, ChildJvm.classPath(), "core", core(server))));
   }
 
   @TestFactory
   Stream<DynamicTest> nodeElectionPassesOn() {
-    return Server.all(scratch).stream()
-        .map(
-            server ->
-                checked(
-                    new Row(server, ChildJvm.classPath(), "node election"),
-                    WHOLE || NEWEST.contains(server.name()) ? ELECTION_ALL : ELECTION_CORE));
+    return checked(
+        otherServers()
+            .map(
+                server ->
+                    new Row(server, ChildJvm.classPath(), "node election", election(server))));
   }
 
-  private static List<String> testsOn(Server server) {
-    List<String> additional = NEWER_FEATURES.getOrDefault(server.name(), List.of());
-    return Stream.concat((WHOLE ? ALL : CORE).stream(), additional.stream()).distinct().toList();
-  }
-
-  /** Tests the other Jedis versions on Redis 7.0, or with {@code -Pmatrix} on every server. */
   @TestFactory
   Stream<DynamicTest> passesWith() {
+    List<String> classPaths = OtherJedis.classPaths().toList();
+    List<String> selected = SCOPE == Scope.GATE ? classPaths.subList(0, 1) : classPaths;
+    return checked(
+        Server.all(scratch).stream()
+            .filter(server -> SCOPE == Scope.ALL || server.name().equals(INSTALLED))
+            .flatMap(
+                server ->
+                    selected.stream()
+                        .map(path -> new Row(server, path, "client types", CLIENT_TYPES))));
+  }
+
+  private static Stream<Server> otherServers() {
     return Server.all(scratch).stream()
-        .filter(server -> WHOLE || server.name().equals("Redis 7.0"))
-        .flatMap(
-            server ->
-                OtherJedis.classPaths()
-                    .map(
-                        classPath ->
-                            checked(new Row(server, classPath, "client types"), CLIENT_TYPES)));
+        .filter(server -> !server.name().equals(INSTALLED))
+        .filter(server -> SCOPE != Scope.GATE || NEWEST.contains(server.name()));
   }
 
-  private static DynamicTest checked(Row row, List<String> tests) {
-    return DynamicTest.dynamicTest(row.toString(), () -> check(row, tests));
+  private static List<String> core(Server server) {
+    List<String> additional = NEWER_FEATURES.getOrDefault(server.name(), List.of());
+    return Stream.concat((SCOPE == Scope.ALL ? ALL : CORE).stream(), additional.stream()).toList();
   }
 
-  private static void check(Row row, List<String> tests) throws Exception {
-    if (row.server().program().isEmpty()) {
-      OUTCOMES.put(row, Outcome.notRun(row.server()));
+  private static List<String> election(Server server) {
+    boolean whole = SCOPE == Scope.ALL || SCOPE == Scope.FULL && NEWEST.contains(server.name());
+    return whole ? ELECTION_ALL : ELECTION_CORE;
+  }
+
+  /** Runs the rows side by side, and afterwards their time-sensitive tests one row at a time. */
+  private static Stream<DynamicTest> checked(Stream<Row> selected) {
+    List<Row> rows = selected.toList();
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Row row : rows) {
+      Future<Outcome> started = JVMS.submit(row::run);
+      tests.add(checked(row, started::get));
     }
-    assumeTrue(row.server().program().isPresent(), row.server().missing());
-    Outcome outcome = row.run(tests);
-    OUTCOMES.put(row, outcome);
-    assertThat(outcome.failures()).isEmpty();
+    rows.stream()
+        .map(Row::timeSensitive)
+        .filter(Row::hasTests)
+        .forEach(row -> tests.add(checked(row, row::run)));
+    return tests.stream();
+  }
+
+  private static DynamicTest checked(Row row, Callable<Outcome> result) {
+    return DynamicTest.dynamicTest(
+        row.toString(),
+        () -> {
+          Outcome outcome = result.call();
+          OUTCOMES.put(row, outcome);
+          assumeTrue(row.server().program().isPresent(), row.server().missing());
+          assertThat(outcome.failures()).isEmpty();
+        });
+  }
+
+  @AfterAll
+  static void stopRows() {
+    JVMS.shutdownNow();
   }
 
   @AfterAll
   static void table() throws IOException {
     StringBuilder table = new StringBuilder("\n");
-    String format = "%-14s %-8s %-14s %-10s %s%n";
+    String format = "%-14s %-8s %-21s %-10s %s%n";
     table.append(String.format(format, "SERVER", "JEDIS", "SUBJECT", "RAN", "RESULT"));
     OUTCOMES.forEach(
         (row, o) ->

@@ -13,7 +13,7 @@ final class OtherJedis {
 
   private OtherJedis() {}
 
-  /** Returns the current class path once for each release, with the Jedis jar replaced. */
+  /** Returns the current class path with the Jedis jar of each release, oldest first. */
   static Stream<String> classPaths() {
     return RELEASES.stream().map(release -> with(JARS.resolve("jedis-" + release + ".jar")));
   }

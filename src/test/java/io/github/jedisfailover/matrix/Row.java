@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
  * Runs tests against one server with one class path. Each row needs its own JVM, because the test
@@ -14,17 +15,32 @@ import java.util.concurrent.TimeUnit;
  *
  * @param classPath the class path of the tests, which determines the Jedis release
  * @param subject names the tests in the results
+ * @param tags a JUnit tag expression that selects from the tests
+ * @param tests class names, or methods in the form {@code package.Class#method(types)}
  */
-record Row(Server server, String classPath, String subject) {
+record Row(Server server, String classPath, String subject, String tags, List<String> tests) {
   private static final Path REPORTS = Path.of("target", "matrix").toAbsolutePath();
   private static final Duration LONGEST = Duration.ofMinutes(20);
 
-  /**
-   * Runs the tests sequentially.
-   *
-   * @param tests class names, or methods in the form {@code package.Class#method(types)}
-   */
-  Outcome run(List<String> tests) throws IOException, InterruptedException {
+  /** Selects those of the tests that can run beside other JVMs. */
+  Row(Server server, String classPath, String subject, List<String> tests) {
+    this(server, classPath, subject, "!alone", tests);
+  }
+
+  /** Selects those of the tests that must run alone. */
+  Row timeSensitive() {
+    return new Row(server, classPath, subject + ", alone", "alone", tests);
+  }
+
+  boolean hasTests() {
+    return LauncherFactory.create().discover(RowMain.request(tags, tests)).containsTests();
+  }
+
+  /** Runs the tests sequentially. */
+  Outcome run() throws IOException, InterruptedException {
+    if (server.program().isEmpty()) {
+      return Outcome.notRun(server);
+    }
     Files.createDirectories(REPORTS);
     String name = toString().replaceAll("[, ]+", "-");
     Path log = REPORTS.resolve(name + ".txt");
@@ -33,7 +49,7 @@ record Row(Server server, String classPath, String subject) {
     List<String> command =
         ChildJvm.commandWith(
             classPath, "-Xmx1g", "-Dredis.server=" + server.program().orElseThrow());
-    command.addAll(List.of(RowMain.class.getName(), facts.toString()));
+    command.addAll(List.of(RowMain.class.getName(), facts.toString(), tags));
     command.addAll(tests);
     Process jvm =
         new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();

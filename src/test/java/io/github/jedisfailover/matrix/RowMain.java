@@ -9,15 +9,19 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.Arrays;
+import java.util.List;
 import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.launcher.LauncherDiscoveryRequest;
+import org.junit.platform.launcher.TagFilter;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
-/** The main class of a {@link Row}. Its arguments are the {@link Outcome} file and the tests. */
+/**
+ * The main class of a {@link Row}. Its arguments are the {@link Outcome} file, a tag expression and
+ * the tests.
+ */
 public final class RowMain {
   private static final int MOST_LINES = 20;
 
@@ -30,13 +34,17 @@ public final class RowMain {
     TempDirs.delete(scratch);
 
     SummaryGeneratingListener listener = new SummaryGeneratingListener();
-    LauncherDiscoveryRequest tests =
-        LauncherDiscoveryRequestBuilder.request()
-            .selectors(Arrays.stream(arguments).skip(1).map(RowMain::selector).toList())
-            .build();
-    LauncherFactory.create().execute(tests, listener);
+    List<String> tests = List.of(arguments).subList(2, arguments.length);
+    LauncherFactory.create().execute(request(arguments[1], tests), listener);
     outcome(server, listener.getSummary()).write(Path.of(arguments[0]));
     System.exit(0); // A failed test may have left threads running.
+  }
+
+  static LauncherDiscoveryRequest request(String tags, List<String> tests) {
+    return LauncherDiscoveryRequestBuilder.request()
+        .selectors(tests.stream().map(RowMain::selector).toList())
+        .filters(TagFilter.includeTags(tags))
+        .build();
   }
 
   private static DiscoverySelector selector(String test) {
