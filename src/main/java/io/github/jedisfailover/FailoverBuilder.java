@@ -316,7 +316,7 @@ public abstract sealed class FailoverBuilder<B extends FailoverBuilder<B>>
 
   /**
    * How long {@code build()} waits until the master is known, 0 to 1 h; default 10 s. Zero: it does
-   * not wait and asks no node for its protocol.
+   * not wait and asks no node for its protocol. A JVM that lacks CPU waits up to six times as long.
    *
    * @param timeout the duration, in whole milliseconds
    * @return this builder
