@@ -55,9 +55,9 @@
 
     <!-- The default tier. The profile "full" overrides these values. A step whose phase is "none" does not run. -->
     <unit.jvm>${test.jvm}</unit.jvm>
-    <unit.excluded>slow</unit.excluded>
+    <unit.groups>!slow</unit.groups>
     <unit.brief>true</unit.brief>
-    <simulation.fullTier>false</simulation.fullTier>
+    <seeds.tier>default</seeds.tier>
     <it.groups>quick</it.groups>
     <it.excluded>alone</it.excluded>
     <it.forks>2</it.forks>
@@ -596,7 +596,7 @@
         <version>3.5.4</version>
         <configuration>
           <argLine>@{jacoco.agent} -Xmx1g ${unit.jvm}</argLine>
-          <excludedGroups>${unit.excluded}</excludedGroups>
+          <groups>${unit.groups}</groups>
           <!-- The default tier prints failures and the total, without two lines for each class. -->
           <statelessTestsetInfoReporter>
             <disable>${unit.brief}</disable>
@@ -604,7 +604,7 @@
           <!-- The classes are dealt out to them one by one. -->
           <forkCount>2</forkCount>
           <systemPropertyVariables>
-            <simulation.fullTier>${simulation.fullTier}</simulation.fullTier>
+            <seeds.tier>${seeds.tier}</seeds.tier>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
@@ -633,6 +633,7 @@
             <build.started>${maven.build.timestamp}</build.started>
             <build.version>${project.version}</build.version>
             <build.childJvm>${archive.used}</build.childJvm>
+            <seeds.tier>${seeds.tier}</seeds.tier>
             <junit.jupiter.execution.timeout.default>${test.timeout}</junit.jupiter.execution.timeout.default>
           </systemPropertyVariables>
         </configuration>
@@ -658,7 +659,7 @@
               <goal>integration-test</goal>
             </goals>
             <configuration>
-              <groups>alone</groups>
+              <groups>alone &amp; (${it.groups})</groups>
             </configuration>
           </execution>
           <execution>
@@ -1047,14 +1048,14 @@
 
   <profiles>
     <profile>
-      <!-- mvn verify -Pfull: all tests and checks, one kind after the other. -->
+      <!-- mvn verify -Pfull: all tests and checks, one kind after the other. The scripts in .ci select from it. -->
       <id>full</id>
       <properties>
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
-        <unit.excluded/>
+        <unit.groups/>
         <unit.brief>false</unit.brief>
-        <simulation.fullTier>true</simulation.fullTier>
-        <it.groups/>
+        <seeds.tier>full</seeds.tier>
+        <it.groups>any() | none()</it.groups>
         <it.forks>4</it.forks>
         <test.timeout>45m</test.timeout>
         <surefire.timeout>3600</surefire.timeout>
@@ -1113,7 +1114,7 @@
       </activation>
       <properties>
         <unit.jvm>-XX:+UseParallelGC</unit.jvm>
-        <unit.excluded/>
+        <unit.groups/>
         <unit.brief>false</unit.brief>
         <surefire.timeout>0</surefire.timeout>
         <test.timeout>7d</test.timeout>
@@ -1227,7 +1228,7 @@
             <artifactId>maven-failsafe-plugin</artifactId>
             <configuration>
               <systemPropertyVariables>
-                <matrix.all>true</matrix.all>
+                <matrix.scope>all</matrix.scope>
               </systemPropertyVariables>
             </configuration>
           </plugin>

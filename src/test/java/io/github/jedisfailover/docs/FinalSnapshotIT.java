@@ -7,9 +7,11 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.DefaultServer;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With the settings of the manual, a server stops without a snapshot or a lost write. */
+@Tag("deploy")
 class FinalSnapshotIT {
   /** Applies the page's replacement for Redis 6.2. */
   static String forDefaultServer(String settings) {

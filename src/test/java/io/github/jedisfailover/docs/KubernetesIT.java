@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Tests the Kubernetes page without a cluster. The containers' commands run on hosts that have the
  * pods' names, volumes and probes. A host gets a new address at each start.
  */
+@Tag("deploy")
 class KubernetesIT {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final String DOMAIN = ".default.svc.cluster.local";

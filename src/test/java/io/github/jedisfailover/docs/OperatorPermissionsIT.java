@@ -15,12 +15,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Redis permits the manual's operator every command that the manual or a message recommends. {@link
  * RestoreCommandsIT} covers the commands that {@code redis-cli} sends by itself.
  */
+@Tag("deploy")
 class OperatorPermissionsIT {
   private static final String NAME = "([A-Z]{3,}(?: [A-Z]{3,})?)\\b";
   private static final Pattern MENTION = Pattern.compile("`" + NAME);

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Runs the manual's certificate script and {@code init} commands. The steps on other hosts are not
  * run here, but must be those that {@code init} prints.
  */
+@Tag("deploy")
 class ProductionPageIT {
   private static final String PROGRAM = "jedis-failover ";
 

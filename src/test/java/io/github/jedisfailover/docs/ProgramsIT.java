@@ -23,6 +23,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary;
 
 /** Compiles and runs the complete programs and tests in the documentation, as a reader would. */
+@Tag("deploy")
 class ProgramsIT {
   private static final int LINES = 15;
   private static final Duration LONGEST = Duration.ofSeconds(15);

@@ -8,9 +8,11 @@ import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The replication user of the manual keeps a replica away from other groups. */
+@Tag("deploy")
 class ReplicationUserIT {
   /** The default user and the replication user of both groups have this password. */
   private static final String PASSWORD = "replication-secret";

@@ -21,11 +21,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the documented commands for taking and restoring a backup as the manual's operator. */
+@Tag("deploy")
 class RestoreCommandsIT {
   private static final String SERVER = "sudo -u redis redis-server ";
   private static final Map<String, String> PASSWORDS =

@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -41,6 +42,7 @@ import redis.clients.jedis.SslVerifyMode;
  * Reproduces each incident of the runbook on real servers and monitors, and checks that the
  * commands of its section print the documented output.
  */
+@Tag("deploy")
 class RunbookIT {
   private static final String JAR = "jedis-failover ";
   private static final Map<String, String> ENVIRONMENT =

@@ -22,11 +22,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.JedisClientConfig;
 
 /** The ACL users of the security page can do their jobs, and Redis denies them nothing. */
+@Tag("deploy")
 class SecurityPageIT {
   private static final String PORT_PASSWORD = "monitor-port-secret";
 

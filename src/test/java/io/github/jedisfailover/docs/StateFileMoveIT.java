@@ -24,11 +24,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Moves a running group to the state-file layout with the manual's commands. */
+@Tag("deploy")
 class StateFileMoveIT {
   private static final String PASSWORD = "old$secret/1";
   private static final String SNAPSHOT_RULES = "3600 1 300 100 60 10000";

@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import redis.clients.jedis.exceptions.JedisException;
@@ -24,6 +25,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * Three embedded monitors and no Sentinel: every client finds the master through them and follows
  * each failover. What arrived is asked of the master itself. {@code -Dfailovers=3} for more.
  */
+@Tag("deploy")
 class ForeignClientsIT {
   private static final int FAILOVERS = Integer.getInteger("failovers", 1);
   private static final Duration DOWN_AFTER = Duration.ofSeconds(1);

@@ -29,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * page.
  */
 @WithReplicatedRedis(election = ElectionMode.NODES)
+@Tag("deploy")
 class PhpSampleIT {
   private static final String SHOP = "samples/php/shop.php";
   private static final int VISITORS = 40;

@@ -32,6 +32,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.DefaultJedisClientConfig;
@@ -46,6 +47,7 @@ import redis.clients.jedis.exceptions.JedisException;
  * switchover, a crash, and another crash after one of these processes is lost.
  */
 @NullMarked
+@Tag("deploy")
 class SentinelPortClientsIT {
   private static final String NAME = "mymaster";
   private static final int PROGRESS = 5;

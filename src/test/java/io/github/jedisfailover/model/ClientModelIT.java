@@ -46,6 +46,7 @@ import org.junit.jupiter.api.TestFactory;
  */
 @NeedsRedis7("EVAL_RO")
 @Tag("random")
+@Tag("virtual")
 class ClientModelIT {
   /**
    * These seeds cover all conditions, client types and durabilities, a paused JVM, and a leader of

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * replaces a crashed master while a client of the other version follows it, and then exits. {@code
  * .ci/rolling-upgrade} builds the release and runs this class.
  */
+@Tag("upgrade")
 class ElectionUpgradeIT {
   /** A client runs through one master crash as follower and one as leader. */
   private static final int CRASHES = 2;
@@ -41,6 +43,7 @@ class ElectionUpgradeIT {
 
   @ParameterizedTest(name = "copies {0}")
   @ValueSource(ints = {0, 1})
+  @Tag("gate")
   void bothVersionsLeadInTurn(int copies) throws IOException {
     try (RedisServers servers = RedisServers.open();
         VersionedClients clients = new VersionedClients(servers, servers.group(2), copies > 0)) {

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * {@code copies}, if the release has that setting. {@code .ci/rolling-upgrade} builds the release
  * and runs this class.
  */
+@Tag("upgrade")
 class RollingUpgradeIT {
   private static final int KILLS = 2;
 
@@ -61,6 +63,7 @@ class RollingUpgradeIT {
 
   @ParameterizedTest(name = "copies {0}")
   @ValueSource(ints = {0, 1})
+  @Tag("gate")
   void callsKeepTheirGuaranteesDuringUpgradeAndRollback(int copies) throws IOException {
     startVoters(Version.RELEASED, copies);
     try (VersionedClients clients =

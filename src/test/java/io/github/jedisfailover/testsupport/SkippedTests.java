@@ -14,7 +14,8 @@ import org.junit.platform.launcher.TestIdentifier;
 /**
  * Appends a line {@code Class: reason} for each skipped test or class to the file that the
  * environment variable {@code SKIPPED_TESTS} names. Unlike Maven's reports, the file includes the
- * tests of child JVMs. JUnit loads this class as a service, and {@code .ci/run} checks the file.
+ * tests of child JVMs. JUnit loads this class as a service, and {@code .ci/check-skips} checks the
+ * file.
  */
 public final class SkippedTests implements TestExecutionListener {
   private static final String FILE = System.getenv("SKIPPED_TESTS");

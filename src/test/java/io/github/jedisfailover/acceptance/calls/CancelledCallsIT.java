@@ -3,13 +3,13 @@ package io.github.jedisfailover.acceptance.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.testsupport.NeedsRedis7;
+import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.Threads;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.List;
@@ -27,12 +27,12 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.exceptions.JedisException;
 
 /** An interrupt closes the socket on which a virtual thread waits, and affects nothing else. */
+@NeedsVirtualThreads
 class CancelledCallsIT {
   private FaultStage stage;
 
   @BeforeEach
   void start() {
-    assumeTrue(Threads.virtual().isPresent(), "virtual threads");
     stage = new FaultStage();
   }
 

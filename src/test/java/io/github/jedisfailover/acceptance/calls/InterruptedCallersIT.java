@@ -1,11 +1,11 @@
 package io.github.jedisfailover.acceptance.calls;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.acceptance.fixture.SharedGroup;
+import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.Waits;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,8 +53,8 @@ class InterruptedCallersIT {
    * because Java 17 has no virtual threads.
    */
   @Test
+  @NeedsVirtualThreads
   void callsSucceedOnAnInterruptedVirtualThread() throws Exception {
-    assumeTrue(Runtime.version().feature() >= 21, "virtual threads");
     Object builder = Thread.class.getMethod("ofVirtual").invoke(null);
     Class<?> type = Class.forName("java.lang.Thread$Builder");
     ThreadFactory virtual = (ThreadFactory) type.getMethod("factory").invoke(builder);

@@ -1,7 +1,6 @@
 package io.github.jedisfailover.acceptance.pools;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.github.jedisfailover.RedisFailoverClient;
@@ -9,11 +8,11 @@ import io.github.jedisfailover.acceptance.fixture.Stage;
 import io.github.jedisfailover.config.SharedConnections;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.RedisNode;
+import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.Threads;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,20 +51,20 @@ class ManyCallersIT {
 
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
+  @NeedsVirtualThreads
   void virtualThreadsThroughAKill(SharedConnections sharing) {
     fail(sharing, "killed", VIRTUAL_THREADS, virtual(), RedisNode::kill);
   }
 
   @ParameterizedTest
   @EnumSource(names = {"OFF", "ON"})
+  @NeedsVirtualThreads
   void virtualThreadsThroughAFreeze(SharedConnections sharing) {
     fail(sharing, "frozen", VIRTUAL_THREADS, virtual(), RedisNode::freeze);
   }
 
   private static ThreadFactory virtual() {
-    Optional<ThreadFactory> factory = Threads.virtual();
-    assumeTrue(factory.isPresent(), "Java " + Runtime.version().feature() + ": no virtual threads");
-    return factory.get();
+    return Threads.virtual().orElseThrow();
   }
 
   private void fail(

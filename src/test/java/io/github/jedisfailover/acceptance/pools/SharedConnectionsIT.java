@@ -3,7 +3,6 @@ package io.github.jedisfailover.acceptance.pools;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.github.jedisfailover.FailoverSession;
 import io.github.jedisfailover.RedisFailoverClient;
@@ -16,6 +15,7 @@ import io.github.jedisfailover.exceptions.NotReplicatedException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.exceptions.PoolExhaustedException;
 import io.github.jedisfailover.testing.Leaks;
+import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.Threads;
 import io.github.jedisfailover.testsupport.Waits;
@@ -223,9 +223,9 @@ class SharedConnectionsIT {
   }
 
   @Test
+  @NeedsVirtualThreads
   void interruptingAVirtualThreadFailsOnlyItsOwnCall() throws Exception {
     start();
-    assumeTrue(Threads.virtual().isPresent(), "no virtual threads");
     freezeMaster();
     FutureTask<Long> first = new FutureTask<>(() -> redis.incr("n"));
     Thread virtual = Threads.virtual().get().newThread(first);
@@ -246,9 +246,9 @@ class SharedConnectionsIT {
 
   /** The server runs the write after its caller gave up, and serves other connections meanwhile. */
   @Test
+  @NeedsVirtualThreads
   void aSessionSeesItsWriteThatIsAppliedLate() throws Exception {
     start(b -> b.readFrom(ReadFrom.REPLICA_PREFERRED));
-    assumeTrue(Threads.virtual().isPresent(), "no virtual threads");
     awaitStableSharing();
     FailoverSession session = redis.session();
     stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");

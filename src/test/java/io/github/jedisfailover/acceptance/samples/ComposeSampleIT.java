@@ -16,6 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the Compose sample with the commands of its README. */
 @Tag("alone")
+@Tag("deploy")
 class ComposeSampleIT {
   private final RedisServers local = RedisServers.open();
   private ComposeProject project;

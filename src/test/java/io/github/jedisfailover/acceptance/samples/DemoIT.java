@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The first command of the README, in a process of its own as there. */
 @Tag("alone") // its load would disturb the others
+@Tag("deploy")
 class DemoIT {
   @TempDir Path scratch;
 

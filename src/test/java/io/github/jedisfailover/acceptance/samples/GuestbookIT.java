@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,6 +24,7 @@ import redis.clients.jedis.Jedis;
  * The guestbook of the samples in a real browser: its master is killed with the page's own button.
  * What the page looked like is kept in {@code target/screenshots}.
  */
+@Tag("deploy")
 class GuestbookIT {
   private static final Pattern ADDRESS = Pattern.compile("http://\\S+");
   private static final Pattern SENTINEL = Pattern.compile("master at \\[([\\d.]+):(\\d+)");

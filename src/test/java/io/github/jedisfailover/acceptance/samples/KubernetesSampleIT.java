@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 /** Runs the pods of the Kubernetes sample on Docker. The test acts as controller and kubelet. */
 @Tag("alone")
+@Tag("deploy")
 class KubernetesSampleIT {
   private final KubernetesSample manifests = new KubernetesSample();
   private final RedisServers local = RedisServers.open();

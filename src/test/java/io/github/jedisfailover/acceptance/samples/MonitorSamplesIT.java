@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 /** In both container samples, the monitors manage the group without an application. */
 @NullMarked
 @Tag("alone")
+@Tag("deploy")
 class MonitorSamplesIT {
   private static final List<String> MONITORS = List.of("monitor-0", "monitor-1");
 

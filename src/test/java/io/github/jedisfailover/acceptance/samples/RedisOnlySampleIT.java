@@ -29,6 +29,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /** Redis runs in Compose, and the client on the host knows only the published ports. */
 @Tag("alone")
+@Tag("deploy")
 class RedisOnlySampleIT {
   private static final String FILE = "samples/compose/redis-only.yaml";
 

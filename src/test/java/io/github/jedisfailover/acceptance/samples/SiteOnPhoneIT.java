@@ -9,10 +9,12 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a narrow screen, the site's wide tables and code scroll in their own boxes. */
+@Tag("deploy")
 class SiteOnPhoneIT {
   @Test
   void noPageScrollsSideways(@TempDir Path profile) throws IOException {

@@ -45,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * target/election-comparison.md}. The logs of each run are in {@code target/sentinel-comparison}.
  */
 @Tag("alone") // The load of other tests would be measured as time without writes.
+@Tag("deploy")
 class SentinelComparisonIT {
   private static final String DEFAULT_SELECTION = "1,9,17";
 

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.springframework.util.StringUtils;
  * Runs an application with a cache, Actuator and optional reactive access from the result of
  * Spring's AOT processing.
  */
+@Tag("spring")
 class AotIT {
   private static final String AOT = "-Dspring.aot.enabled=true";
   private static final String MAIN = "aot.Application";

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * because read-your-writes consistency within one JVM would hide stale reads.
  */
 @NeedsRedis7("SENTINEL DEBUG")
+@Tag("spring")
 class LettuceComparisonIT {
   private static final String LETTUCE = "LettuceConnectionFactory";
   private static final String OURS = "FailoverConnectionFactory";

@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,7 @@ import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
  * Repeats the tests of the connection factory and the reactive cache on Boot 3.5, where Spring Data
  * needs a {@code Jedis} object. {@code -Dboot.version} selects another version.
  */
+@Tag("spring")
 class OlderSpringDataIT {
   private static final String TEST_LIBRARIES =
       "(junit|opentest4j|apiguardian|assertj|awaitility|hamcrest|caffeine|embedded-redis).*";

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -47,6 +48,7 @@ import redis.clients.jedis.Jedis;
  * Sentinels.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("spring")
 class ReactiveWebFluxIT {
   private static final String PASSWORD = "secret";
   private static final String ROUTE = "--spring.cloud.gateway.server.webflux.routes[0].";

@@ -10,12 +10,14 @@ import io.github.jedisfailover.testing.containers.Engine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.StringUtils;
 
 /** Runs {@code FLUSHALL} in an application that has both a configured group and a container. */
+@Tag("deploy")
 class ServiceContainerIT {
   @TempDir Path directory;
 

@@ -17,6 +17,7 @@ import io.github.jedisfailover.testing.Readiness;
 import io.github.jedisfailover.testing.RedisGroup;
 import io.github.jedisfailover.testing.RedisNode;
 import io.github.jedisfailover.testing.RedisServers;
+import io.github.jedisfailover.testsupport.NeedsVirtualThreads;
 import io.github.jedisfailover.testsupport.TlsAccess;
 import io.github.jedisfailover.testsupport.Waits;
 import io.github.jedisfailover.topology.NodeAddress;
@@ -242,9 +243,8 @@ class SpringDataIT {
   }
 
   @Test
+  @NeedsVirtualThreads
   void listenersAndCallsOnVirtualThreadsGoOnToo() {
-    int release = Runtime.version().feature();
-    assumeTrue(release >= 21, "Java " + release + ": no virtual threads");
     goOnThroughTheDeathOfTheMaster(
         runner().withPropertyValues("spring.threads.virtual.enabled=true"), "VirtualThread[");
   }

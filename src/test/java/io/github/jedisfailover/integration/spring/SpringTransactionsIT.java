@@ -28,6 +28,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -278,11 +279,12 @@ class SpringTransactionsIT {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("virtual")
   void interruptsDuringCommitsNeitherLoseNorDoubleThem(boolean virtual) throws Exception {
     connect(
         ClientType.CLIENT,
         Map.of("pool.maxTotal", 1, "retry.maxAttempts", 1, "socketTimeout", Waits.DEFAULT));
-    assumeTrue(!virtual || Threads.virtual().isPresent(), "virtual threads");
+    assumeTrue(!virtual || Threads.virtual().isPresent(), "no virtual threads");
     ThreadFactory threads = virtual ? Threads.virtual().orElseThrow() : Thread::new;
     for (int commits = 1; commits <= 20; commits++) {
       try (RedisConnection connection = queuedIncrement();

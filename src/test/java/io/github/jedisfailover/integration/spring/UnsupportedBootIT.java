@@ -11,11 +11,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Starts an application with a plain client on versions that the integration does not support. */
+@Tag("spring")
 class UnsupportedBootIT {
   @ParameterizedTest
   @ValueSource(strings = {"2.7.18", "3.2.12"})

@@ -11,10 +11,12 @@ import io.github.jedisfailover.topology.NodeView;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.testcontainers.images.builder.Transferable;
 
 /** Groups in containers, killed, frozen and started again under load. */
+@Tag("deploy")
 class ReplicationContainersIT {
   private static final int THREADS = 4;
 

@@ -11,6 +11,7 @@ import io.github.jedisfailover.topology.TopologyView;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -24,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** A Spring Boot application whose Redis is a group in containers, with no property of its own. */
+@Tag("deploy")
 class ServiceConnectionIT {
   @Configuration(proxyBeanMethods = false)
   @ImportAutoConfiguration({
