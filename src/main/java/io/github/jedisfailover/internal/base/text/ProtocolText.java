@@ -30,6 +30,9 @@ public final class ProtocolText {
   /** Begins the error for a subcommand that a monitor lacks. A client then uses an older one. */
   public static final String UNKNOWN_SUBCOMMAND = "ERR unknown subcommand";
 
+  /** Begins the error for an option that a monitor lacks. A client then omits the option. */
+  public static final String WRONG_ARITY = "ERR wrong number";
+
   /** Begins the name of a client's connections to a monitor, whose lookups never wait. */
   public static final String OBSERVER_NAME = "observer";
 

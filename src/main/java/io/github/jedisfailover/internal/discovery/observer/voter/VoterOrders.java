@@ -17,11 +17,12 @@ import redis.clients.jedis.exceptions.JedisException;
 /** Gives an order to the first voter that can be reached. Thread-safe. */
 public final class VoterOrders {
   /** With a capital letter in Redis 6.2. */
-  private static final Pattern UNKNOWN = Pattern.compile("ERR [Uu]nknown subcommand");
+  private static final Pattern UNKNOWN =
+      Pattern.compile(ProtocolText.UNKNOWN_SUBCOMMAND, Pattern.CASE_INSENSITIVE);
 
   /** What a Sentinel says that cannot hand over in step with its master, or not with this one. */
   private static final Pattern NOT_COORDINATED =
-      Pattern.compile("(?i)ERR (wrong number|unknown|syntax)|NOGOODPRIMARY");
+      Pattern.compile("(?i)" + ProtocolText.WRONG_ARITY + "|ERR (unknown|syntax)|NOGOODPRIMARY");
 
   /** Another voter can do what this one cannot. */
   private static final String BUSY_WITH_ITSELF = ProtocolText.TILT;

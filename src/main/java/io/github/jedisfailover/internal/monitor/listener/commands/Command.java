@@ -23,7 +23,7 @@ record Command(int arity, Function<Request, Served> body) {
   }
 
   static String wrongArity(String name) {
-    return "ERR wrong number of arguments for '" + name + "' command";
+    return ProtocolText.WRONG_ARITY + " of arguments for '" + name + "' command";
   }
 
   static String unknown(List<String> arguments) {
