@@ -149,6 +149,15 @@ class TiersTest {
         .isEmpty();
   }
 
+  /** The other tiers permit these tests to be skipped. */
+  @Test
+  void eachTestOfVirtualThreadsRunsOnANewerJdk() {
+    assertThat(METHODS)
+        .filteredOn(method -> method.tags().contains("virtual"))
+        .isNotEmpty()
+        .allMatch(ROWS.get("servers")::contains);
+  }
+
   @Test
   void noTagIsMisspelled() {
     Set<String> known = new HashSet<>(Set.of("alone"));

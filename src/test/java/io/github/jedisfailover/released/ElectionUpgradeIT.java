@@ -38,7 +38,7 @@ class ElectionUpgradeIT {
   @BeforeEach
   void needsAReleaseWithNodeElection() {
     assumeTrue(Version.isReleasedThere(), "skipped: run it by .ci/rolling-upgrade");
-    assumeTrue(Version.RELEASED.supports("election"), "the release has no node election");
+    assumeTrue(Version.releaseSupports("election"), "the release has no node election");
   }
 
   @ParameterizedTest(name = "copies {0}")

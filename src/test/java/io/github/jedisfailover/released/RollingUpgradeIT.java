@@ -47,7 +47,7 @@ class RollingUpgradeIT {
   }
 
   private void startVoters(Version version, int copies) {
-    assumeTrue(copies == 0 || Version.RELEASED.supports("copies"), "the release has no 'copies'");
+    assumeTrue(copies == 0 || Version.releaseSupports("copies"), "the release has no 'copies'");
     voters = new VersionedVoters(servers, group, version, copies);
   }
 

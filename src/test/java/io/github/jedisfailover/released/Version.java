@@ -25,8 +25,15 @@ enum Version {
     return this == PRESENT ? RELEASED : PRESENT;
   }
 
-  /** Whether this version has a monitor setting, such as {@code copies} or {@code election}. */
-  boolean supports(String setting) {
+  /** Whether the release has a monitor setting, such as {@code copies} or {@code election}. */
+  static boolean releaseSupports(String setting) {
+    if (!PRESENT.supports(setting)) {
+      throw new IllegalArgumentException("MonitorConfig has no method '" + setting + "'");
+    }
+    return RELEASED.supports(setting);
+  }
+
+  private boolean supports(String setting) {
     String[] entries = classPath().split(File.pathSeparator);
     try {
       URL[] urls = new URL[entries.length];

@@ -224,6 +224,8 @@ public final class Seeds {
     public void checkFrom(long enough, Check totals) {
       if (count >= (timed ? Math.max(enough, counts.inGate()) : enough)) {
         check(totals);
+      } else {
+        System.out.println("The totals of " + this + " are not checked, because they are too few");
       }
     }
 

@@ -27,6 +27,7 @@ import java.util.UUID;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,7 +43,7 @@ class CacheFaultsIT {
   private static final int TRIES = Integer.getInteger("tries", 4);
   private static final Duration BOUND = Duration.ofMillis(Long.getLong("staleness", 300));
 
-  /** No other test uses this address, so the partition affects only this client. */
+  /** Only a test that runs alone uses this address, so its partition affects one client. */
   private static final String ROUTE_HOST = "127.0.37.1";
 
   private final FaultStage stage = new FaultStage();
@@ -69,6 +70,7 @@ class CacheFaultsIT {
   }
 
   @Test
+  @Tag("alone")
   void aClientThatIsPartitionedFromTheMasterServesNothingOlderThanTheBound() {
     assumeTrue(Partition.missing().isEmpty(), Partition.missing());
     try (SlowLink route = SlowLink.at(ROUTE_HOST, stage.master, Duration.ZERO);
