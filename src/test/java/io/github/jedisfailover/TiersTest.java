@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClasspathRoots;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -104,12 +105,25 @@ class TiersTest {
     return defaultTier.contains(method) || ROWS.get("gate").contains(method);
   }
 
+  /** The test of a JUnit extension launches static nested classes, which Maven ignores. */
+  private static boolean isLaunchedByItsOuterClass(Method method) {
+    String[] names = method.topClass().split("\\$");
+    Path source = Path.of("src/test/java", names[0].replace('.', '/') + ".java");
+    try {
+      return names.length == 2
+          && Files.readString(source)
+              .matches("(?s).*\\b(%1$s\\.class|extends %1$s)\\b.*".formatted(names[1]));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
   /** This also fails for a class whose name Maven does not recognize as that of a test. */
   @Test
   void eachTestBelongsToTheGateOrToAPart() {
     assertThat(METHODS)
         .isNotEmpty()
-        .filteredOn(method -> !inGate(method))
+        .filteredOn(method -> !inGate(method) && !isLaunchedByItsOuterClass(method))
         .filteredOn(method -> ROWS.values().stream().noneMatch(row -> row.contains(method)))
         .isEmpty();
   }
