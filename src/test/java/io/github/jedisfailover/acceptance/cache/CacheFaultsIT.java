@@ -43,7 +43,7 @@ class CacheFaultsIT {
   private static final int TRIES = Integer.getInteger("tries", 4);
   private static final Duration BOUND = Duration.ofMillis(Long.getLong("staleness", 300));
 
-  /** Only a test that runs alone uses this address, so its partition affects one client. */
+  /** A test that partitions this address must run alone. */
   private static final String ROUTE_HOST = "127.0.37.1";
 
   private final FaultStage stage = new FaultStage();

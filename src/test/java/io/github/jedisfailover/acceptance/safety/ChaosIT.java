@@ -9,6 +9,7 @@ import io.github.jedisfailover.acceptance.fixture.Workload;
 import io.github.jedisfailover.acceptance.safety.ChaosLedger.Cause;
 import io.github.jedisfailover.acceptance.safety.ChaosLedger.Write;
 import io.github.jedisfailover.exceptions.SwitchoverFailedException;
+import io.github.jedisfailover.internal.base.runtime.Entropy;
 import io.github.jedisfailover.testing.LocalMonitors;
 import io.github.jedisfailover.testing.LocalVoter;
 import io.github.jedisfailover.testing.Partition;
@@ -100,9 +101,11 @@ class ChaosIT {
 
   /** Gives each node its own IP address so that it can be partitioned separately. */
   private static RedisGroup group(RedisServers servers) {
+    // The subnet is random, so that a partition does not affect concurrent tests.
+    String network = "127." + Entropy.between(1, 254) + "." + Entropy.between(1, 254) + ".";
     List<RedisNode> nodes =
         IntStream.rangeClosed(2, 4)
-            .mapToObj(i -> "127.0.0." + i)
+            .mapToObj(i -> network + i)
             .map(host -> new NodeAddress(host, servers.ports().any(host)))
             .map(address -> servers.start(address, WAITS_FOR_A_REPLICA))
             .toList();
