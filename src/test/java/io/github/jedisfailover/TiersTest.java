@@ -110,9 +110,10 @@ class TiersTest {
     String[] names = method.topClass().split("\\$");
     Path source = Path.of("src/test/java", names[0].replace('.', '/') + ".java");
     try {
+      String text = Files.readString(source);
       return names.length == 2
-          && Files.readString(source)
-              .matches("(?s).*\\b(%1$s\\.class|extends %1$s)\\b.*".formatted(names[1]));
+          && text.contains("LauncherFactory")
+          && text.matches("(?s).*\\b(%1$s\\.class|extends %1$s)\\b.*".formatted(names[1]));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

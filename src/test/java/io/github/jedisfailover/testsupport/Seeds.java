@@ -225,7 +225,8 @@ public final class Seeds {
       if (count >= (timed ? Math.max(enough, counts.inGate()) : enough)) {
         check(totals);
       } else {
-        System.out.println("The totals of " + this + " are not checked, because they are too few");
+        System.out.println(
+            "Too few seeds to check the totals: " + this + " in " + commandOfCallingTest());
       }
     }
 
