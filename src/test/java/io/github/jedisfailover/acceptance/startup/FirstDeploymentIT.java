@@ -111,8 +111,8 @@ class FirstDeploymentIT {
 
       monitors.voters().subList(2, 5).forEach(LocalVoter::stop);
 
-      assertThat(await().until(() -> checkQuorum(first), r -> !r.startsWith("OK")))
-          .startsWith("NOQUORUM ")
+      // The monitor notices the three exits one by one, and can reply NOFAILOVER in between.
+      assertThat(await().until(() -> checkQuorum(first), r -> r.startsWith("NOQUORUM ")))
           .endsWith("majority and authorize a failover");
     }
   }
