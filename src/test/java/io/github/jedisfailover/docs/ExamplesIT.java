@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Starts the configurations of the introductory pages unchanged, on one or three hosts with the
  * documented addresses and ports. If the example has replicas, the master is then killed.
  */
+@Tag("programs")
 class ExamplesIT {
   private static final List<Path> FIRST_PAGES =
       Stream.of(

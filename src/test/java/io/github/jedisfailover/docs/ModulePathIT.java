@@ -16,10 +16,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The packaged jar as a module, with the examples of the manual. */
+@Tag("programs")
 class ModulePathIT {
   private static final String MODULE = "io.github.jedisfailover";
   private static final String REQUIRED =

@@ -26,6 +26,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -50,6 +51,7 @@ import redis.clients.jedis.Jedis;
 
 /** The files of {@code samples/production} with Spring Boot, host names and the command line. */
 @NeedsRedis7("ACL rules for subcommands")
+@Tag("spring")
 class ProductionSampleIT {
   @TempDir Path directory;
   private ProductionAccess access;

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.BeanFactory;
@@ -50,6 +51,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.authentication.AuthXManager;
 
 /** Checks where Lettuce connects to, and with which settings. */
+@Tag("spring")
 class ReactiveConnectionIT {
   private static ReactiveStringRedisTemplate template(BeanFactory context) {
     return context.getBean(ReactiveStringRedisTemplate.class);

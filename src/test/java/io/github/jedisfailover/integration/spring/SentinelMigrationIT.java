@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisConnectionDetails;
@@ -24,6 +25,7 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 import org.springframework.data.redis.core.StringRedisTemplate;
 
 /** Migrates an application that is configured for Lettuce with a password-protected Sentinel. */
+@Tag("spring")
 class SentinelMigrationIT {
   private static final String ENABLED = "jedis-failover.enabled=true";
   private static final String BOOT = "spring.data.redis.sentinel.";

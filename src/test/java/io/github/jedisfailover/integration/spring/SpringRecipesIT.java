@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.beans.factory.annotation.Qualifier;
@@ -44,6 +45,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.UnifiedJedis;
 
 /** Runs the manual's recipes for an existing application. */
+@Tag("spring")
 class SpringRecipesIT {
   private static final String LIKE_LETTUCE =
       """

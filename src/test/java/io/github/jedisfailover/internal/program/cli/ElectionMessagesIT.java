@@ -13,9 +13,11 @@ import io.github.jedisfailover.testsupport.LogLines;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The log, health, metrics and the command line give the cause and a remedy that fits it. */
+@Tag("programs")
 class ElectionMessagesIT {
   private final LogLines log = LogLines.from(Level.INFO);
   private final ElectionStage stage = new ElectionStage(2);

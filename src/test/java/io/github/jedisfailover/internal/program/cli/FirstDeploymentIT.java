@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three monitors are configured, none has saved state, and at least one never starts. */
+@Tag("programs")
 class FirstDeploymentIT {
   private static final String NO_FAILOVER = "No failover is possible";
 

@@ -23,11 +23,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code monitor --http} from the packaged jar. */
 @NullMarked
+@Tag("programs")
 class MonitorHttpIT {
   private static final String HOST = RedisServers.LOOPBACK;
   private static final String OK = "HTTP/1.1 200";

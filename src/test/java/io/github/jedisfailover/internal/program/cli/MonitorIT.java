@@ -21,12 +21,14 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** Runs {@code monitor} from the packaged jar. */
 @NullMarked
+@Tag("programs")
 class MonitorIT {
   private static final String HOST = RedisServers.LOOPBACK;
 

@@ -18,11 +18,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import redis.clients.jedis.Jedis;
 
 /** The commands find node election from the address of one node, and lead it if they must. */
+@Tag("programs")
 class NodeElectionCommandsIT {
   private static final Map<String, ?> ORDERS =
       Map.of("masterName", "orders", "downAfter", "20s", "copies", 1);

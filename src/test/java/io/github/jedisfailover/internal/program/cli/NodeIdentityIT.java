@@ -24,10 +24,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands identify nodes by run ID and label, at whatever address they reach them. */
+@Tag("programs")
 class NodeIdentityIT {
   private final RedisServers servers = RedisServers.open();
   private final List<SlowLink> links = new ArrayList<>();

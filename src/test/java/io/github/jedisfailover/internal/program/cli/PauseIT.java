@@ -18,6 +18,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import redis.clients.jedis.Jedis;
 import redis.clients.jedis.Protocol.Command;
 
 /** {@code pause} and {@code resume} in a group whose clients have a {@code downAfter} of 1 s. */
+@Tag("programs")
 class PauseIT {
   private static final Duration LONGER_THAN_A_FAILOVER = Duration.ofSeconds(3);
 

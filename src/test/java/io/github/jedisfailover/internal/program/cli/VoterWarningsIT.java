@@ -13,9 +13,11 @@ import io.github.jedisfailover.testing.RedisServers;
 import io.github.jedisfailover.testsupport.LogLines;
 import java.time.Duration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that problems with the voters are reported while the master is still healthy. */
+@Tag("programs")
 class VoterWarningsIT {
   private final LogLines lines = LogLines.from(Level.WARN);
   private final RedisServers servers = RedisServers.open();

@@ -18,12 +18,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A monitor closes the connections of peers that vanish without closing them. */
+@Tag("programs")
 class DeadPeersIT {
   private static final Duration LIMIT = Duration.ofSeconds(30);
   private static final String HOST = RedisServers.LOOPBACK;

@@ -13,6 +13,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Real Sentinels and ours in one group of three. {@code -Dmixed.failovers=10} repeats the failovers
  * so often.
  */
+@Tag("programs")
 class MixedGroupsIT {
   private static final int FAILOVERS = Integer.getInteger("mixed.failovers", 2);
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,6 +24,7 @@ import redis.clients.jedis.DefaultJedisClientConfig;
  * Servers that let Sentinels do only what they need, under names of the administrator's choice, and
  * Sentinels that want a login of each other.
  */
+@Tag("programs")
 class RenamedCommandsIT {
   /** Not PING and INFO: replicas and the tests themselves ask for them by these names. */
   private static final List<String> RENAMED =

@@ -22,9 +22,11 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Every plain option with right and wrong values, in our reader and in the installed sentinel. */
+@Tag("programs")
 class ConfOptionsIT {
   /** Each is right for some options and wrong for others. */
   private static final List<String> VALUES =
