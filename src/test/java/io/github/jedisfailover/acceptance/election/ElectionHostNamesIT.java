@@ -130,7 +130,12 @@ class ElectionHostNamesIT {
             });
     RedisNode master = group().master();
     master.command("DEL", "written");
-    eventually().until(() -> master.command("GET", "written") != null);
+    eventually()
+        .untilAsserted(
+            () ->
+                assertThat(master.command("GET", "written"))
+                    .as(Files.readString(output))
+                    .isNotNull());
   }
 
   /** Writes until its standard input ends. It resolves host names with the test's file. */

@@ -138,8 +138,8 @@ class NodeElectionIT {
 
   @Test
   void aFollowerSwitchesOver() {
-    RedisFailoverClient leader = stage.client();
-    RedisFailoverClient follower = stage.client();
+    RedisFailoverClient leader = stage.client(PATIENT);
+    RedisFailoverClient follower = stage.client(PATIENT);
     stage.awaitHealthy(leader, follower);
     write(leader);
     RedisNode target = group.replicas().get(1);
