@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.queue;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public final class FairLoans<T> {
   }
 
   /** Nobody is let in from here on. Before anybody has entered. */
-  void hold() {
+  public void hold() {
     line.hold();
   }
 
@@ -124,7 +124,7 @@ public final class FairLoans<T> {
    *
    * @param most so many, or all if there are less
    */
-  void letIn(int most) {
+  public void letIn(int most) {
     line.release(most);
   }
 

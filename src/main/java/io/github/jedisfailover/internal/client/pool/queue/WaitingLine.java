@@ -1,4 +1,4 @@
-package io.github.jedisfailover.internal.client.pool;
+package io.github.jedisfailover.internal.client.pool.queue;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import java.time.Duration;
