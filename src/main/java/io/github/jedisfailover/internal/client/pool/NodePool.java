@@ -21,6 +21,7 @@ import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
@@ -43,9 +44,6 @@ public final class NodePool {
   /** The evictor's thread is shared by the whole JVM: closing never waits for it for long. */
   private static final Duration EVICTOR_PATIENCE = Duration.ofMillis(100);
 
-  /** Limits how long a retired pool stays open for a large write whose replies keep arriving. */
-  private static final long LONGEST_DRAIN_NANOS = 10_000_000_000L;
-
   private final NodeAddress address;
   private final NodeRole role;
   private final long generation;
@@ -60,7 +58,6 @@ public final class NodePool {
   private final NodeProbe probe;
   private final LongReads longReads;
   private final LoginHistory logins;
-  private final TimeoutWatch timeouts;
   private final MonotonicClock clock;
   private final Multiplexing sharing;
   private final SharedSlot shared;
@@ -69,9 +66,8 @@ public final class NodePool {
   private final Runnable refusal = this::refuseIfRetired; // once, and not for each loan
   private final AtomicInteger held = new AtomicInteger();
   private final PoolReplacement replacement;
+  private final Retirement retirement;
   private volatile boolean damaged;
-  private volatile long cutAt;
-  private volatile long graceNanos;
   private volatile boolean reachable = true;
 
   /**
@@ -127,12 +123,12 @@ public final class NodePool {
     dialler = new NodeDialler(this, factory);
     rawDialler = new NodeDialler(this, factory);
     this.clock = clock;
-    this.timeouts = timeouts;
     longReads = new LongReads(live.evidence(), clock);
     probe = new NodeProbe(this, live, timeouts, clock);
     loans = new FairLoans<>(pool, pool::take, clock);
     shared = new SharedSlot(this, factory, live, sharing, clock, false);
     sharedByDurable = new SharedSlot(this, factory, live, sharing, clock, true);
+    retirement = new Retirement(pool, live, loans, List.of(shared, sharedByDurable), timeouts);
     live.evidence().onExpected(probe::expectReply);
     timeouts.addTimer(probe);
   }
@@ -541,13 +537,8 @@ public final class NodePool {
     }
   }
 
-  /** Lends nothing from here on; does no I/O. {@link #close} follows soon, on another thread. */
-  void retire(long cutAtNanos) {
-    cutAt = cutAtNanos;
-    graceNanos = cutAtNanos - clock.nanos();
-    live.retire();
-    loans.dissolve();
-    allShared().forEach(SharedConnection::seal);
+  Retirement retirement() {
+    return retirement;
   }
 
   /** When the first of the calls began that wait for this master; empty if none does. */
@@ -588,30 +579,6 @@ public final class NodePool {
   /** As last seen. */
   public boolean isReachable() {
     return reachable;
-  }
-
-  /** Whether nobody waits for an answer any more, or has waited for long enough. */
-  boolean mayBeCut(long nowNanos) {
-    boolean progresses =
-        graceNanos > 0
-            && nowNanos - cutAt < LONGEST_DRAIN_NANOS
-            && nowNanos - evidence().heardAt() < graceNanos
-            && live.writingSince().isPresent();
-    return nowNanos - cutAt >= 0 && !progresses
-        || pool.getNumActive() + dialler.open() == 0
-            && shared.isClosed()
-            && sharedByDurable.isClosed();
-  }
-
-  /** Closes every socket at once, then the pool, which wakes those that wait for a connection. */
-  int close() {
-    timeouts.removeTimer(probe);
-    live.retire();
-    allShared().forEach(SharedConnection::seal);
-    int open = live.cutAll();
-    loans.dissolve();
-    pool.close();
-    return open;
   }
 
   /** Makes the idle connections use credentials that were renewed. */

@@ -50,7 +50,7 @@ final class RetiredPools {
    * @param answers whether calls under way have a chance to be answered
    */
   void add(NodePool pool, boolean answers) {
-    pool.retire(clock.nanos() + (answers ? LAST_ANSWERS_NANOS : 0));
+    pool.retirement().begin(clock.nanos(), answers ? LAST_ANSWERS_NANOS : 0);
     retiring.add(pool);
   }
 
@@ -89,7 +89,7 @@ final class RetiredPools {
   }
 
   private boolean cutIfReady(NodePool pool) {
-    boolean ready = pool.mayBeCut(clock.nanos());
+    boolean ready = pool.retirement().isDrained(clock.nanos());
     if (ready) {
       cut(pool);
     }
@@ -98,7 +98,7 @@ final class RetiredPools {
 
   private void cut(NodePool pool) {
     try {
-      int open = pool.close();
+      int open = pool.retirement().close();
       if (open > 0) {
         log.debug("[{}] pool of {} retired, {} connections closed", client, pool, open);
         onCut.accept(pool, open);
