@@ -2,13 +2,9 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.ReadFrom.Order;
-import io.github.jedisfailover.exceptions.MasterUnavailableException;
-import io.github.jedisfailover.exceptions.PoolExhaustedException;
-import io.github.jedisfailover.internal.base.connection.CallerInterrupt;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
-import io.github.jedisfailover.internal.client.execution.failure.LoginFailures;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
 import io.github.jedisfailover.internal.client.execution.route.Lane;
@@ -16,12 +12,14 @@ import io.github.jedisfailover.internal.client.pool.NodePool;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.ReadCost;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.retry.NodeChoice;
+import io.github.jedisfailover.internal.client.routing.retry.NodeChoice.Candidate;
+import io.github.jedisfailover.internal.client.routing.retry.NodeChoice.State;
 import io.github.jedisfailover.topology.NodeRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
 /**
@@ -41,6 +39,7 @@ public final class CandidateRounds {
   private final ReadGuard.Call guard;
   private final Supplier<String> what;
   private final RetryState state;
+  private final EarlyEnd earlyEnd;
   private final List<Lane> tried = new ArrayList<>();
   private final List<Lane> behind = new ArrayList<>(); // of those that were tried
   private final Deadline deadline;
@@ -52,12 +51,8 @@ public final class CandidateRounds {
   private long masterSince;
   private long shortestPause;
 
-  private JedisException interrupt; // Null unless an interrupt has closed the connection.
-  private JedisException refusal; // null unless waiting for a node would be of no use
-
   private boolean toldStale;
   private boolean masterOnly;
-  private int rejectedLogins; // By replicas, in this round.
 
   /**
    * @param turn moves the start among nodes that take turns
@@ -87,6 +82,7 @@ public final class CandidateRounds {
     }
     this.what = what;
     this.state = new RetryState(context, retry, deadline, what);
+    this.earlyEnd = new EarlyEnd(context, state, what);
     this.hasChoice = table.candidates(intent) > 1;
     this.shortestPause = guard == null ? 1 : PROOF_MILLIS;
   }
@@ -191,7 +187,7 @@ public final class CandidateRounds {
    * @return {@code null} when the round is over
    */
   Lane candidate() {
-    if (interrupt != null) {
+    if (earlyEnd.isInterrupted()) {
       return null;
     }
     RouteTable<Lane> current = context.routes().table();
@@ -199,43 +195,57 @@ public final class CandidateRounds {
       begin(current);
     }
     hasChoice = round.candidates(intent) > 1 || guard != null && guard.fallsBackToMaster();
-    Lane heldOut = null;
-    boolean spared = false; // a replica that is busy is no reason to keep the master busy too
-    for (int i = 0; i < round.candidates(intent); i++) {
-      Lane lane = round.candidate(intent, turn, i);
-      if (lane.isReplica() ? masterOnly : spared) {
-        continue;
-      }
-      if (failsFastAt(lane)) {
-        lane.pool()
-            .probe()
-            .responds(0); // Later reads need its result to continue without the master.
+    NodeChoice choice = NodeChoice.among(new Candidates(), masterOnly);
+    return switch (choice.action()) {
+      case TRY -> round.candidate(intent, turn, choice.index());
+      case WAIT_FOR_REPLICA -> null;
+      case NONE_LEFT -> fallback();
+    };
+  }
 
-        continue;
-      }
-      if (tried.contains(lane)) {
-        spared |= waitsFor(lane) && !behind.contains(lane);
-        continue;
-      }
-      if (guard != null && !guard.admits(lane)) {
-        noteStale();
-        continue;
-      }
-      if (lane.admits()) {
-        return lane;
-      }
-      spared |= waitsFor(lane);
-      heldOut = heldOut == null || lane.seemsFree() && !heldOut.seemsFree() ? lane : heldOut;
-    }
-    if (spared) {
-      return heldOut != null && heldOut.seemsFree() ? heldOut : null;
-    }
-    Lane last = heldOut != null ? heldOut : lastResort(); // may be sick, but better than no answer
+  /** Sends a guarded read to the master, or lets it continue without the master. */
+  private Lane fallback() {
+    Lane last = lastResort();
     if (last == null && guard != null && guard.waive(deadline.leftNanos())) {
       begin(round);
       return candidate();
     }
     return last;
+  }
+
+  /** Supplies the state of this round's nodes to {@link NodeChoice}. */
+  private final class Candidates implements NodeChoice.Candidates {
+    @Override
+    public int size() {
+      return round.candidates(intent);
+    }
+
+    @Override
+    public boolean isReplica(int index) {
+      return round.candidate(intent, turn, index).isReplica();
+    }
+
+    @Override
+    public Candidate inspect(int index) {
+      Lane lane = round.candidate(intent, turn, index);
+      if (failsFastAt(lane)) {
+        // Later reads need the probe's result to continue without the master.
+        lane.pool().probe().responds(0);
+        return Candidate.EXCLUDED;
+      }
+      if (tried.contains(lane)) {
+        return new Candidate(State.EXCLUDED, waitsFor(lane) && !behind.contains(lane));
+      }
+      if (guard != null && !guard.admits(lane)) {
+        noteStale();
+        return Candidate.EXCLUDED;
+      }
+      if (lane.admits()) {
+        return Candidate.HEALTHY;
+      }
+      boolean awaited = waitsFor(lane);
+      return new Candidate(lane.seemsFree() ? State.SUSPENDED : State.UNHEALTHY, awaited);
+    }
   }
 
   private boolean failsFastAt(Lane lane) {
@@ -281,7 +291,7 @@ public final class CandidateRounds {
    * @return whether there may be another one
    */
   public boolean failed(Lane lane, RuntimeException failure, NodeFault why) {
-    if (endsByInterrupt(lane, failure)) {
+    if (earlyEnd.endsByInterrupt(lane.pool(), failure)) {
       return true; // The wait for the next attempt throws.
     }
     noteTrouble();
@@ -296,33 +306,21 @@ public final class CandidateRounds {
     return !state.isExhausted();
   }
 
-  /** A cancelled call tries no other node, which would add load there and could block again. */
-  private boolean endsByInterrupt(Lane lane, RuntimeException failure) {
-    if (CallerInterrupt.caused(failure)) {
-      interrupt =
-          new JedisException(
-              "Interrupted while waiting for " + lane.pool().address(), new InterruptedException());
-    }
-    return interrupt != null;
-  }
-
   /** Ends a call whose connection an interrupt has closed. */
   void throwIfInterrupted() {
-    if (interrupt != null) {
-      throw interrupt;
-    }
+    earlyEnd.throwIfInterrupted();
   }
 
   /** Counts the retry that follows {@link #failed}. */
   public void countRetry(String reason, String category) {
-    if (interrupt == null) {
+    if (!earlyEnd.isInterrupted()) {
       context.watch().metrics().retried(reason, category);
     }
   }
 
   /** Not again in this round, after a failure that is no attempt of a call. */
   void leave(Lane lane, RuntimeException failure, NodeFault why) {
-    if (endsByInterrupt(lane, failure)) {
+    if (earlyEnd.endsByInterrupt(lane.pool(), failure)) {
       return;
     }
     tried.add(lane);
@@ -331,27 +329,13 @@ public final class CandidateRounds {
       lane.pool().probe().responds(0);
     }
     if (!lane.isReplica()) {
-      failedAtMaster(lane.pool(), failure, why);
+      earlyEnd.failedAtMaster(lane.pool(), failure, why);
       if (guard != null && FailureClassifier.isRefusedConnection(failure)) {
         guard.masterIsGone(roundNanos, replicas());
       }
-    } else if (!context.routes().policy().allowsMaster() && isLockedOut(lane.pool(), failure)) {
-      rejectedLogins++;
-      if (rejectedLogins == replicas() && lastResort() == null) {
-        state.giveUp();
-      }
+    } else {
+      earlyEnd.failedAtReplica(lane.pool(), failure, replicas(), lastResort() != null);
     }
-  }
-
-  /** Open connections outlive a change of the password, so a call can wait for one of them. */
-  private boolean isLockedOut(NodePool node, RuntimeException failure) {
-    JedisClientConfig login = context.config().clientConfig();
-    boolean waits =
-        LoginFailures.hasFixedPassword(login) && node.hasOpenConnection()
-            || LoginFailures.isRejectedPassword(failure, login)
-                && node.logins()
-                    .retriesAfterRejection(context.clock().nanos(), context.config().callTimeout());
-    return !waits && LoginFailures.isLasting(failure, login);
   }
 
   private int replicas() {
@@ -362,45 +346,15 @@ public final class CandidateRounds {
     return replicas;
   }
 
-  private void failedAtMaster(NodePool master, RuntimeException failure, NodeFault why) {
-    if (why == NodeFault.FULL) {
-      full(master, failure);
-    } else if (isLockedOut(master, failure)) {
-      refuse(
-          LoginFailures.explain(failure, master.address(), context.config().clientConfig()),
-          failure);
-    }
-  }
-
-  /** Ends the call, because a wrong setting makes every further attempt fail too. */
-  private void refuse(String reason, RuntimeException cause) {
-    state.giveUp();
-    refusal = new MasterUnavailableException(context.notSent(what.get(), reason), cause);
-  }
-
   /**
    * As {@link #awaitNews}, for a write that would not be durable now. Ends the call if waiting
    * cannot help.
    */
   public void awaitDurability(Obstacle obstacle, long mostNanos) {
     if (obstacle.isPermanent()) {
-      refuse(obstacle.text(), null);
+      earlyEnd.refuse(obstacle.text(), null);
     } else {
       awaitNews(mostNanos);
-    }
-  }
-
-  /** If the master is not there either, what holds its connections will end with it. */
-  private void full(NodePool master, RuntimeException failure) {
-    // The probe may take longer than a view's limit.
-    if (context.isLimited() || master.probe().responds(Long.MAX_VALUE) && !master.isRetired()) {
-      // A pool whose first connections are still being opened is not exhausted.
-      if (!master.isEmpty()) {
-        state.giveUp();
-        refusal = new PoolExhaustedException(what.get() + ": " + failure.getMessage(), failure);
-      }
-    } else if (!master.isRetired()) {
-      context.trouble().accept(master.address());
     }
   }
 
@@ -423,7 +377,7 @@ public final class CandidateRounds {
    * @return {@code null} if one could
    */
   public JedisException refusal() {
-    return refusal;
+    return earlyEnd.refusal().orElse(null);
   }
 
   /** The node answered what the call is about. */
@@ -463,7 +417,7 @@ public final class CandidateRounds {
     roundNanos = context.clock().nanos();
     tried.clear();
     behind.clear();
-    rejectedLogins = 0;
+    earlyEnd.beginRound();
   }
 
   /**
@@ -473,13 +427,7 @@ public final class CandidateRounds {
    */
   void awaitNews(long mostNanos) {
     throwIfInterrupted();
-    String rejection = round.master() == null ? context.watch().rejectedLogin() : "";
-    if (!rejection.isEmpty()) {
-      refuse(rejection, null);
-      return;
-    }
-    if (context.failsFast()) {
-      state.giveUp();
+    if (earlyEnd.endsBeforeWaiting(round.master() != null)) {
       return;
     }
     noteTrouble();
