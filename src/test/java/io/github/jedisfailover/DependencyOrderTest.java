@@ -101,7 +101,7 @@ class DependencyOrderTest {
       textBlock =
           """
           client.execution | batch adapter call consistency durability stats route failure
-          client.pool      | history connection socket multiplex queue
+          client.pool      | history connection dial socket multiplex queue
           monitor.core     | operator watch failover durability safety quorum state decision message settings
           """)
   void aSubpackageUsesOnlyThoseAfterIt(String parent, String order) {

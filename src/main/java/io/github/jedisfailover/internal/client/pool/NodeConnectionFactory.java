@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeSocket;
+import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
 import java.time.Instant;
@@ -42,6 +43,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   private final LoginHistory logins;
   private final Supplier<JedisClientConfig> settings;
   private final LiveConnections live;
+  private final NodeWaiters waiters;
   private final MonotonicClock clock;
   private final PoolMeter meter;
   private final CommandListener witness;
@@ -56,6 +58,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
       LoginHistory logins,
       Supplier<JedisClientConfig> config,
       LiveConnections live,
+      NodeWaiters waiters,
       MonotonicClock clock,
       PoolMeter meter,
       CommandListener witness) {
@@ -66,6 +69,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.copies = new ReplicaSyncGate(history, clock);
     this.settings = config;
     this.live = live;
+    this.waiters = waiters;
     this.clock = clock;
     this.meter = meter;
     this.witness = witness;
@@ -104,8 +108,17 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
 
   /** Sends {@code PING} on a new connection, and throws if that fails. */
   void ping(int millis, boolean atKnownAddress) {
-    JedisClientConfig config =
-        DefaultJedisClientConfig.builder().from(settings.get()).timeoutMillis(millis).build();
+    ping(
+        DefaultJedisClientConfig.builder().from(settings.get()).timeoutMillis(millis).build(),
+        atKnownAddress);
+  }
+
+  /** Works like {@link #ping(int, boolean)} with the timeouts of a pooled connection. */
+  void ping() {
+    ping(settings.get(), false);
+  }
+
+  private void ping(JedisClientConfig config, boolean atKnownAddress) {
     NodeSocket socket = new NodeSocket(node, config, live);
     socket.forProbe(atKnownAddress);
     NodeConnection connection = opened(socket, config);
@@ -251,6 +264,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     }
     try {
       logInAgain(connection);
+      waiters.connectionAvailable();
     } catch (RuntimeException | Error e) {
       connection.cut();
     }

@@ -10,6 +10,7 @@ import io.github.jedisfailover.internal.client.pool.connection.LiveConnections;
 import io.github.jedisfailover.internal.client.pool.connection.NodeConnection;
 import io.github.jedisfailover.internal.client.pool.connection.NodeEvidence;
 import io.github.jedisfailover.internal.client.pool.connection.PoolReplacement;
+import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
 import io.github.jedisfailover.internal.client.pool.history.LoginHistory;
 import io.github.jedisfailover.internal.client.pool.history.LongReads;
 import io.github.jedisfailover.internal.client.pool.history.MasterHistory;
@@ -67,6 +68,7 @@ public final class NodePool {
   private final AtomicInteger held = new AtomicInteger();
   private final PoolReplacement replacement;
   private final Retirement retirement;
+  private final NodeWaiters waiters;
   private volatile boolean damaged;
   private volatile boolean reachable = true;
 
@@ -99,12 +101,14 @@ public final class NodePool {
     this.sharing = sharing;
     this.logins = logins;
     this.meter = meter;
-    this.live = new LiveConnections(role == NodeRole.MASTER ? new EndWatch(clock) : null, timeouts);
+    this.live =
+        new LiveConnections(role == NodeRole.MASTER ? new EndWatch(clock) : null, timeouts, clock);
     this.address = address;
     this.role = role;
     this.generation = generation;
     HostAndPort node = new HostAndPort(address.host(), address.port());
     config.setEvictorShutdownTimeout(EVICTOR_PATIENCE);
+    waiters = new NodeWaiters(address, live.dials(), this::redial, timeouts, clock);
     factory =
         new NodeConnectionFactory(
             node,
@@ -113,6 +117,7 @@ public final class NodePool {
             logins,
             connections,
             live,
+            waiters,
             clock,
             meter,
             role == NodeRole.MASTER ? witness : CommandListener.NOBODY);
@@ -441,6 +446,14 @@ public final class NodePool {
 
   public LongReads longReads() {
     return longReads;
+  }
+
+  public NodeWaiters waiters() {
+    return waiters;
+  }
+
+  private void redial() {
+    factory.ping();
   }
 
   public NodeProbe probe() {

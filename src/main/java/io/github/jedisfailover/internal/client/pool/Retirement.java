@@ -42,6 +42,7 @@ final class Retirement {
     graceEnd = now + grace;
     graceNanos = grace;
     live.retire();
+    pool.owner().waiters().close();
     loans.dissolve();
     sealShared();
   }
@@ -75,6 +76,7 @@ final class Retirement {
   int close() {
     timeouts.removeTimer(pool.owner().probe());
     live.retire();
+    pool.owner().waiters().close();
     sealShared();
     int open = live.cutAll();
     loans.dissolve();

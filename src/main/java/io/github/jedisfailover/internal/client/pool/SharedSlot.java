@@ -146,6 +146,7 @@ final class SharedSlot {
             clock,
             this::sent);
     current = shared;
+    pool.waiters().connectionAvailable();
     if (pool.isRetired()) {
       shared.seal(); // The pool was retired before it could see this connection.
     }

@@ -15,7 +15,6 @@ import io.github.jedisfailover.internal.client.pool.connection.ConnectLimit;
 import io.github.jedisfailover.internal.client.pool.queue.FairLoans;
 import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
-import io.github.jedisfailover.topology.TopologySnapshot;
 import java.time.Duration;
 import java.util.NoSuchElementException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -129,15 +128,20 @@ public final class JedisLoans {
         refuseIfClosed(null);
         throw noNode(call, state.attempts(), state.last());
       }
-      awaitNews(call, state, table.version(), hasNode ? state.backoffNanos() : Long.MAX_VALUE);
+      awaitNews(call, state, table);
     }
   }
 
-  private void awaitNews(
-      Deadline call, RetryState state, TopologySnapshot.Version seen, long nanos) {
+  private void awaitNews(Deadline call, RetryState state, RouteTable<Lane> table) {
+    int nodes = table.candidates(CommandIntent.ANY_NODE);
+    Lane only = nodes == 1 ? table.candidate(CommandIntent.ANY_NODE, 0, 0) : null;
     seeking.incrementAndGet();
     try {
-      state.awaitNext(seen, nanos);
+      if (only != null && !only.isReplica() && only.pool().waiters().isRefusing()) {
+        state.awaitMaster(table, 0, Long.MAX_VALUE, true);
+      } else {
+        state.awaitNext(table.version(), nodes > 0 ? state.backoffNanos() : Long.MAX_VALUE);
+      }
     } catch (JedisException e) {
       throw interrupted(call, e);
     } finally {

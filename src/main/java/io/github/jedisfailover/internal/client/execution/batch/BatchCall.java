@@ -106,6 +106,9 @@ final class BatchCall {
       throw error;
     } finally {
       rounds.end();
+      if (trace != null) {
+        trace.skipped(rounds.skippedAttempts());
+      }
     }
   }
 

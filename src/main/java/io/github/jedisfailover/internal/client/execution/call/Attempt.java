@@ -261,7 +261,7 @@ public final class Attempt {
       lane.released();
     }
     if (why.hints && !lane.pool().isRetired()) {
-      trouble.accept(lane.pool().address());
+      lane.pool().waiters().report(trouble);
     }
     return why;
   }

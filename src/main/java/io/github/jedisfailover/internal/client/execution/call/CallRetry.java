@@ -2,6 +2,8 @@ package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.config.RetryPolicy;
 import io.github.jedisfailover.internal.base.runtime.Entropy;
+import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
+import io.github.jedisfailover.internal.client.routing.retry.RetrySchedule;
 import io.github.resilience4j.retry.Retry;
 import io.github.resilience4j.retry.RetryConfig;
 
@@ -56,20 +58,38 @@ public final class CallRetry {
       now = make(policy);
       made = now;
     }
-    return new Attempts(now.retry().asyncContext());
+    return new Attempts(now.retry().asyncContext(), policy);
   }
 
   /** Attempts of one call. Not thread-safe. */
   public static final class Attempts {
     private final Retry.AsyncContext<Object> context;
+    private final RetryPolicy policy;
     private int made;
 
-    private Attempts(Retry.AsyncContext<Object> context) {
+    private Attempts(Retry.AsyncContext<Object> context, RetryPolicy policy) {
       this.context = context;
+      this.policy = policy;
     }
 
     public int made() {
       return made;
+    }
+
+    /**
+     * Plans the attempts of one sleep at a master that refuses connections.
+     *
+     * @param firstNanos the delay before the next attempt
+     * @param shortestNanos the shortest delay between two attempts
+     */
+    RetrySchedule schedule(long firstNanos, long shortestNanos) {
+      return RetrySchedule.of(
+          policy.maxAttempts() - made,
+          NodeWaiters.LONGEST_SLEEP_NANOS,
+          index ->
+              index == 0
+                  ? firstNanos
+                  : Math.max(shortestNanos, pause(policy, made + index) * 1_000_000));
     }
 
     /**

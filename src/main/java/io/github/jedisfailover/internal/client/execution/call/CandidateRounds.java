@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.execution.call;
 import io.github.jedisfailover.config.ReadFrom;
 import io.github.jedisfailover.config.ReadFrom.Order;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
+import io.github.jedisfailover.internal.client.execution.durability.DurabilityGuard;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
 import io.github.jedisfailover.internal.client.execution.failure.NodeFault;
@@ -53,6 +54,11 @@ public final class CandidateRounds {
 
   private boolean toldStale;
   private boolean masterOnly;
+  private boolean needsNewRefusal; // The master's refusal was older than this round.
+  private boolean maySkipAttempts = true;
+  private int skippedAttempts;
+  private String retryReason = ""; // Of the last retry that was counted.
+  private String retryCategory = "";
 
   /**
    * @param turn moves the start among nodes that take turns
@@ -205,12 +211,29 @@ public final class CandidateRounds {
 
   /** Sends a guarded read to the master, or lets it continue without the master. */
   private Lane fallback() {
+    if (needsNewRefusal && acceptRefusal(round.master(), deadline.leftNanos())) {
+      return candidate();
+    }
     Lane last = lastResort();
     if (last == null && guard != null && guard.waive(deadline.leftNanos())) {
       begin(round);
       return candidate();
     }
     return last;
+  }
+
+  /**
+   * Lets a read continue on the replicas if the master has refused a connection since the round
+   * began. An earlier refusal does not show that the master has accepted no further write.
+   */
+  private boolean acceptRefusal(Lane master, long waitNanos) {
+    needsNewRefusal = false;
+    boolean refused =
+        master.pool().waiters().awaitRefusalSince(roundNanos, waitNanos, context.trouble());
+    if (refused) {
+      guard.masterIsGone(roundNanos, replicas());
+    }
+    return refused;
   }
 
   /** Supplies the state of this round's nodes to {@link NodeChoice}. */
@@ -313,6 +336,8 @@ public final class CandidateRounds {
 
   /** Counts the retry that follows {@link #failed}. */
   public void countRetry(String reason, String category) {
+    retryReason = reason;
+    retryCategory = category;
     if (!earlyEnd.isInterrupted()) {
       context.watch().metrics().retried(reason, category);
     }
@@ -330,8 +355,11 @@ public final class CandidateRounds {
     }
     if (!lane.isReplica()) {
       earlyEnd.failedAtMaster(lane.pool(), failure, why);
-      if (guard != null && FailureClassifier.isRefusedConnection(failure)) {
-        guard.masterIsGone(roundNanos, replicas());
+      if (guard != null
+          && guard.mayMiss()
+          && FailureClassifier.isRefusedConnection(failure)
+          && replicas() > 0) {
+        needsNewRefusal = !acceptRefusal(lane, 0);
       }
     } else {
       earlyEnd.failedAtReplica(lane.pool(), failure, replicas(), lastResort() != null);
@@ -353,6 +381,11 @@ public final class CandidateRounds {
   public void awaitDurability(Obstacle obstacle, long mostNanos) {
     if (obstacle.isPermanent()) {
       earlyEnd.refuse(obstacle.text(), null);
+    } else if (!context.failsFast() && DurabilityGuard.isMasterGone(round)) {
+      throwIfInterrupted();
+      noteTrouble();
+      state.awaitMaster(round, mostNanos);
+      begin(context.routes().table());
     } else {
       awaitNews(mostNanos);
     }
@@ -417,6 +450,7 @@ public final class CandidateRounds {
     roundNanos = context.clock().nanos();
     tried.clear();
     behind.clear();
+    needsNewRefusal = false;
     earlyEnd.beginRound();
   }
 
@@ -432,12 +466,35 @@ public final class CandidateRounds {
     }
     noteTrouble();
     long left = context.watch().checksLogin() ? Math.min(mostNanos, LOGIN_CHECK_NANOS) : mostNanos;
-    if (round.candidates(intent) > 0 || !tried.isEmpty()) {
-      left = Math.min(left, Math.max(shortestPause * 1_000_000, state.backoffNanos()));
-    }
     left = guard == null ? left : Math.min(left, guard.patienceNanos());
-    state.awaitNext(round.version(), left);
+    long shortest = shortestPause * 1_000_000;
+    Lane master = round.master();
+    if (master != null && tried.contains(master) && master.pool().waiters().isRefusing()) {
+      boolean alone = round.candidates(intent) == 1 && round.candidate(intent, 0, 0) == master;
+      skipped(state.awaitMaster(round, shortest, left, alone && maySkipAttempts));
+    } else if (round.candidates(intent) > 0 || !tried.isEmpty()) {
+      state.awaitNext(round.version(), Math.min(left, Math.max(shortest, state.backoffNanos())));
+    } else {
+      state.awaitNext(round.version(), left);
+    }
     begin(context.routes().table());
+  }
+
+  private void skipped(int attempts) {
+    skippedAttempts += attempts;
+    for (int i = 0; i < attempts && !retryReason.isEmpty(); i++) {
+      countRetry(retryReason, retryCategory);
+    }
+  }
+
+  /** Returns how many attempts have failed without being made, because the master refuses. */
+  public int skippedAttempts() {
+    return skippedAttempts;
+  }
+
+  /** Makes the call wake after each backoff, so that it can notice a cancellation. */
+  void skipNoAttempts() {
+    maySkipAttempts = false;
   }
 
   /**

@@ -168,6 +168,7 @@ public final class NodeSearch {
     }
 
     Lane nextUnless(BooleanSupplier cancelled) {
+      rounds.skipNoAttempts();
       while (!cancelled.getAsBoolean() && !rounds.isOver()) {
         Lane lane = rounds.candidate();
         if (lane != null) {

@@ -88,6 +88,9 @@ final class RepeatedCall<T> {
       throw maybeApplied ? outcomeUnknown("(" + e.getMessage() + ")") : e;
     } finally {
       rounds.end();
+      if (trace != null) {
+        trace.skipped(rounds.skippedAttempts());
+      }
     }
   }
 

@@ -1,8 +1,14 @@
 package io.github.jedisfailover.internal.client.execution.call;
 
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
+import io.github.jedisfailover.internal.client.pool.dial.DialGate;
+import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
+import io.github.jedisfailover.internal.client.routing.retry.RetrySchedule;
 import io.github.jedisfailover.topology.TopologySnapshot;
+import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.NullMarked;
@@ -23,6 +29,7 @@ public final class RetryState implements AutoCloseable {
   private @Nullable RuntimeException last;
   private long backoffMillis;
   private boolean exhausted;
+  private OptionalLong nextDue = OptionalLong.empty(); // Set while an attempt is ahead of its time.
 
   public RetryState(
       CallContext context, CallRetry retry, Deadline deadline, Supplier<String> name) {
@@ -32,9 +39,18 @@ public final class RetryState implements AutoCloseable {
     this.name = name;
   }
 
-  /** Counts a failed attempt. */
+  /**
+   * Counts a failed attempt. One that the master's return has brought forward is free, because the
+   * master may still be loading its data.
+   */
   public void failed(RuntimeException cause) {
     last = cause;
+    long earlyNanos = nextDue.isPresent() ? nextDue.getAsLong() - context.clock().nanos() : 0;
+    nextDue = OptionalLong.empty();
+    if (earlyNanos > 0) {
+      backoffMillis = TimeUnit.NANOSECONDS.toMillis(earlyNanos) + 1;
+      return;
+    }
     attempts = attempts == null ? retry.newCall() : attempts;
     backoffMillis = attempts.failed(cause);
     exhausted |= backoffMillis < 0;
@@ -64,11 +80,61 @@ public final class RetryState implements AutoCloseable {
    * @throws JedisException if the thread is interrupted
    */
   public void awaitNext(TopologySnapshot.Version seen, long mostNanos) {
+    park();
+    deadline.awaitTopology(seen, mostNanos);
+  }
+
+  /**
+   * Waits for the next attempt at a master that refuses connections. A new topology or the end of
+   * the refusals ends the wait.
+   *
+   * @param shortestNanos the shortest delay between two attempts
+   * @param mostNanos a limit besides the deadline
+   * @param maySkip whether the call may sleep through attempts that are certain to fail
+   * @return how many attempts it has skipped. They count as failed.
+   * @throws JedisException if the thread is interrupted
+   */
+  public int awaitMaster(
+      RouteTable<Lane> seen, long shortestNanos, long mostNanos, boolean maySkip) {
+    long delay = Math.max(shortestNanos, backoffNanos());
+    RuntimeException refusal = last;
+    if (maySkip
+        && attempts != null
+        && refusal != null
+        && DialGate.isRefusal(refusal)
+        && seen.master().pool().waiters().isRetryFutile()) {
+      int skipped = sleep(seen, attempts.schedule(delay, shortestNanos), mostNanos);
+      for (int i = 0; i < skipped; i++) {
+        backoffMillis = attempts.failed(refusal);
+      }
+      return skipped;
+    }
+    return sleep(seen, RetrySchedule.single(delay), mostNanos);
+  }
+
+  private int sleep(RouteTable<Lane> seen, RetrySchedule schedule, long mostNanos) {
+    long start = context.clock().nanos();
+    long nanos = Math.min(schedule.end(), Math.min(mostNanos, deadline.leftNanos()));
+    park();
+    boolean returned = context.awaitMaster(seen, nanos);
+    int skipped = schedule.skippedBy(Math.min(nanos, context.clock().nanos() - start));
+    nextDue =
+        returned ? OptionalLong.of(start + schedule.nextAfter(skipped)) : OptionalLong.empty();
+    return skipped;
+  }
+
+  /** Waits for a master that refuses connections, for a call that makes no attempt meanwhile. */
+  void awaitMaster(RouteTable<Lane> seen, long mostNanos) {
+    park();
+    long nanos = Math.min(mostNanos, NodeWaiters.LONGEST_SLEEP_NANOS);
+    context.awaitMaster(seen, Math.min(nanos, deadline.leftNanos()));
+  }
+
+  private void park() {
     if (parked == null) {
       parked = context.watch().parking().visit(name.get(), deadline.start());
       parked.waits();
     }
-    deadline.awaitTopology(seen, mostNanos);
   }
 
   public int attempts() {

@@ -31,7 +31,9 @@ public final class RetryWarmUp {
     RuntimeException failure = new JedisConnectionException("rehearsal");
     FailureClassifier.classify(failure, null);
     FailureClassifier.trouble(failure);
-    new CallRetry(context).newCall().failed(failure);
+    CallRetry.Attempts attempts = new CallRetry(context).newCall();
+    attempts.failed(failure);
+    attempts.schedule(1, 1);
     NodeBreaker breaker = new NodeBreaker("rehearsal");
     breaker.failed(failure, true);
     breaker.admits();

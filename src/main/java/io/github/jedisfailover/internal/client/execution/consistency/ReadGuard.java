@@ -228,7 +228,7 @@ public final class ReadGuard {
     }
 
     /** Whether it may miss what is lost with a master. */
-    private boolean mayMiss() {
+    public boolean mayMiss() {
       return !isStrict();
     }
 

@@ -3,11 +3,15 @@ package io.github.jedisfailover.internal.client.execution.durability;
 import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.RouteSource;
 import io.github.jedisfailover.internal.client.execution.stats.CallWatch;
+import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -49,6 +53,22 @@ public interface CallScope {
   /** Returns a deadline at a fixed time from now. */
   default Deadline deadlineIn(Duration limit) {
     return new Deadline(clock(), topology(), limit);
+  }
+
+  /**
+   * Sleeps until a master that refuses connections may be worth another attempt.
+   *
+   * @return true if the master has ended the sleep, and false if the time or a new topology has
+   * @throws redis.clients.jedis.exceptions.JedisException if the thread is interrupted
+   */
+  default boolean awaitMaster(RouteTable<Lane> seen, long nanos) {
+    NodePool master = seen.master().pool();
+    CountDownLatch signal = master.waiters().nextChange();
+    return isCurrent(seen) && master.waiters().await(signal, nanos, trouble()) && isCurrent(seen);
+  }
+
+  private boolean isCurrent(RouteTable<Lane> seen) {
+    return routes().table().version().compareTo(seen.version()) == 0;
   }
 
   /** The beginning of each exception message. */

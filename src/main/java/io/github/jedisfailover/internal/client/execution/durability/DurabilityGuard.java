@@ -5,8 +5,11 @@ import io.github.jedisfailover.config.FailoverConfig;
 import io.github.jedisfailover.internal.base.runtime.TimedWait;
 import io.github.jedisfailover.internal.client.execution.durability.Obstacle.Kind;
 import io.github.jedisfailover.internal.client.execution.route.Deadline;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.stats.Parking;
 import io.github.jedisfailover.internal.client.pool.NodePool;
+import io.github.jedisfailover.internal.client.pool.dial.NodeWaiters;
+import io.github.jedisfailover.internal.client.routing.RouteTable;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.BuiltInSource.LeaseDenial;
 import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
@@ -236,18 +239,39 @@ public final class DurabilityGuard {
           && !obstacle.isPermanent()
           && !context.failsFast()
           && !context.closed().getAsBoolean()) {
-        long nanos = Math.min(leftNanos.getAsLong(), POLL_NANOS);
+        long nanos = leftNanos.getAsLong();
         if (nanos <= 0) {
           break;
         }
         parked.waits();
-        context
-            .topology()
-            .awaitNewerThan(context.routes().table().version(), Duration.ofNanos(nanos));
+        RouteTable<Lane> table = context.routes().table();
+        if (isMasterGone(table)) {
+          context.awaitMaster(table, Math.min(nanos, NodeWaiters.LONGEST_SLEEP_NANOS));
+        } else {
+          context
+              .topology()
+              .awaitNewerThan(table.version(), Duration.ofNanos(Math.min(nanos, POLL_NANOS)));
+        }
         obstacle = obstacles.get();
       }
     }
     return obstacle;
+  }
+
+  /**
+   * Returns whether the master refuses connections, so that a write need not poll its obstacle.
+   * Such a write makes no attempt, so a master that the source cannot reach is probed.
+   */
+  public static boolean isMasterGone(RouteTable<Lane> table) {
+    Lane master = table.master();
+    if (master == null) {
+      return false;
+    }
+    NodePool pool = master.pool();
+    if (!pool.isReachable() && !pool.waiters().isRefusing()) {
+      pool.probe().responds(0);
+    }
+    return pool.waiters().isRetryFutile();
   }
 
   /**

@@ -81,8 +81,12 @@ public final class Routes implements RouteSource {
         next.put(node.address(), lane(node, pool));
       }
     }
+    Lane former = table.master();
     lanes = new Lanes(snapshot, next);
     table = RoutePlanner.plan(snapshot, planned(readFrom), node -> next.get(node.address()));
+    if (former != null) {
+      former.pool().waiters().wake();
+    }
   }
 
   /** As {@link #apply}, with another policy. */

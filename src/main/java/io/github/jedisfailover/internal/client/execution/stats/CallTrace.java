@@ -26,6 +26,11 @@ public final class CallTrace {
     attempts++;
   }
 
+  /** Adds attempts that have failed without being made. */
+  public void skipped(int count) {
+    attempts += count;
+  }
+
   /**
    * @param failure {@code null} if there is a reply
    */

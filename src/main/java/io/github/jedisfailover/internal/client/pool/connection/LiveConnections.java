@@ -1,6 +1,7 @@
 package io.github.jedisfailover.internal.client.pool.connection;
 
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.client.pool.dial.DialGate;
 import io.github.jedisfailover.internal.client.pool.socket.EndWatch;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.internal.client.pool.socket.WatchedSocket;
@@ -33,12 +34,14 @@ public final class LiveConnections {
   private final AtomicInteger most = new AtomicInteger();
   private volatile int era;
   private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
+  private final DialGate dials;
   private volatile InetSocketAddress reached; // null before the first connection
 
   /**
    * @param watch {@code null} if nobody needs to know at once that the node is gone
    */
-  public LiveConnections(EndWatch watch, TimeoutWatch timeouts) {
+  public LiveConnections(EndWatch watch, TimeoutWatch timeouts, MonotonicClock clock) {
+    this.dials = new DialGate(clock);
     this.watch = watch;
     this.timeouts = timeouts;
   }
@@ -69,6 +72,10 @@ public final class LiveConnections {
 
   public NodeEvidence evidence() {
     return evidence;
+  }
+
+  public DialGate dials() {
+    return dials;
   }
 
   /** Returns whether any connection waits for a reply. */

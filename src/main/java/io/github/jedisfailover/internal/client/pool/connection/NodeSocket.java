@@ -13,6 +13,7 @@ import java.net.SocketException;
 import java.net.SocketOption;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import redis.clients.jedis.DefaultJedisSocketFactory;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisClientConfig;
@@ -64,8 +65,13 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
         known == null
             ? target
             : new HostAndPort(known.getAddress().getHostAddress(), known.getPort());
+    Supplier<Socket> dial = () -> Dialer.connect(server, config, this::newSocket);
+    // A probe of the known address must not fail with another caller's failed lookup.
     Socket made =
-        Dialer.secure(() -> Dialer.connect(server, config, this::newSocket), target, config);
+        Dialer.secure(
+            () -> known == null ? live.dials().connect(dial) : live.dials().connectNow(dial),
+            target,
+            config);
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
       Dialer.close(made);

@@ -79,7 +79,7 @@ class SharedConnectionTimeoutsIT {
   static SharedSocket connect(RedisNode node, DaemonThreads threads) {
     TimeoutWatch timeouts = new TimeoutWatch();
     timeouts.start(threads);
-    LiveConnections live = new LiveConnections(null, timeouts);
+    LiveConnections live = new LiveConnections(null, timeouts, MonotonicClock.SYSTEM);
     JedisClientConfig config = DefaultJedisClientConfig.builder().timeoutMillis(60_000).build();
     NodeSocket socket = new NodeSocket(HostAndPort.from(node.address().toString()), config, live);
     NodeConnection connection = new NodeConnection(socket, 0, 0);

@@ -1,0 +1,85 @@
+package io.github.jedisfailover.acceptance.pools;
+
+import io.github.jedisfailover.JedisFailoverPool;
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import redis.clients.jedis.AbstractPipeline;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.Jedis;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.Response;
+
+/** The ways in which a call obtains a connection to the master. */
+enum CallKind {
+  COMMAND(redis -> redis.incr("n")),
+  SHARED(redis -> redis.incr("n")),
+  READ(redis -> redis.exists("n") ? 0L : 1L),
+  PIPELINE(CallKind::pipeline),
+  TRANSACTION(CallKind::transaction),
+  JEDIS_POOL(redis -> 0L);
+
+  /**
+   * An open client.
+   *
+   * @param call returns 1 the first time that it succeeds
+   * @param warmUp leaves four idle connections, whose last command is {@code GET}
+   */
+  record Client(LongSupplier call, Runnable warmUp, Runnable closer) implements AutoCloseable {
+    @Override
+    public void close() {
+      closer.run();
+    }
+  }
+
+  private final Function<RedisFailoverClient, Long> call;
+
+  CallKind(Function<RedisFailoverClient, Long> call) {
+    this.call = call;
+  }
+
+  Client open(FaultStage stage, JedisClientConfig connections, Map<String, String> settings) {
+    if (this == JEDIS_POOL) {
+      JedisFailoverPool pool = stage.pool(b -> b.clientConfig(connections).settings(settings));
+      return new Client(() -> borrowed(pool), () -> warmUp(pool), pool::close);
+    }
+    Map<String, String> all = new HashMap<>(settings);
+    all.put("sharedConnections", this == SHARED ? "on" : "off");
+    all.put("readFrom", "master");
+    RedisFailoverClient redis = stage.client(b -> b.clientConfig(connections).settings(all));
+    return new Client(() -> call.apply(redis), () -> FaultStage.warmUp(redis, 4), redis::close);
+  }
+
+  private static long pipeline(RedisFailoverClient redis) {
+    try (AbstractPipeline pipeline = redis.pipelined()) {
+      Response<Long> count = pipeline.incr("n");
+      pipeline.sync();
+      return count.get();
+    }
+  }
+
+  private static long transaction(RedisFailoverClient redis) {
+    try (AbstractTransaction transaction = redis.multi()) {
+      Response<Long> count = transaction.incr("n");
+      transaction.exec();
+      return count.get();
+    }
+  }
+
+  private static long borrowed(JedisFailoverPool pool) {
+    try (Jedis jedis = pool.getResource()) {
+      return jedis.incr("n");
+    }
+  }
+
+  private static void warmUp(JedisFailoverPool pool) {
+    List<Jedis> held = Stream.generate(pool::getResource).limit(4).toList();
+    held.forEach(jedis -> jedis.get("warm-up"));
+    held.forEach(Jedis::close);
+  }
+}
