@@ -13,6 +13,7 @@ import io.github.jedisfailover.topology.TopologyView;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.commons.pool2.DestroyMode;
 import org.apache.commons.pool2.impl.GenericObjectPoolConfig;
@@ -182,9 +183,12 @@ public final class JedisFailoverPool extends JedisPool {
       throw e;
     }
     objects.open(runtime.context());
+    Consumer<Jedis> giveBack = super::returnObject;
     loans =
         new JedisLoans(
-            runtime.context(), this, maxWait -> objects.lent(super.borrowObject(maxWait)));
+            runtime.context(),
+            this,
+            maxWait -> objects.lent(super.borrowObject(maxWait), giveBack));
   }
 
   /**

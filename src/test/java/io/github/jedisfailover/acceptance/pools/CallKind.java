@@ -3,6 +3,7 @@ package io.github.jedisfailover.acceptance.pools;
 import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +52,17 @@ enum CallKind {
     Map<String, String> all = new HashMap<>(settings);
     all.put("sharedConnections", this == SHARED ? "on" : "off");
     all.put("readFrom", "master");
-    RedisFailoverClient redis = stage.client(b -> b.clientConfig(connections).settings(all));
-    return new Client(() -> call.apply(redis), () -> FaultStage.warmUp(redis, 4), redis::close);
+    SharedCounts counts = new SharedCounts();
+    RedisFailoverClient redis =
+        stage.client(b -> b.clientConfig(connections).settings(all).metrics(counts));
+    Runnable warmUp =
+        () -> {
+          FaultStage.warmUp(redis, 4);
+          if (this == SHARED) {
+            counts.repeatUntilShared(() -> redis.incr("other"));
+          }
+        };
+    return new Client(() -> call.apply(redis), warmUp, redis::close);
   }
 
   private static long pipeline(RedisFailoverClient redis) {

@@ -44,6 +44,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   private final Supplier<JedisClientConfig> settings;
   private final LiveConnections live;
   private final NodeWaiters waiters;
+  private final ForgottenConnections forgotten;
   private final MonotonicClock clock;
   private final PoolMeter meter;
   private final CommandListener witness;
@@ -70,6 +71,7 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     this.settings = config;
     this.live = live;
     this.waiters = waiters;
+    this.forgotten = new ForgottenConnections(node, live, this::ping);
     this.clock = clock;
     this.meter = meter;
     this.witness = witness;
@@ -195,6 +197,11 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
   boolean mayBeLent(NodeConnection connection, PooledObject<?> loans) {
     if (!isCurrent(connection)) {
       return false;
+    }
+    if (!forgotten.passes(connection)) {
+      // The borrower fails its attempt. Commons Pool would try every idle connection of a slow
+      // node.
+      return connection.socket().hasTimedOut();
     }
     long idle = idleNanos(loans);
     int ends = idle < JUST_NANOS ? connection.endsKnown() : live.ends();

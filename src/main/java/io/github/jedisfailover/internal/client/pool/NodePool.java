@@ -21,6 +21,7 @@ import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.metrics.PoolFigures;
 import io.github.jedisfailover.topology.NodeAddress;
 import io.github.jedisfailover.topology.NodeRole;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
@@ -237,10 +238,26 @@ public final class NodePool {
   }
 
   private NodeConnection checked(NodeConnection lent) {
+    requireAnswered(lent);
     if (isDemoted()) {
       requireMaster(lent);
     }
     return lent;
+  }
+
+  private void requireAnswered(NodeConnection lent) {
+    if (lent.socket().hasTimedOut()) {
+      lent.close();
+      throw checkTimedOut();
+    }
+  }
+
+  /** Returns the failure of a borrower whose connection has not answered its check in time. */
+  public LeaseFailedException checkTimedOut() {
+    return new LeaseFailedException(
+        LeaseFailedException.Reason.CONNECT,
+        "Cannot connect to " + address,
+        new JedisConnectionException(new SocketTimeoutException("Read timed out")));
   }
 
   /** Returns whether this is a master's pool whose node has last been seen as a replica. */
@@ -425,6 +442,7 @@ public final class NodePool {
   /** As {@link #borrow()}, for a subscription: closed and not lent again when it ends. */
   public PubSubLink borrowForPubSub() {
     NodeConnection connection = borrowWithin(pool.getMaxWaitDuration(), null);
+    requireAnswered(connection);
     connection.witnessedBy(CommandListener.NOBODY); // one thread sends, another one reads
     PubSubLink link = new PubSubLink(connection, () -> held(-1));
     held(1);
@@ -517,7 +535,8 @@ public final class NodePool {
 
   /**
    * Has the other connections checked before their next use, because one has failed in a call. They
-   * are not discarded, since a server at {@code maxclients} would accept no replacements.
+   * are not discarded, since a server at {@code maxclients} would accept no replacements. {@link
+   * ForgottenConnections} handles a timeout.
    *
    * @return false if the failure is no evidence about the node
    */
@@ -525,7 +544,9 @@ public final class NodePool {
     if (failed.wasClosedByInterrupt()) {
       return false;
     }
-    live.doubt();
+    if (!failed.socket().hasTimedOut()) {
+      live.doubt();
+    }
     return true;
   }
 

@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.client.routing.CommandIntent;
 import io.github.jedisfailover.internal.client.routing.RouteTable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import org.apache.commons.pool2.PooledObject;
 import org.apache.commons.pool2.PooledObjectFactory;
 import org.apache.commons.pool2.impl.DefaultPooledObject;
@@ -111,9 +112,18 @@ public final class JedisObjects implements PooledObjectFactory<Jedis> {
     jedis.dialler().end(jedis.connection);
   }
 
-  /** An object is lent from here on, until {@link #isBack}. */
-  public Jedis lent(Jedis jedis) {
+  /**
+   * An object is lent from here on, until {@link #isBack}.
+   *
+   * @param giveBack receives an object whose check has timed out
+   */
+  public Jedis lent(Jedis jedis, Consumer<Jedis> giveBack) throws NotConnectedException {
     LentJedis lent = (LentJedis) jedis;
+    if (lent.connection.socket().hasTimedOut()) {
+      discard(jedis);
+      giveBack.accept(jedis);
+      throw new NotConnectedException(lent.node.checkTimedOut());
+    }
     lent.lent.set(true);
     lent.connection.held();
     BorrowerDurableWrites.guard(context, lent.node, lent.connection);

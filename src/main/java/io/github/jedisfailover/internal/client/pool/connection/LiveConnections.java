@@ -13,8 +13,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * All connections of one pool, half-open ones included. Per command only {@link #ends()} and {@link
- * #era()} are asked.
+ * All connections of one pool, half-open ones included. Per command only {@link #ends()}, {@link
+ * #timeouts()} and {@link #era()} are asked.
  */
 public final class LiveConnections {
   /**
@@ -31,6 +31,7 @@ public final class LiveConnections {
   private final TimeoutWatch timeouts;
   private volatile boolean retired;
   private final AtomicInteger doubts = new AtomicInteger();
+  private final AtomicInteger fullTimeouts = new AtomicInteger();
   private final AtomicInteger most = new AtomicInteger();
   private volatile int era;
   private final NodeEvidence evidence = new NodeEvidence(MonotonicClock.SYSTEM);
@@ -64,6 +65,20 @@ public final class LiveConnections {
   /** A connection failed: the others are asked before they are lent. */
   public void doubt() {
     doubts.incrementAndGet();
+  }
+
+  /** Returns how often a connection has had no reply for a whole socket timeout. */
+  public int timeouts() {
+    return fullTimeouts.get();
+  }
+
+  void timedOut() {
+    fullTimeouts.incrementAndGet();
+  }
+
+  /** See {@link TimeoutWatch#tryStart}. */
+  public boolean tryStart(String role, Runnable work) {
+    return timeouts.tryStart(role, work);
   }
 
   WatchedSocket newSocket(Runnable onInput) {

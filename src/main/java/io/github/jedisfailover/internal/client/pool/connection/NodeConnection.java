@@ -99,6 +99,7 @@ public final class NodeConnection extends Connection {
     if (CallerInterrupt.caused(failure)) {
       closedByInterrupt = true;
     }
+    socket.failed(failure);
     return failure;
   }
 

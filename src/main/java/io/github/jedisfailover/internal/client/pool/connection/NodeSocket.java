@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketOption;
+import java.net.SocketTimeoutException;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -38,6 +39,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   private boolean atKnownAddress;
   private long stepsEnd;
   private int stepMillis;
+  private volatile int timeoutsKnown;
   private volatile boolean used;
   private volatile boolean ready;
   private volatile boolean cut;
@@ -106,6 +108,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
   /** Ends the handshake and its limits. */
   public void becomeReady() {
     limitSteps(0, 0);
+    timeoutsKnown = live.timeouts();
     ready = !probes;
   }
 
@@ -116,6 +119,33 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     if (ready || !TlsLayer.isAskedFor(config)) {
       live.evidence().heard();
     }
+  }
+
+  /** Counts the failure if it is a timeout that no deadline or check has shortened. */
+  void failed(Throwable failure) {
+    int configured = config.getSocketTimeoutMillis();
+    if (ready
+        && failure.getCause() instanceof SocketTimeoutException
+        && stepsEnd == 0
+        && stepMillis == 0
+        && configured > 0
+        && socket.getSoTimeout() >= configured) {
+      live.timedOut();
+    }
+  }
+
+  /** Returns {@link LiveConnections#timeouts()} from when this socket was last known to work. */
+  public int timeoutsKnown() {
+    return timeoutsKnown;
+  }
+
+  public void outlivedTimeouts(int timeouts) {
+    timeoutsKnown = timeouts;
+  }
+
+  /** See {@link WatchedSocket#isSilent}. The socket must have connected. */
+  public boolean isSilent() {
+    return socket.isSilent();
   }
 
   public InetSocketAddress remoteAddress() {
@@ -185,7 +215,7 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
     return outer.getOutputStream();
   }
 
-  boolean hasTimedOut() {
+  public boolean hasTimedOut() {
     WatchedSocket made = socket;
     return made != null && made.hasTimedOut();
   }

@@ -31,6 +31,11 @@ public record SharedNodeSocket(NodeConnection connection, LiveConnections live)
   }
 
   @Override
+  public void failed(Throwable failure) {
+    connection.socket().failed(failure);
+  }
+
+  @Override
   public void cut() {
     connection.cut();
   }

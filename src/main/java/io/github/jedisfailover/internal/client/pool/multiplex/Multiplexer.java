@@ -364,6 +364,7 @@ final class Multiplexer implements Transport {
   /** Closes the connection, which may hold a partial command or reply. */
   private void fail(Throwable cause) {
     try {
+      socket.failed(cause);
       queue.failAfter(cause);
     } finally {
       socket.cut();

@@ -24,6 +24,9 @@ public interface SharedSocket {
   /** Whether this failure proves that the server never read the last bytes that were sent. */
   boolean leftUnread(RuntimeException failure);
 
+  /** Records why the connection has failed, before any caller learns of it. */
+  default void failed(Throwable failure) {}
+
   /** Closes the socket, even while other threads use it. */
   void cut();
 }

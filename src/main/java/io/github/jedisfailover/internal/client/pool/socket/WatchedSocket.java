@@ -185,6 +185,11 @@ public final class WatchedSocket extends Socket {
     return reading && millis > 0;
   }
 
+  /** Returns whether a thread waits for a reply of which nothing has arrived. */
+  public boolean isSilent() {
+    return reading && !hasInput();
+  }
+
   private void begin(SocketDeadline step, int configured) {
     int timeout =
         step == due && stepMillis > 0 && (configured == 0 || stepMillis < configured)

@@ -1,0 +1,149 @@
+package io.github.jedisfailover.acceptance.pools;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.github.jedisfailover.RedisFailoverClient;
+import io.github.jedisfailover.acceptance.fixture.FaultStage;
+import io.github.jedisfailover.exceptions.MasterUnavailableException;
+import io.github.jedisfailover.exceptions.OutcomeUnknownException;
+import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.testsupport.TcpServer;
+import io.github.jedisfailover.testsupport.Waits;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import redis.clients.jedis.AbstractTransaction;
+import redis.clients.jedis.DefaultJedisClientConfig;
+import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.JedisClientConfig;
+import redis.clients.jedis.exceptions.JedisException;
+
+/** A firewall drops the requests on the open connections to the master, and new ones work. */
+class ForgottenConnectionsIT {
+  private final FaultStage stage = new FaultStage();
+  private final AtomicInteger table = new AtomicInteger();
+  private final AtomicInteger dropped = new AtomicInteger();
+  private final TcpServer firewall = new TcpServer(this::relay);
+  private final JedisClientConfig connections =
+      DefaultJedisClientConfig.builder()
+          .socketTimeoutMillis(2000)
+          .hostAndPortMapper(node -> HostAndPort.from(firewall.address().toString()))
+          .build();
+
+  private volatile int delayMillis;
+
+  @AfterEach
+  void close() {
+    firewall.close();
+    stage.close();
+  }
+
+  private void relay(Socket client) throws IOException {
+    int known = table.get();
+    try (Socket server = firewall.connect(stage.master.address())) {
+      firewall.start(() -> server.getInputStream().transferTo(client.getOutputStream()));
+      InputStream requests = client.getInputStream();
+      byte[] buffer = new byte[4096];
+      for (int count = requests.read(buffer); count > 0; count = requests.read(buffer)) {
+        if (known == table.get()) {
+          DaemonThreads.pause(delayMillis);
+          server.getOutputStream().write(buffer, 0, count);
+        } else {
+          dropped.incrementAndGet();
+        }
+      }
+    }
+  }
+
+  /** The pool checks connections that became idle in its first second. */
+  private void warmUpTrusted(Runnable warmUp) {
+    warmUp.run();
+    await()
+        .untilAsserted(
+            () ->
+                assertThat(stage.master.command("CLIENT", "LIST").toString())
+                    .containsPattern(" age=(?![01] ).* cmd=NULL "));
+    warmUp.run();
+  }
+
+  private RedisFailoverClient client() {
+    return stage.client(b -> b.clientConfig(connections).callTimeout(Waits.DEFAULT));
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void onlyOneCallFails(CallKind kind) {
+    // With one attempt, each dead connection that a call is sent on shows as a failure.
+    try (CallKind.Client client = kind.open(stage, connections, Map.of("retry.maxAttempts", "1"))) {
+      warmUpTrusted(client.warmUp());
+      table.incrementAndGet();
+
+      assertThatThrownBy(client.call()::getAsLong).isInstanceOf(JedisException.class);
+
+      assertThat(client.call().getAsLong()).isOne();
+      client.warmUp().run();
+      assertThat(dropped).as("the call and one PING").hasValue(2);
+    }
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"COMMAND", "TRANSACTION", "JEDIS_POOL"})
+  void aSlowServerLosesOneConnectionPerTimeout(CallKind kind) {
+    try (CallKind.Client client = kind.open(stage, connections, Map.of("retry.maxAttempts", "1"))) {
+      warmUpTrusted(client.warmUp());
+      List<String> before = FaultStage.warmConnections(stage.master);
+
+      stage.master.freeze();
+      assertThatThrownBy(client.call()::getAsLong).isInstanceOf(JedisException.class);
+      assertThatThrownBy(client.call()::getAsLong).isInstanceOf(MasterUnavailableException.class);
+      stage.master.thaw();
+
+      client.warmUp().run();
+      assertThat(FaultStage.warmConnections(stage.master).stream().filter(before::contains))
+          .hasSize(2);
+    }
+  }
+
+  @Test
+  void aFullServerKeepsItsSlowConnections() {
+    try (RedisFailoverClient redis = client()) {
+      warmUpTrusted(() -> FaultStage.warmUp(redis, 4));
+      stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
+      assertThatThrownBy(() -> redis.incr("n")).isInstanceOf(OutcomeUnknownException.class);
+      stage.master.command("CLIENT", "UNPAUSE");
+      stage.master.command("CONFIG", "SET", "maxclients", "1");
+      delayMillis = 300;
+
+      try (AbstractTransaction first = redis.transaction(false)) {
+        assertThat(redis.incr("other")).isOne();
+        assertThat(first.get("other").get()).isEqualTo("1");
+      }
+    }
+  }
+
+  @Test
+  void aShortenedTimeoutCausesNoCheck() {
+    try (RedisFailoverClient redis = client()) {
+      warmUpTrusted(() -> FaultStage.warmUp(redis, 4));
+      stage.master.command("CLIENT", "PAUSE", "600000", "WRITE");
+      assertThatThrownBy(() -> redis.within(Duration.ofMillis(300)).incr("n"))
+          .isInstanceOf(JedisException.class);
+      stage.master.command("CLIENT", "UNPAUSE");
+      long pings = stage.master.calls("ping");
+
+      FaultStage.warmUp(redis, 3);
+
+      assertThat(stage.master.calls("ping")).isEqualTo(pings);
+    }
+  }
+}
