@@ -4,8 +4,11 @@ import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.client.execution.consistency.ReadGuard;
 import io.github.jedisfailover.internal.client.execution.failure.FailureClassifier;
+import io.github.jedisfailover.internal.client.execution.route.Lane;
 import io.github.jedisfailover.internal.client.execution.route.NodeBreaker;
+import io.github.jedisfailover.internal.client.pool.dial.DialGate;
 import java.lang.invoke.MethodHandles;
+import java.net.ConnectException;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.NullMarked;
@@ -37,9 +40,29 @@ public final class RetryWarmUp {
     NodeBreaker breaker = new NodeBreaker("rehearsal");
     breaker.failed(failure, true);
     breaker.admits();
+    refuseTwice(new DialGate(context.clock()));
+    Lane master = context.routes().table().master();
+    if (master != null) {
+      master.pool().writingSince(); // A change of the master queries this before it wakes callers.
+    }
     // These classes cannot run without a node.
     List.of(RepeatedCall.class, CandidateRounds.class, ReadGuard.Call.class, Blocked.class)
         .forEach(RetryWarmUp::link);
+  }
+
+  private static void refuseTwice(DialGate gate) {
+    JedisConnectionException refusal = new JedisConnectionException("rehearsal");
+    refusal.addSuppressed(new ConnectException());
+    for (int i = 0; i < 2; i++) {
+      try {
+        gate.connect(
+            () -> {
+              throw refusal;
+            });
+      } catch (JedisConnectionException e) {
+        FailureClassifier.isRefusedConnection(e);
+      }
+    }
   }
 
   private static void link(Class<?> type) {
