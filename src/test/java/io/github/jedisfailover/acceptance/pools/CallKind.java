@@ -87,7 +87,7 @@ enum CallKind {
     }
   }
 
-  private static void warmUp(JedisFailoverPool pool) {
+  static void warmUp(JedisFailoverPool pool) {
     List<Jedis> held = Stream.generate(pool::getResource).limit(4).toList();
     held.forEach(jedis -> jedis.get("warm-up"));
     held.forEach(Jedis::close);

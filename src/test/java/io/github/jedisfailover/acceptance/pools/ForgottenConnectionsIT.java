@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.github.jedisfailover.JedisFailoverPool;
 import io.github.jedisfailover.RedisFailoverClient;
 import io.github.jedisfailover.acceptance.fixture.FaultStage;
 import io.github.jedisfailover.exceptions.MasterUnavailableException;
 import io.github.jedisfailover.exceptions.OutcomeUnknownException;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
+import io.github.jedisfailover.testsupport.SharedCounts;
 import io.github.jedisfailover.testsupport.TcpServer;
 import io.github.jedisfailover.testsupport.Waits;
 import java.io.IOException;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import redis.clients.jedis.AbstractTransaction;
 import redis.clients.jedis.DefaultJedisClientConfig;
 import redis.clients.jedis.HostAndPort;
+import redis.clients.jedis.Jedis;
 import redis.clients.jedis.JedisClientConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
@@ -93,6 +96,41 @@ class ForgottenConnectionsIT {
       assertThat(client.call().getAsLong()).isOne();
       client.warmUp().run();
       assertThat(dropped).as("the call and one PING").hasValue(2);
+    }
+  }
+
+  @Test
+  void aTimeoutOnAPooledConnectionProtectsTheSharedOne() {
+    SharedCounts counts = new SharedCounts();
+    Map<String, String> shared = Map.of("sharedConnections", "on");
+    try (RedisFailoverClient redis =
+        stage.client(b -> b.clientConfig(connections).settings(shared).metrics(counts))) {
+      warmUpTrusted(() -> counts.repeatUntilShared(() -> redis.incr("other")));
+      FaultStage.warmUp(redis, 4);
+      table.incrementAndGet();
+
+      assertThatThrownBy(() -> redis.eval("return redis.call('incr', 'n')"))
+          .isInstanceOf(OutcomeUnknownException.class);
+
+      assertThat(redis.incr("n")).isOne();
+      counts.repeatUntilShared(() -> redis.incr("other"));
+    }
+  }
+
+  @Test
+  void aBorrowersOwnTimeoutCountsToo() {
+    try (JedisFailoverPool pool = stage.pool(b -> b.clientConfig(connections))) {
+      warmUpTrusted(() -> CallKind.warmUp(pool));
+      table.incrementAndGet();
+
+      try (Jedis impatient = pool.getResource()) {
+        impatient.getConnection().setSoTimeout(100);
+        assertThatThrownBy(() -> impatient.incr("n")).isInstanceOf(JedisException.class);
+      }
+
+      try (Jedis next = pool.getResource()) {
+        assertThat(next.incr("n")).isOne();
+      }
     }
   }
 

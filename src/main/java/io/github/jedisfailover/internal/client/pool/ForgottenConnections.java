@@ -52,12 +52,17 @@ final class ForgottenConnections {
     this.pingAnew = pingAnew;
   }
 
+  /** Returns whether a timeout has occurred since the connection was last known to work. */
+  boolean suspects(NodeConnection connection) {
+    return connection.socket().timeoutsKnown() != live.timeouts();
+  }
+
   /** Returns false if the connection needed a check, and has broken during it. */
   boolean passes(NodeConnection connection) {
-    int timeouts = live.timeouts();
-    if (connection.socket().timeoutsKnown() == timeouts) {
+    if (!suspects(connection)) {
       return true;
     }
+    int timeouts = live.timeouts();
     try {
       checks.put(connection, new Object());
       startComparing();

@@ -222,6 +222,10 @@ final class NodeConnectionFactory implements PooledObjectFactory<Connection> {
     return true;
   }
 
+  ForgottenConnections forgotten() {
+    return forgotten;
+  }
+
   /** Whether nothing has happened since it was opened that speaks against it. */
   boolean isCurrent(NodeConnection connection) {
     boolean admitted = gate == null || gate.admits(connection.server().knownProcess());

@@ -544,7 +544,9 @@ public final class NodePool {
     if (failed.wasClosedByInterrupt()) {
       return false;
     }
-    if (!failed.socket().hasTimedOut()) {
+    if (failed.socket().hasTimedOut()) {
+      live.timedOut(); // The holder of a connection may have set a timeout of its own.
+    } else {
       live.doubt();
     }
     return true;

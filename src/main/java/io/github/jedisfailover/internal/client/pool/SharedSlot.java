@@ -85,7 +85,8 @@ final class SharedSlot {
       if (!shared.isSealed()) {
         if (!usable) {
           shared.seal();
-        } else if (live.mayHaveClosed(shared.idleNanos(now))) {
+        } else if (live.mayHaveClosed(shared.idleNanos(now))
+            || factory.forgotten().suspects((NodeConnection) shared.connection())) {
           shared.doubt();
         } else {
           return shared;
@@ -120,7 +121,10 @@ final class SharedSlot {
         opening.set(false);
       }
       multiplexing.serve(shared);
-      while (!pool.isRetired() && isUsable(connection) && factory.check(connection, live.ends())) {
+      while (!pool.isRetired()
+          && isUsable(connection)
+          && factory.forgotten().passes(connection)
+          && factory.check(connection, live.ends())) {
         multiplexing.serve(share(connection));
       }
     } catch (JedisException | IOException e) {

@@ -72,7 +72,7 @@ public final class LiveConnections {
     return fullTimeouts.get();
   }
 
-  void timedOut() {
+  public void timedOut() {
     fullTimeouts.incrementAndGet();
   }
 

@@ -68,12 +68,10 @@ public final class NodeSocket extends DefaultJedisSocketFactory {
             ? target
             : new HostAndPort(known.getAddress().getHostAddress(), known.getPort());
     Supplier<Socket> dial = () -> Dialer.connect(server, config, this::newSocket);
-    // A probe of the known address must not fail with another caller's failed lookup.
+    // The name may lead elsewhere by now, so a probe of the known address shares no result.
     Socket made =
         Dialer.secure(
-            () -> known == null ? live.dials().connect(dial) : live.dials().connectNow(dial),
-            target,
-            config);
+            () -> known == null ? live.dials().connect(dial) : dial.get(), target, config);
     // The other order of events: retired while we were not looking at the flag.
     if (cut || live.isRetired()) {
       Dialer.close(made);

@@ -2,7 +2,6 @@ package io.github.jedisfailover.internal.client.pool.dial;
 
 import io.github.jedisfailover.internal.base.connection.Dialer;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
-import java.net.ConnectException;
 import java.net.NoRouteToHostException;
 import java.net.UnknownHostException;
 import java.util.Optional;
@@ -58,7 +57,7 @@ public final class DialGate {
     Optional<Refusal> refusal = latest;
     return refusal.isPresent()
         && refusal.get().dialledAt() - nanos >= 0
-        && Dialer.hasCause(refusal.get().failure(), ConnectException.class::isInstance);
+        && Dialer.hasCause(refusal.get().failure(), Dialer::isRefusal);
   }
 
   /**
@@ -70,11 +69,6 @@ public final class DialGate {
     if (isRefusing()) {
       takeTurn();
     }
-    return connectNow(dial);
-  }
-
-  /** Connects regardless of earlier refusals, and records the result. */
-  public <S> S connectNow(Supplier<S> dial) {
     long start = clock.nanos();
     boolean refused = false;
     try {
@@ -96,7 +90,7 @@ public final class DialGate {
   public static boolean isRefusal(Throwable failure) {
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
       for (Throwable atAddress : cause.getSuppressed()) {
-        if (atAddress instanceof ConnectException
+        if (Dialer.isRefusal(atAddress)
             || atAddress instanceof NoRouteToHostException
             || atAddress instanceof UnknownHostException) {
           return true;

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.client.pool.dial;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.client.pool.socket.TimeoutWatch;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -98,7 +99,7 @@ public final class NodeWaiters {
 
   /** Returns the signal of the next {@link #wake}. Get it before testing the reason to sleep. */
   public CountDownLatch nextChange() {
-    return change.get();
+    return Objects.requireNonNull(change.get());
   }
 
   /** Wakes all callers, for example because the topology has changed. */
