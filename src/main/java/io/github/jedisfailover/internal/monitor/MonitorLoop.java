@@ -107,6 +107,11 @@ public final class MonitorLoop<I> implements AutoCloseable {
     }
   }
 
+  /** Whether another input waits. Only the loop's thread can rely on a positive answer. */
+  public boolean hasInputs() {
+    return !queue.isEmpty();
+  }
+
   /** Queues work for the loop's thread. Returns false if the loop is closed or stays full. */
   boolean submit(Consumer<Machine<I>> work) {
     try {

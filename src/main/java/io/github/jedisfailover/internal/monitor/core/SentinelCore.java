@@ -160,6 +160,11 @@ public final class SentinelCore implements MonitorCore {
     return s.tickDueAt;
   }
 
+  /** Tells an elected monitor that it has been given all inputs that had arrived by this time. */
+  public void noteInputsRead(long nowMillis) {
+    s.readUntil = nowMillis;
+  }
+
   /** Tells an elected monitor of a promotion that its predecessor has seen. */
   public void learnPromotion(String master, String replicationId, String former, long offset) {
     Group g = s.groups.get(master);

@@ -110,12 +110,25 @@ public final class Participant {
   }
 
   /**
-   * @param nowMillis from a monotonic clock
+   * Takes an input behind which others wait, and leaves all timeouts and decisions to the {@link
+   * #step} that must follow. A slow participant would otherwise blame a node whose reply is only
+   * unread, and would repeat its checks for each input of its backlog.
+   *
+   * @param nowMillis from a monotonic clock, read after the input has arrived
    */
-  public List<ElectionAction> step(ElectionInput input, long nowMillis) {
+  public void read(ElectionInput input, long nowMillis) {
     context.beginStep(nowMillis, nowMillis + RETRY_MILLIS);
     follower.judgeManagers();
     take(input);
+  }
+
+  /**
+   * Takes the last input that has arrived, and does all work that is due.
+   *
+   * @param nowMillis as for {@link #read}
+   */
+  public List<ElectionAction> step(ElectionInput input, long nowMillis) {
+    read(input, nowMillis);
     if (leader != null && leader.seesManager()) {
       context.managers().seen(context.now());
     }

@@ -170,6 +170,7 @@ public final class ElectionRuntime implements AutoCloseable {
             DepartureSwitches.without(config.without()),
             Entropy.generator());
     private long wakeAt = clock.millis();
+    private int undecided;
 
     @Override
     public long wakeAt() {
@@ -186,9 +187,14 @@ public final class ElectionRuntime implements AutoCloseable {
 
     @Override
     public void step(ElectionInput input) {
-      participant
-          .step(input, clock.millis())
-          .forEach(action -> loop.guarded(() -> carryOut(action)));
+      long now = clock.millis(); // An empty queue then shows that all earlier inputs were read.
+      if (loop.hasInputs() && ++undecided < MAX_BACKLOG) {
+        participant.read(input, now);
+        wakeAt = now + SentinelCore.TICK_MILLIS; // The next input follows at once.
+        return;
+      }
+      undecided = 0;
+      participant.step(input, now).forEach(action -> loop.guarded(() -> carryOut(action)));
       wakeAt = participant.wakeAt();
     }
 

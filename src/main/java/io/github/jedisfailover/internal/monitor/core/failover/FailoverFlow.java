@@ -203,7 +203,8 @@ public final class FailoverFlow {
       selectProven(g);
       return;
     }
-    if (s.now - g.failover().phaseSince() < Times.FRESH_INFO_WAIT && !offsetsAreFresh(g)) {
+    if (s.repliesReadAt() - g.failover().phaseSince() < Times.FRESH_INFO_WAIT
+        && !offsetsAreFresh(g)) {
       return;
     }
     Decision decision = g.failover().isForced() ? Decision.UNCHANGED : masters.decide(g);

@@ -55,7 +55,7 @@ final class ReplicaInquiry {
         compare(g, r, w);
       }
       w.link =
-          w.isOverdue(r, s.now)
+          w.isOverdue(r, s.repliesReadAt())
               ? Link.OVERDUE
               : r.infoAt() < since ? Link.PENDING : link(g, r, w, exitedSince);
       links.add(w.link);

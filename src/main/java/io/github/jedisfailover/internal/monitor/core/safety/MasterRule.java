@@ -230,7 +230,7 @@ public final class MasterRule {
     long ping = 5 * s.period(Period.PING);
     long infoLimit = g.master().sDown() ? ping : 3 * s.period(Period.INFO);
     boolean recent = s.now - r.link.lastAvail() <= ping && s.now - r.infoAt() <= infoLimit;
-    if (r.sDown() || !r.hasFreshInfo() || !recent || g.suspicion.isOverdue(r, s.now)) {
+    if (r.sDown() || !r.hasFreshInfo() || !recent || g.suspicion.isOverdue(r, s.repliesReadAt())) {
       return MasterTable.Absent.UNREACHABLE;
     }
     return r.loads() ? MasterTable.Absent.LOADING : MasterTable.Absent.NONE;

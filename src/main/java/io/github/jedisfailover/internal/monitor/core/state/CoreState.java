@@ -66,6 +66,9 @@ public final class CoreState {
   /** The master's run ID if clients used that process before the first election; else empty. */
   public String usedWithoutLeader = "";
 
+  /** When an elected monitor last had no unread input. */
+  public long readUntil = Long.MAX_VALUE;
+
   /** See {@code CoreInput.AwaitOperator}. */
   public boolean awaitsOperator;
 
@@ -199,6 +202,11 @@ public final class CoreState {
     if (n.link.up()) {
       act(n.askInfo(now));
     }
+  }
+
+  /** The time against which a reply's deadline counts. A later reply may only be unread. */
+  public long repliesReadAt() {
+    return Math.min(now, readUntil);
   }
 
   /** As {@link #askInfo}, unless the node was asked a moment ago. */

@@ -95,6 +95,11 @@ final class Commits {
     return stage != Stage.COMMITTED;
   }
 
+  /** Whether a proposal is pending that no majority has stored. */
+  boolean awaitsNodes() {
+    return isPending() && !withAddressesInUse().members().hasMajority(store.acknowledging(latest));
+  }
+
   /**
    * Takes the result of one step of the core, and returns the actions that may run now. If the step
    * has changed the record, all of them wait for its {@link Commit}.
@@ -158,8 +163,7 @@ final class Commits {
 
   /** Commits the pending proposal if a majority has stored it. Each commit is returned once. */
   Optional<Commit> finish() {
-    if (stage != Stage.SENT
-        || !withAddressesInUse().members().hasMajority(store.acknowledging(latest))) {
+    if (stage != Stage.SENT || awaitsNodes()) {
       return Optional.empty();
     }
     Commit commit = new Commit(committed, latest, withheld, beforeRepair != null);

@@ -173,7 +173,7 @@ public final class Leader implements LeaderLinks.Listener {
   public void advance() {
     if (context.isDue(tickDueAt() - SentinelCore.TICK_MILLIS + STALL_MILLIS)) {
       resign(
-          commits.isPending()
+          commits.awaitsNodes()
               ? "too few nodes have stored a change in time"
               : "this JVM was paused");
     } else if (!commits.withAddressesInUse().members().hasMajority(links.responsive())) {
@@ -193,6 +193,9 @@ public final class Leader implements LeaderLinks.Listener {
 
   /** Does the most urgent piece of work. Returns false if there is none, or a commit is awaited. */
   private boolean workOnce() {
+    if (inbox.isEmpty()) {
+      core.noteInputsRead(context.now());
+    }
     commits.amend(labels::withNewMembers);
     commits.send();
     if (commits.isPending()) {
