@@ -147,7 +147,7 @@ final class CoreLoop implements MonitorLoop.Machine<CoreInput>, AutoCloseable {
 
   /** As {@link FailoverMetrics#measured}. Never blocks. */
   void measured(MeterDefinition meter, long amount, String... tags) {
-    figures.add(metrics -> metrics.measured(meter, amount, tags));
+    figures.measured(meter, amount, tags);
   }
 
   @Override

@@ -3,6 +3,7 @@ package io.github.jedisfailover.internal.monitor;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.metrics.FailoverMetrics;
+import io.github.jedisfailover.metrics.MeterDefinition;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.function.Consumer;
@@ -34,6 +35,13 @@ public final class MetricsQueue {
   public void add(Consumer<FailoverMetrics> measurement) {
     if (metrics != FailoverMetrics.NONE) {
       queue.offer(measurement);
+    }
+  }
+
+  /** As {@link FailoverMetrics#measured}. Without metrics, a failover links no code for this. */
+  public void measured(MeterDefinition meter, long amount, String... tags) {
+    if (metrics != FailoverMetrics.NONE) {
+      queue.offer(recorder -> recorder.measured(meter, amount, tags));
     }
   }
 

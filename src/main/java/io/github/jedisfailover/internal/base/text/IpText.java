@@ -1,10 +1,7 @@
 package io.github.jedisfailover.internal.base.text;
 
-import java.util.regex.Pattern;
-
 /** Tells addresses in numbers from names, without looking anything up. */
 public final class IpText {
-  private static final Pattern OCTET = Pattern.compile("[0-9]{1,3}");
 
   private IpText() {}
 
@@ -19,11 +16,19 @@ public final class IpText {
       return false;
     }
     for (String p : part) {
-      if (!OCTET.matcher(p).matches() || Integer.parseInt(p) > 255) {
+      if (!isOctet(p)) {
         return false;
       }
     }
     return true;
+  }
+
+  private static boolean isOctet(String text) {
+    boolean digits = !text.isEmpty() && text.length() <= 3;
+    for (int i = 0; digits && i < text.length(); i++) {
+      digits = text.charAt(i) >= '0' && text.charAt(i) <= '9';
+    }
+    return digits && Integer.parseInt(text) <= 255;
   }
 
   /** Whether the host is {@code localhost} or a loopback address. */

@@ -105,7 +105,7 @@ final class ReplicaLogRule {
     for (NodeView replica : now.replicas()) {
       NodeAddress address = replica.address();
       if (!replica.fitForReads()) {
-        outages.computeIfAbsent(address, a -> new Outage(millis, millis < quietUntil));
+        outages.putIfAbsent(address, new Outage(millis, millis < quietUntil));
       } else if (outages.containsKey(address)) {
         recovered(address, outages.remove(address), millis);
       } else if (begun && millis >= quietUntil && !isReplica(before, address)) {
@@ -123,7 +123,12 @@ final class ReplicaLogRule {
   }
 
   private static boolean isReplica(TopologySnapshot snapshot, NodeAddress node) {
-    return snapshot.replicas().stream().anyMatch(r -> r.address().equals(node));
+    for (NodeView replica : snapshot.replicas()) {
+      if (replica.address().equals(node)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private void recovered(NodeAddress replica, Outage outage, long millis) {

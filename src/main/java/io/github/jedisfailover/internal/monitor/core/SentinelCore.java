@@ -14,6 +14,7 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.MonitorCore;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
+import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.core.message.Target;
 import io.github.jedisfailover.internal.monitor.core.operator.GroupRule;
 import io.github.jedisfailover.internal.monitor.core.operator.OperatorRule;
@@ -179,6 +180,18 @@ public final class SentinelCore implements MonitorCore {
   public long masterSilence(String master) {
     Group g = s.groups.get(master);
     return g == null || g.promotionSeen() ? 0 : suspicions.silence(g);
+  }
+
+  /** As in {@link #view}, which costs much more. */
+  public Readiness readiness(String master) {
+    Group g = s.groups.get(master);
+    return g == null ? Readiness.FULL : readiness.of(g);
+  }
+
+  /** Whether the group is watched and no failover of it runs. */
+  public boolean runsNoFailover(String master) {
+    Group g = s.groups.get(master);
+    return g != null && !g.failingOver();
   }
 
   /** Tells an elected monitor how long the master has not answered its predecessors. */

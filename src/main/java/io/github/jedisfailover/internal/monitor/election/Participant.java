@@ -224,11 +224,11 @@ public final class Participant {
 
   private void message(ElectionInput.Message in) {
     follower.subscriptions().heard(in.node());
-    if (!HelloCodec.CHANNEL.equals(in.channel())) {
-      Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
-    } else {
+    if (HelloCodec.CHANNEL.equals(in.channel())) {
       HelloCodec.decode(in.text())
           .ifPresent(hello -> follower.heard(context.addressOf(in.node()), hello));
+    } else if (leader == null || !leader.hasAnnounced(in.text())) {
+      Heartbeat.parse(in.text()).filter(follower::heard).ifPresent(this::heard);
     }
   }
 

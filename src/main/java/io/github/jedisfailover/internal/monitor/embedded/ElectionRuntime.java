@@ -64,6 +64,7 @@ public final class ElectionRuntime implements AutoCloseable {
   private final DaemonThreads threads;
   private final EventReports reports;
   private final MetricsQueue metrics;
+  private final EventReports.Meters meters;
   private final SeedNames names;
   private final ElectionLinks links;
   private final MonitorLoop<ElectionInput> loop;
@@ -87,6 +88,7 @@ public final class ElectionRuntime implements AutoCloseable {
     this.config = config;
     this.client = client;
     this.metrics = new MetricsQueue(metrics);
+    meters = this.metrics::measured;
     settings = supported(MonitorConfigs.settings(group.masterName(), config), group.clientName());
     threads = new DaemonThreads(group.clientName());
     // Replies are matched with requests by their order, so the queue must never drop one.
@@ -128,9 +130,13 @@ public final class ElectionRuntime implements AutoCloseable {
     threads.startLasting("election", this::run);
     threads.startLasting("names", watch);
     if (config.mayLead()) {
-      OpenMonitor.rehearse(
-          REHEARSED, REHEARSALS, threads, clock, () -> ElectionWarmUp.play(config.copies()));
+      OpenMonitor.rehearse(REHEARSED, REHEARSALS, threads, clock, this::rehearse);
     }
+  }
+
+  private void rehearse() {
+    ElectionLinks.rehearseCrash();
+    ElectionWarmUp.play(config.copies());
   }
 
   /** A restart keeps the participant, whose record and topology versions must not go back. */
@@ -229,8 +235,7 @@ public final class ElectionRuntime implements AutoCloseable {
     } else if (action instanceof CoreAction.AnswerOperator answer) {
       orders.answer(answer.ticket(), answer.result());
     } else {
-      reports.measure(
-          action, (meter, amount, tags) -> metrics.add(m -> m.measured(meter, amount, tags)));
+      reports.measure(action, meters);
     }
   }
 

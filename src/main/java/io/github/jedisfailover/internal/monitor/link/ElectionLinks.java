@@ -8,6 +8,8 @@ import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
 import io.github.jedisfailover.topology.NodeAddress;
+import java.net.ConnectException;
+import java.net.SocketException;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +22,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.NullMarked;
+import redis.clients.jedis.exceptions.JedisConnectionException;
 
 /** Owns all connections of one participant in node election. Never blocks its callers. */
 @NullMarked
@@ -62,6 +65,14 @@ public final class ElectionLinks implements AutoCloseable {
     this.participant = participant;
     this.keepAlive = keepAlive;
     probes = access.probes(threads, CoreAction.Dial.TIMEOUT_MILLIS);
+  }
+
+  /** Runs the code with which a connection's thread reports a crash, so that it is loaded. */
+  public static void rehearseCrash() {
+    DisconnectCause.ofLoss(new JedisConnectionException(new SocketException("Broken pipe")));
+    JedisConnectionException refusal = new JedisConnectionException("rehearsal");
+    refusal.addSuppressed(new ConnectException("Connection refused"));
+    DisconnectCause.ofAttempt(refusal);
   }
 
   /** Ignores actions that concern no connection. */

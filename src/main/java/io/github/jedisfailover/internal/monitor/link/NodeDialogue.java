@@ -14,6 +14,7 @@ import io.github.jedisfailover.topology.NodeAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import redis.clients.jedis.Connection;
 import redis.clients.jedis.Protocol.Command;
@@ -27,11 +28,14 @@ final class NodeDialogue implements CommandLink.Dialogue {
   private static final List<Order> AS_SENTINEL =
       Stream.of(RoleChange.KEPT, RoleChange.WITHOUT_CLIENTS).flatMap(List::stream).toList();
 
+  private static final Consumer<RoleChange> NOTHING = change -> {};
+
   private final String owner;
   private final Target.Redis target;
   private final LinkAccess access;
   private final Consumer<CoreInput> core;
 
+  private final Function<Command, ProtocolCommand> renamed;
   private final LateWrites lateWrites;
   private final CommandPermissionCheck trial;
   private final boolean savesPromotion;
@@ -58,8 +62,9 @@ final class NodeDialogue implements CommandLink.Dialogue {
     this.access = access;
     this.core = core;
 
-    this.lateWrites = new LateWrites(this::called);
-    this.trial = new CommandPermissionCheck(this::called);
+    this.renamed = this::called;
+    this.lateWrites = new LateWrites(renamed);
+    this.trial = new CommandPermissionCheck(renamed);
   }
 
   @Override
@@ -75,9 +80,9 @@ final class NodeDialogue implements CommandLink.Dialogue {
       lateWrites.endRefusal(connection);
       lead(connection, order.dismisses() ? RoleChange.WITHOUT_CLIENTS : List.of());
     } else if (action instanceof CoreAction.MakeReplicaOf order) {
-      follow(connection, order.master(), kept(order.dismisses()), change -> {});
+      follow(connection, order.master(), kept(order.dismisses()), NOTHING);
     } else if (action instanceof CoreAction.Follow order) {
-      follow(connection, order.master(), List.of(), change -> {});
+      follow(connection, order.master(), List.of(), NOTHING);
     } else if (action instanceof CoreAction.Detach) {
       detach(connection);
     } else if (action instanceof CoreAction.AskSavePoints) {
@@ -95,7 +100,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
     } else if (action instanceof CoreAction.StepDown order) {
       follow(connection, order.master(), RoleChange.KEPT, change -> endPause(change, connection));
     } else if (action instanceof CoreAction.DismissClients) {
-      new RoleChange(this::called, connection).dismissClients();
+      new RoleChange(renamed, connection).dismissClients();
       lateWrites.endRefusal(connection);
     } else if (action instanceof CoreAction.DropMasterLink) {
       Connections.ask(connection, called(Command.CLIENT), "KILL", "TYPE", "master");
@@ -113,8 +118,8 @@ final class NodeDialogue implements CommandLink.Dialogue {
    * which a restart does not bring the old role back.
    */
   private void lead(Connection connection, List<Order> rest) {
-    if (changeRole(connection, "NO", "ONE", rest, change -> {}) && savesPromotion) {
-      new RoleChange(this::called, connection).keep();
+    if (changeRole(connection, "NO", "ONE", rest, NOTHING) && savesPromotion) {
+      new RoleChange(renamed, connection).keep();
     }
   }
 
@@ -180,7 +185,7 @@ final class NodeDialogue implements CommandLink.Dialogue {
   /** What it says after the order is all that it will ever have of its master. */
   private void detach(Connection connection) {
     String port = Integer.toString(CoreAction.Detach.NOBODY.port());
-    RoleChange change = new RoleChange(this::called, connection);
+    RoleChange change = new RoleChange(renamed, connection);
     boolean taken = change.to(CoreAction.Detach.NOBODY.host(), port, List.of());
     tell(taken, change.refused());
     InfoReport info = info(connection);
@@ -208,13 +213,15 @@ final class NodeDialogue implements CommandLink.Dialogue {
       String port,
       List<Order> rest,
       Consumer<RoleChange> then) {
-    RoleChange change = new RoleChange(this::called, connection);
+    RoleChange change = new RoleChange(renamed, connection);
     boolean taken = change.to(host, port, rest);
     if (taken) {
       then.accept(change);
     }
     tell(taken, change.refused());
-    change.permanentRejection().ifPresent(why -> wouldRefuse(Map.of(RequiredCommand.ROLE, why)));
+    if (change.permanentRejection().isPresent()) {
+      wouldRefuse(Map.of(RequiredCommand.ROLE, change.permanentRejection().get()));
+    }
     InfoReport info = info(connection);
     if (taken && info.master()) {
       change.makeRoom(NodeInfo.parse(info.raw()));

@@ -17,6 +17,8 @@ import redis.clients.jedis.exceptions.JedisDataException;
  * Changes the role of a node, and sends the accompanying commands that the node accepts. As in
  * Sentinel, they run in one transaction, so that no client command comes in between. If the server
  * discards the transaction because a command is unknown or forbidden, they are sent one by one.
+ *
+ * <p>A successful promotion runs no lambda, because linking one would delay the first failover.
  */
 @NullMarked
 final class RoleChange {
@@ -43,7 +45,7 @@ final class RoleChange {
     }
 
     String[] arguments() {
-      return words.toArray(String[]::new);
+      return words.toArray(new String[0]);
     }
 
     @Override
@@ -102,15 +104,18 @@ final class RoleChange {
 
   private boolean oneByOne(Order role, List<Order> followUps) {
     Optional<JedisDataException> error = order(role);
-    if (error.flatMap(CommandRejections::of).isPresent()) {
+    if (error.isPresent() && CommandRejections.of(error.get()).isPresent()) {
       refused.clear();
       error = order(new Order(Command.REPLICAOF, role.arguments()));
     }
-    permanentRejection = error.flatMap(CommandRejections::of);
-    if (error.isEmpty()) {
-      followUps.forEach(this::order);
+    if (error.isPresent()) {
+      permanentRejection = CommandRejections.of(error.get());
+      return false;
     }
-    return error.isEmpty();
+    for (Order followUp : followUps) {
+      order(followUp);
+    }
+    return true;
   }
 
   /**

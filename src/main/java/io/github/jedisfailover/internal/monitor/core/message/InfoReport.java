@@ -79,7 +79,7 @@ public record InfoReport(
   }
 
   public boolean isRedis6() {
-    return raw.contains("redis_version:6.");
+    return raw.startsWith("redis_version:6.", raw.indexOf("redis_version:"));
   }
 
   /** A replica of Redis 6 that cannot save replies MISCONF only after its promotion. */

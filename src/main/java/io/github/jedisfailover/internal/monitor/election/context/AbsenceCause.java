@@ -1,8 +1,7 @@
 package io.github.jedisfailover.internal.monitor.election.context;
 
-import java.util.Arrays;
 import java.util.Collection;
-import java.util.regex.Pattern;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.NullMarked;
 
@@ -34,19 +33,23 @@ public enum AbsenceCause {
       "If the master fails now, it is not replaced, because the other nodes are no majority for node election";
 
   private final String remedy;
-  private final Pattern signs;
+  private final List<String> signs;
 
   AbsenceCause(String remedy, String... signs) {
     this.remedy = remedy;
-    this.signs = Pattern.compile(String.join("|", signs));
+    this.signs = List.of(signs);
   }
 
   /** Classifies the text of a failure. Only advice depends on the result. */
   public static AbsenceCause of(String failure) {
-    return Arrays.stream(values())
-        .filter(cause -> cause.signs.matcher(failure).find())
-        .findFirst()
-        .orElseThrow();
+    for (AbsenceCause cause : values()) {
+      for (String sign : cause.signs) {
+        if (failure.contains(sign)) {
+          return cause;
+        }
+      }
+    }
+    return UNREACHABLE;
   }
 
   public static String remedies(Collection<String> failures) {

@@ -32,8 +32,9 @@ final class Identities {
     this.lookup = lookup;
     Map<String, List<NodeReport>> claims = new TreeMap<>();
     for (NodeReport node : seen) {
-      if (!claim(node).isEmpty()) {
-        claims.computeIfAbsent(claim(node), any -> new ArrayList<>()).add(node);
+      String claim = claim(node);
+      if (!claim.isEmpty()) {
+        claims.computeIfAbsent(claim, any -> new ArrayList<>()).add(node);
       }
     }
     claims.forEach((id, nodes) -> keeper(id, nodes).ifPresent(node -> keepers.put(id, node)));
@@ -49,6 +50,9 @@ final class Identities {
 
   /** A cloned volume repeats a label. Unless one process is recorded, none of them keeps it. */
   private Optional<NodeReport> keeper(String id, List<NodeReport> claims) {
+    if (claims.size() == 1) {
+      return Optional.of(claims.get(0));
+    }
     Optional<NodeAddress> labelled = record.labelled(id).map(LabelledNode::address);
     boolean alone = claims.stream().map(NodeReport::runId).distinct().count() == 1;
     return claims.stream()
@@ -69,8 +73,9 @@ final class Identities {
 
   /** The node ID that this process keeps; empty if it counts as unlabelled. */
   String label(NodeReport node) {
-    NodeReport keeper = keepers.get(claim(node));
-    return keeper != null && keeper.runId().equals(node.runId()) ? claim(node) : "";
+    String claim = claim(node);
+    NodeReport keeper = keepers.get(claim);
+    return keeper != null && keeper.runId().equals(node.runId()) ? claim : "";
   }
 
   Optional<LabelledNode> entry(NodeReport node) {

@@ -40,7 +40,8 @@ public record Lookup(CoreInput.Seeds seeds, Map<String, String> hosts) {
 
   /** Replaces a configured host name with its last IP address. */
   NodeAddress resolve(NodeAddress address) {
-    return new NodeAddress(hosts.getOrDefault(address.host(), address.host()), address.port());
+    String ip = hosts.get(address.host());
+    return ip == null ? address : new NodeAddress(ip, address.port());
   }
 
   boolean isLoopback(NodeAddress address) {

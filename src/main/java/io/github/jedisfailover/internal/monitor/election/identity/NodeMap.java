@@ -113,6 +113,9 @@ public final class NodeMap {
             node -> recordedAlias(node, recorded));
     for (Function<NodeReport, Optional<NodeAddress>> rule : evidence) {
       for (NodeReport node : configured) {
+        if (used.contains(node.address())) {
+          continue;
+        }
         NodeAddress address = rule.apply(node).filter(recorded::contains).orElse(null);
         if (address != null && used.add(node.address()) && !isTaken(address, node, identities)) {
           NodeReport direct = seen.get(address);

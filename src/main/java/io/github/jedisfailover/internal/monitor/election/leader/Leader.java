@@ -3,11 +3,9 @@ package io.github.jedisfailover.internal.monitor.election.leader;
 import io.github.jedisfailover.internal.monitor.core.SentinelCore;
 import io.github.jedisfailover.internal.monitor.core.message.CoreAction;
 import io.github.jedisfailover.internal.monitor.core.message.CoreInput;
-import io.github.jedisfailover.internal.monitor.core.message.CoreView;
 import io.github.jedisfailover.internal.monitor.core.message.InfoReport;
 import io.github.jedisfailover.internal.monitor.core.message.Order;
 import io.github.jedisfailover.internal.monitor.core.message.PersistentState;
-import io.github.jedisfailover.internal.monitor.core.message.Readiness;
 import io.github.jedisfailover.internal.monitor.election.context.Context;
 import io.github.jedisfailover.internal.monitor.election.managers.OtherManagers;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
@@ -162,6 +160,12 @@ public final class Leader implements LeaderLinks.Listener {
   @Override
   public void resign(String reason) {
     resignation = resignation.isEmpty() ? reason : resignation;
+  }
+
+  /** Whether the message is a heartbeat of this term that its own client has already received. */
+  public boolean hasAnnounced(String message) {
+    ElectionRecord stored = commits.committed();
+    return stored != null && Heartbeat.carries(message, stored);
   }
 
   /** Whether a Sentinel or voter subscribes on a member. */
@@ -354,15 +358,7 @@ public final class Leader implements LeaderLinks.Listener {
     ElectionRecord stored = commits.committed();
     if (stored != null) {
       announcer.announceIfDue(
-          stored,
-          commits.isPending(),
-          core.masterSilence(name),
-          links,
-          () ->
-              core.view(context.now())
-                  .master(name)
-                  .map(CoreView.Master::readiness)
-                  .orElse(Readiness.FULL));
+          stored, commits.isPending(), core.masterSilence(name), links, () -> core.readiness(name));
     }
   }
 
@@ -393,7 +389,7 @@ public final class Leader implements LeaderLinks.Listener {
   }
 
   private boolean noFailoverRuns() {
-    return core.view(context.now()).master(name).filter(m -> m.failoverState() == null).isPresent();
+    return core.runsNoFailover(name);
   }
 
   /** Closes the connections, and answers the commands that have not finished. */

@@ -26,6 +26,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
+import org.jspecify.annotations.Nullable;
 
 /** The leader's connections to the members and to all nodes that its core watches. */
 @NullMarked
@@ -107,10 +108,13 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
 
   @Override
   public Collection<Seizure> seizures() {
-    return links.values().stream()
-        .filter(link -> link.seizure != null)
-        .map(LeaderLink::seizure)
-        .toList();
+    List<Seizure> seizures = new ArrayList<>();
+    for (LeaderLink link : links.values()) {
+      if (link.seizure != null) {
+        seizures.add(link.seizure);
+      }
+    }
+    return seizures;
   }
 
   @Override
@@ -173,23 +177,36 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
 
   /** The link that carries the commands for this node; empty unless the node has joined. */
   Optional<LeaderLink> carrier(NodeAddress node) {
-    return Optional.ofNullable(links.get(node))
-        .filter(LeaderLink::isJoined)
-        .map(link -> links.get(link.seizure().carrier().channel.node()));
+    return Optional.ofNullable(carrierOf(links.get(node)));
+  }
+
+  private @Nullable LeaderLink carrierOf(@Nullable LeaderLink link) {
+    if (link == null || !link.isJoined()) {
+      return null;
+    }
+    return link.seizure().isAlias() ? links.get(link.seizure().carrier().channel.node()) : link;
   }
 
   Seizure seizure(NodeAddress node) {
     return Objects.requireNonNull(links.get(node)).seizure();
   }
 
-  Stream<LeaderLink> carriers(Collection<NodeAddress> nodes) {
-    return nodes.stream().flatMap(node -> carrier(node).stream()).distinct();
+  /** Every step comes here several times. A stream would cost much before it is compiled. */
+  List<LeaderLink> carriers(Collection<NodeAddress> nodes) {
+    List<LeaderLink> carriers = new ArrayList<>();
+    for (NodeAddress node : nodes) {
+      LeaderLink carrier = carrierOf(links.get(node));
+      if (carrier != null && !carriers.contains(carrier)) {
+        carriers.add(carrier);
+      }
+    }
+    return carriers;
   }
 
   @Override
   public void write(ElectionRecord record, Members holders, boolean masterMustSave) {
     LeaderLink saving = masterMustSave ? carrier(record.master()).orElse(null) : null;
-    List<LeaderLink> members = carriers(holders.all()).toList();
+    List<LeaderLink> members = carriers(holders.all());
     members.forEach(link -> link.write(record, link == saving));
     if (saving != null && !members.contains(saving)) {
       saving.savePromotion();
@@ -214,21 +231,25 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
   }
 
   private List<NodeReport> joined(Predicate<LeaderLink> condition) {
-    return links.values().stream()
-        .filter(link -> carrier(link.address).filter(condition).isPresent())
-        .map(link -> link.seizure().report())
-        .toList();
+    List<NodeReport> reports = new ArrayList<>();
+    for (LeaderLink link : links.values()) {
+      LeaderLink carrier = carrierOf(link);
+      if (carrier != null && condition.test(carrier)) {
+        reports.add(link.seizure().report());
+      }
+    }
+    return reports;
   }
 
   /** The members' last replies to {@link ElectionChannels#COUNT_SUBSCRIBERS}. */
   Stream<Object> subscribers(Members members) {
-    return carriers(members.all()).map(link -> link.subscribers);
+    return carriers(members.all()).stream().map(link -> link.subscribers);
   }
 
   /** Any node of the group can become the master, also one that is no member of the election. */
   void compareKeyspaceEvents(ElectionRecord record) {
     Map<NodeAddress, String> values = new TreeMap<>();
-    for (LeaderLink link : carriers(record.nodes()).toList()) {
+    for (LeaderLink link : carriers(record.nodes())) {
       NodeReport.setting(link.keyspaceEvents).ifPresent(value -> values.put(link.address, value));
     }
     context
@@ -239,8 +260,10 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
 
   /** Erases the registers of the nodes that are no longer members. */
   void release(Members before, Members after) {
-    List<LeaderLink> remaining = carriers(after.all()).toList();
-    carriers(before.all()).filter(link -> !remaining.contains(link)).forEach(LeaderLink::erase);
+    List<LeaderLink> remaining = carriers(after.all());
+    carriers(before.all()).stream()
+        .filter(link -> !remaining.contains(link))
+        .forEach(LeaderLink::erase);
   }
 
   /**
@@ -251,14 +274,17 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
     List<List<String>> command =
         List.of(List.of("PUBLISH", ElectionChannels.HEARTBEAT, heartbeat.text()));
     LeaderLink master = carrier(heartbeat.record().master()).orElse(null);
-    carriers(heartbeat.record().members().all())
-        .filter(link -> link != master && link.seizure().channel.outstanding() < MAX_OUTSTANDING)
-        .forEach(link -> link.seizure().channel.send(command, replies -> {}));
+    for (LeaderLink link : carriers(heartbeat.record().members().all())) {
+      if (link != master && link.seizure().channel.outstanding() < MAX_OUTSTANDING) {
+        link.seizure().channel.send(command, replies -> {});
+      }
+    }
   }
 
   /** Whether the nodes that have joined have answered all requests. */
   boolean areIdle() {
-    return carriers(links.keySet()).allMatch(link -> link.seizure().channel.outstanding() == 0);
+    return carriers(links.keySet()).stream()
+        .allMatch(link -> link.seizure().channel.outstanding() == 0);
   }
 
   /** Whether a node that the leader holds rejects the register. */
@@ -289,8 +315,10 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
               + (absent.isEmpty() ? "Run at least three nodes" : AbsenceCause.remedies(absent)));
     } else if (!absent.isEmpty()) {
       limits.add(
-          "Not all nodes take part in node election%s. %s"
-              .formatted(missing, AbsenceCause.remedies(absent)));
+          "Not all nodes take part in node election"
+              + missing
+              + ". "
+              + AbsenceCause.remedies(absent));
     }
     for (LeaderLink link : links.values()) {
       if (!link.foreign.isEmpty() && !record.members().all().contains(link.address)) {
@@ -299,7 +327,7 @@ final class LeaderLinks implements Seizure.Owner, Commits.Store {
                 .formatted(Kind.UNMANAGED.about(link.address), link.foreign));
       }
     }
-    if (carriers(record.members().all()).anyMatch(LeaderLink::isNearlyFull)) {
+    if (carriers(record.members().all()).stream().anyMatch(LeaderLink::isNearlyFull)) {
       limits.add(
           "A failover may not succeed, because the election state is close to the length that this version of Redis can store. Upgrade to Redis 7 or later, or use fewer replicas");
     }

@@ -101,7 +101,7 @@ final class NameReplacement {
 
   /** Returns the replica that is sent the address, if any. */
   Optional<NodeAddress> advance(ElectionRecord record, LeaderLinks links) {
-    List<LeaderLink> members = links.carriers(record.members().all()).toList();
+    List<LeaderLink> members = links.carriers(record.members().all());
     Reading master = readings.get(record.master());
     if (master == null
         || record.paused()

@@ -25,8 +25,7 @@ final class NodeLabels {
 
   /** A process that the record does not name yet may be a stranger, or may be detached for now. */
   private List<LeaderLink> accepted(ElectionRecord record) {
-    return links
-        .carriers(record.members().all())
+    return links.carriers(record.members().all()).stream()
         .filter(link -> record.addressOf(link.seizure().report().runId()).isPresent())
         .toList();
   }
@@ -37,7 +36,7 @@ final class NodeLabels {
    */
   ElectionRecord first(ElectionRecord record) {
     boolean founds = record.labels().isEmpty() && record.masterRunId().isEmpty();
-    return founds ? update(record, links.carriers(record.members().all()).toList()) : fit(record);
+    return founds ? update(record, links.carriers(record.members().all())) : fit(record);
   }
 
   /**
@@ -46,11 +45,8 @@ final class NodeLabels {
    * accepted, because a stranger must not take the name.
    */
   ElectionRecord withNewMembers(ElectionRecord record) {
-    List<LeaderLink> unlabelled =
-        links
-            .carriers(record.members().all())
-            .filter(link -> link.label.isEmpty() && lacksEntry(link, record))
-            .toList();
+    List<LeaderLink> unlabelled = links.carriers(record.members().all());
+    unlabelled.removeIf(link -> !link.label.isEmpty() || !lacksEntry(link, record));
     ElectionRecord next = unlabelled.isEmpty() ? record : update(record, unlabelled);
     return next.labels().equals(record.labels()) ? record : next;
   }
@@ -112,7 +108,7 @@ final class NodeLabels {
 
   /** Redis 6.2 limits the length of the state, and a failover matters more than the labels. */
   ElectionRecord fit(ElectionRecord record) {
-    return links.carriers(record.members().all()).allMatch(link -> link.hasRoomFor(record))
+    return links.carriers(record.members().all()).stream().allMatch(link -> link.hasRoomFor(record))
         ? record
         : record.withLabels(List.of());
   }

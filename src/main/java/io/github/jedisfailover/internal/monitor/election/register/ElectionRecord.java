@@ -76,7 +76,12 @@ public record ElectionRecord(
   }
 
   public Optional<LabelledNode> labelled(String nodeId) {
-    return labels.stream().filter(node -> node.id().equals(nodeId)).findFirst();
+    for (LabelledNode node : labels) {
+      if (node.id().equals(nodeId)) {
+        return Optional.of(node);
+      }
+    }
+    return Optional.empty();
   }
 
   public ElectionRecord withLabels(List<LabelledNode> changed) {
@@ -145,6 +150,9 @@ public record ElectionRecord(
   }
 
   public ElectionRecord withFlags(boolean isSuspect, boolean isConfirmed) {
+    if (isSuspect == suspect && isConfirmed == confirmed) {
+      return this;
+    }
     Copy copy = new Copy(this);
     copy.suspect = isSuspect;
     copy.confirmed = isConfirmed;

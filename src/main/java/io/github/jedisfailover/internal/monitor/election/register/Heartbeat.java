@@ -78,7 +78,15 @@ public record Heartbeat(
                 + n.syncing());
       }
     }
-    return lines.stream().map(line -> line.replace('\n', ' ')).collect(Collectors.joining("\n"));
+    lines.replaceAll(line -> line.replace('\n', ' '));
+    return String.join("\n", lines);
+  }
+
+  /** Whether the message has this record. That costs far less than {@link #parse}. */
+  public static boolean carries(String message, ElectionRecord record) {
+    String word = RecordText.encode(record);
+    int end = message.indexOf('\n');
+    return message.startsWith(word, (end < 0 ? message.length() : end) - word.length());
   }
 
   /** Empty if the message is not a heartbeat. */

@@ -1,8 +1,10 @@
 package io.github.jedisfailover.internal.monitor.election.register;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
@@ -45,6 +47,8 @@ public record Register(
 
   /** Earlier releases preserve a label, because it does not begin with {@link #PREFIX}. */
   private static final String LABEL = "jedis-failover-node=";
+
+  private static final Pattern NODE_ID = Pattern.compile("\\w{1,32}");
 
   /** What the setting contains. */
   public enum Kind {
@@ -104,25 +108,22 @@ public record Register(
       return "";
     }
     String prefix = LABEL + record.groupId() + "/";
-    return Stream.of(operatorWords.split(" "))
-        .filter(word -> word.startsWith(prefix))
-        .map(word -> word.substring(prefix.length()))
-        .filter(id -> id.matches("\\w{1,32}"))
-        .findFirst()
-        .orElse("");
+    for (String word : operatorWords.split(" ")) {
+      if (word.startsWith(prefix) && NODE_ID.matcher(word.substring(prefix.length())).matches()) {
+        return word.substring(prefix.length());
+      }
+    }
+    return "";
   }
 
   /** Replaces any label. An empty node ID removes it, as does a register without a record. */
   public Register withLabel(String nodeId) {
-    String words =
-        Stream.concat(
-                Stream.of(operatorWords.split(" "))
-                    .filter(word -> !word.isEmpty() && !word.startsWith(LABEL)),
-                record == null || nodeId.isEmpty()
-                    ? Stream.empty()
-                    : Stream.of(LABEL + record.groupId() + "/" + nodeId))
-            .collect(Collectors.joining(" "));
-    return new Register(kind, words, runId, clientId, promised, record);
+    List<String> words = new ArrayList<>(List.of(operatorWords.split(" ")));
+    words.removeIf(word -> word.isEmpty() || word.startsWith(LABEL));
+    if (record != null && !nodeId.isEmpty()) {
+      words.add(LABEL + record.groupId() + "/" + nodeId);
+    }
+    return new Register(kind, String.join(" ", words), runId, clientId, promised, record);
   }
 
   /** Whether the leaders have this node save each change of its {@link DecisiveState}. */

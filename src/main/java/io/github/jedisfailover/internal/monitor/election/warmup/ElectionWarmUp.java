@@ -9,6 +9,7 @@ import io.github.jedisfailover.internal.monitor.core.settings.MasterSettings;
 import io.github.jedisfailover.internal.monitor.election.Participant;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionAction;
 import io.github.jedisfailover.internal.monitor.election.message.ElectionInput;
+import io.github.jedisfailover.internal.monitor.election.register.ElectionChannels;
 import io.github.jedisfailover.internal.monitor.election.register.NodeReport;
 import io.github.jedisfailover.internal.monitor.election.register.Register;
 import io.github.jedisfailover.internal.monitor.wire.InfoParser;
@@ -27,8 +28,9 @@ import org.jspecify.annotations.NullMarked;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plays an election and a failover against three imaginary nodes. A follower has never run the
- * leader's code, and loading it would otherwise delay the failover in which it takes over.
+ * Plays two failovers against three imaginary nodes, because loading their code would otherwise
+ * delay the first real one. The first leader sees its master crash. The second is elected after the
+ * next master has crashed, which takes other branches.
  */
 @NullMarked
 public final class ElectionWarmUp {
@@ -46,26 +48,51 @@ public final class ElectionWarmUp {
   private final Deque<ElectionInput> inputs = new ArrayDeque<>();
   private @Nullable NodeAddress crashed;
   private @Nullable NodeAddress announced;
+  private String heartbeat = "";
+  private int promotions;
   private long now;
 
   private ElectionWarmUp() {
     NODES.subList(1, NODES.size()).forEach(replica -> upstreams.put(replica, NODES.get(0)));
   }
 
-  /** Returns whether the second leader has replaced the master. */
+  /** Returns whether both leaders have replaced their master. */
   public static boolean play(int copies) {
-    ElectionWarmUp play = new ElectionWarmUp();
-    play.lead(copies);
-    play.crashed = NODES.get(0);
-    play.lead(copies);
-    return play.isMasterReplaced();
+    return new ElectionWarmUp().replacesTwoMasters(copies);
+  }
+
+  private boolean replacesTwoMasters(int copies) {
+    Participant first = start(copies);
+    run(first);
+    crashMaster();
+    run(first);
+    boolean replaced = isMasterReplaced();
+    upstreams.put(NODES.get(0), Objects.requireNonNull(announced));
+    crashed = null;
+    run(first); // The former master rejoins.
+    crashMaster();
+    run(start(copies));
+    return replaced && isMasterReplaced();
   }
 
   private boolean isMasterReplaced() {
-    return announced != null && !NODES.get(0).equals(announced);
+    return crashed != null && announced != null && !crashed.equals(announced);
   }
 
-  private void lead(int copies) {
+  private void crashMaster() {
+    NodeAddress master = Objects.requireNonNull(announced);
+    crashed = master;
+    inputs.add(new ElectionInput.SubscriptionLost(master, true));
+    inputs.add(new ElectionInput.Hint(master));
+    links.forEach(
+        (link, node) -> {
+          if (node.equals(master)) {
+            inputs.add(new ElectionInput.LinkLost(link, "closed", CoreInput.LinkDown.Sign.CLOSED));
+          }
+        });
+  }
+
+  private Participant start(int copies) {
     Participant participant =
         new Participant(
             new MasterSettings(GROUP, 1).with(MasterOption.COPIES, copies),
@@ -75,11 +102,19 @@ public final class ElectionWarmUp {
     inputs.clear();
     inputs.add(new ElectionInput.Nodes(new CoreInput.Seeds(GROUP, NODES, Map.of()), Map.of()));
     NODES.forEach(node -> inputs.add(new ElectionInput.Subscribed(node, "")));
+    inputs.add(new ElectionInput.Message(NODES.get(0), ElectionChannels.HEARTBEAT, heartbeat));
+    return participant;
+  }
+
+  private void run(Participant participant) {
     long end = now + TERM_MILLIS;
     while (now < end) {
       if (inputs.isEmpty()) {
         now = Math.max(now + 1, participant.wakeAt());
         inputs.add(new ElectionInput.Tick());
+      }
+      while (inputs.size() > 1) {
+        participant.read(inputs.remove(), now);
       }
       participant.step(inputs.remove(), now).forEach(this::carryOut);
       if (isMasterReplaced()) {
@@ -116,6 +151,8 @@ public final class ElectionWarmUp {
       return List.of(Register.SETTING, registers.getOrDefault(node, ""));
     } else if (words.contains(Register.SETTING)) {
       registers.put(node, words.get(words.size() - 1));
+    } else if (words.get(0).equals("PUBLISH")) {
+      heartbeat = words.get(2);
     }
     return words.equals(List.of("CLIENT", "ID")) ? 1L : "";
   }
@@ -127,6 +164,7 @@ public final class ElectionWarmUp {
       return;
     } else if (action instanceof CoreAction.MakeMaster) {
       upstreams.remove(target.address());
+      promotions++;
     } else if (action instanceof CoreAction.MakeReplicaOf command) {
       upstreams.put(target.address(), command.master());
     } else if (action instanceof CoreAction.Detach) {
@@ -161,7 +199,12 @@ public final class ElectionWarmUp {
     }
     lines.addAll(
         List.of(
-            "master_replid:" + "f".repeat(40), "master_repl_offset:9", "# Keyspace", "db0:keys=1"));
+            "master_replid:" + String.valueOf(promotions + 1).repeat(40),
+            "master_replid2:" + String.valueOf(promotions).repeat(40),
+            "master_repl_offset:9",
+            "second_repl_offset:10",
+            "# Keyspace",
+            "db0:keys=1"));
     return String.join("\r\n", lines);
   }
 }

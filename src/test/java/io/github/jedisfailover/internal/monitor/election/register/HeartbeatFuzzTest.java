@@ -87,6 +87,18 @@ class HeartbeatFuzzTest {
   }
 
   @Test
+  @Tag("random")
+  void aHeartbeatCarriesOnlyItsOwnRecord() {
+    forEachSeed(
+        random -> {
+          Heartbeat heartbeat = any(random);
+          assertThat(Heartbeat.carries(heartbeat.text(), heartbeat.record())).isTrue();
+          assertThat(Heartbeat.carries(heartbeat.text(), heartbeat.record().next())).isFalse();
+          assertThat(Heartbeat.carries("", heartbeat.record())).isFalse();
+        });
+  }
+
+  @Test
   void onlyFailoverSettingsAreRead() {
     assertThat(AnnouncedSettings.parse(List.of("tls=false", "downAfter=2s", "restartGrace")))
         .isEqualTo(Map.of("downAfter", "2s"));
