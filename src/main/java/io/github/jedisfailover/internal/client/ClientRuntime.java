@@ -12,6 +12,7 @@ import io.github.jedisfailover.internal.base.runtime.EventDispatcher;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
 import io.github.jedisfailover.internal.base.runtime.TopologyHub;
+import io.github.jedisfailover.internal.base.settings.StandaloneMarker;
 import io.github.jedisfailover.internal.base.startup.RehearsalGate;
 import io.github.jedisfailover.internal.client.cache.ClientCache;
 import io.github.jedisfailover.internal.client.execution.View;
@@ -32,6 +33,7 @@ import io.github.jedisfailover.internal.client.pool.TokenManagerUsers;
 import io.github.jedisfailover.internal.client.probe.Probes;
 import io.github.jedisfailover.internal.discovery.BuiltInSource;
 import io.github.jedisfailover.internal.discovery.Opinions;
+import io.github.jedisfailover.internal.discovery.election.ElectionSource;
 import io.github.jedisfailover.internal.discovery.port.SentinelPort;
 import io.github.jedisfailover.internal.discovery.single.SingleServerSource;
 import io.github.jedisfailover.metrics.CallObserver;
@@ -116,6 +118,10 @@ public final class ClientRuntime implements AutoCloseable {
     if (source instanceof BuiltInSource ours) {
       pools.checkMastersWith(ours::admit);
       settings.checkedBy(changed -> ours.checkNodes(changed.nodes()));
+    }
+    if (source instanceof ElectionSource election
+        && listeners.contains(StandaloneMarker.INSTANCE)) {
+      election.standFirst();
     }
     if (source instanceof SingleServerSource) {
       routes.useSingleServer();

@@ -78,6 +78,11 @@ public final class ElectionSource implements SwitchoverSource {
     runtime.start();
   }
 
+  /** Lets this client stand for a vacant lead before the applications do. */
+  public void standFirst() {
+    runtime.feed(new ElectionInput.Standalone());
+  }
+
   /** Runs on the participant's thread. */
   private void take(ElectionAction action) {
     if (action instanceof ElectionAction.Tell tell

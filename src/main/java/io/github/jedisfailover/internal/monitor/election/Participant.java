@@ -201,6 +201,8 @@ public final class Participant {
       own.ifPresent(l -> l.feed(in.result()));
     } else if (input instanceof ElectionInput.Nodes in) {
       context.routes().resolved(in);
+    } else if (input instanceof ElectionInput.Standalone) {
+      follower.shortenDelays();
     } else if (input instanceof ElectionInput.LeaseUsed) {
       follower.lease().use();
     } else if (input instanceof ElectionInput.Hint in) {
@@ -274,6 +276,7 @@ public final class Participant {
 
   private void retry() {
     long limit = Math.min(RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempts++, 10));
+    limit = verdict.kind() == Kind.FOLLOW ? follower.vacancyBackoff(limit) : limit;
     follower.surveyIn(limit / 2 + context.randomBelow(limit / 2));
   }
 

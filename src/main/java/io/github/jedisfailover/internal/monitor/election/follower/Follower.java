@@ -41,6 +41,17 @@ public final class Follower {
   private static final long MIN_SPREAD_MILLIS = 10;
   private static final long MAX_SPREAD_MILLIS = 5_000;
 
+  /** A {@code monitor} process surveys before the applications, so it normally wins a vacancy. */
+  private static final long STANDALONE_SPREAD_MILLIS = 4;
+
+  /**
+   * The nodes show the connections of a lost leader as active for up to three seconds. A {@code
+   * monitor} process repeats its survey this often during that time, and later backs off.
+   */
+  private static final long STANDALONE_RETRY_MILLIS = 40;
+
+  private static final long TAKEOVER_MILLIS = 4_000;
+
   /** For each rival, the leader has this long to react to a crashed node before any survey. */
   private static final long GRACE_MILLIS = 2;
 
@@ -67,6 +78,7 @@ public final class Follower {
   private NodeMap routedWith;
 
   private boolean surveyNeeded;
+  private boolean standalone;
   private int surveyedCopies;
   private String undisputed = "";
   private long undisputedSince;
@@ -270,9 +282,21 @@ public final class Follower {
     return last == null ? 0 : Math.max(0, last.participants() - 2);
   }
 
+  /** Only the time of a survey changes. A leader that is at work keeps the lead. */
+  public void shortenDelays() {
+    standalone = true;
+  }
+
   private long spread() {
-    return context.randomBelow(
-        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals()) * SPREAD_MILLIS);
+    long shared =
+        MIN_SPREAD_MILLIS + Math.min(MAX_SPREAD_MILLIS / SPREAD_MILLIS, rivals()) * SPREAD_MILLIS;
+    return context.randomBelow(standalone ? STANDALONE_SPREAD_MILLIS : shared);
+  }
+
+  /** The longest time between two surveys while the nodes show a leader that is not heard. */
+  public long vacancyBackoff(long usualMillis) {
+    boolean urgent = standalone && context.now() - heardAt < TAKEOVER_MILLIS;
+    return urgent ? Math.min(usualMillis, STANDALONE_RETRY_MILLIS) : usualMillis;
   }
 
   /** Surveys the nodes after this time and a random delay, unless a heartbeat arrives first. */

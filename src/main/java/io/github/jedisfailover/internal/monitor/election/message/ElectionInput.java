@@ -59,11 +59,25 @@ public sealed interface ElectionInput {
   /** A heartbeat or a hello message has arrived. */
   record Message(NodeAddress node, String channel, String text) implements ElectionInput {}
 
+  /** This is a {@code monitor} process, which shares its CPU with no application. */
+  record Standalone() implements ElectionInput {}
+
   /** A write has checked the lease. */
   record LeaseUsed() implements ElectionInput {}
 
   /** A call has failed at this node. */
-  record Hint(NodeAddress node) implements ElectionInput {}
+  record Hint(NodeAddress node) implements ElectionInput {
+    // The generated methods would be linked during the first failure, by all callers at once.
+    @Override
+    public boolean equals(Object other) {
+      return other instanceof Hint hint && node.equals(hint.node);
+    }
+
+    @Override
+    public int hashCode() {
+      return node.hashCode();
+    }
+  }
 
   /** An operator's command, for which the participant takes the lead. It is answered once. */
   record Operator(long ticket, Order order) implements ElectionInput {}

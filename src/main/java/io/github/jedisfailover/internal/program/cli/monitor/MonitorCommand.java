@@ -5,6 +5,7 @@ import io.github.jedisfailover.internal.base.runtime.AtExit;
 import io.github.jedisfailover.internal.base.runtime.DaemonThreads;
 import io.github.jedisfailover.internal.base.runtime.Log;
 import io.github.jedisfailover.internal.base.runtime.MonotonicClock;
+import io.github.jedisfailover.internal.base.settings.StandaloneMarker;
 import io.github.jedisfailover.internal.program.cli.console.CliEnvironment;
 import io.github.jedisfailover.internal.program.cli.console.ConsoleLog;
 import io.github.jedisfailover.internal.program.cli.console.Exit;
@@ -125,7 +126,8 @@ public final class MonitorCommand implements Callable<Integer> {
   private static RedisFailoverClient start(
       Map<String, String> settings, @Nullable HttpEndpoint endpoint) {
     try {
-      RedisFailoverClient.Builder builder = RedisFailoverClient.builder().settings(settings);
+      RedisFailoverClient.Builder builder =
+          RedisFailoverClient.builder().settings(settings).listener(StandaloneMarker.INSTANCE);
       if (endpoint == null) {
         return builder.build();
       }

@@ -34,6 +34,7 @@ final class ElectionFaults {
   private final boolean hasTunnels;
   private boolean ended;
   private int ambushes;
+  private int startedClients;
   private long tickets;
 
   ElectionFaults(ElectionWorld world) {
@@ -47,6 +48,7 @@ final class ElectionFaults {
     world.hasReplicationUser = !clock.oneIn(4);
   }
 
+  /** Every fourth client that may lead is a {@code monitor} process. */
   void startClient() {
     if (hasTunnels) {
       world.tunnels = Tunnels.any(clock);
@@ -57,6 +59,9 @@ final class ElectionFaults {
           seeds(), clock.oneIn(3), SimResolver.any(world.dns, new Random(clock.random.nextLong())));
     } else {
       world.addClient(seeds(), clock.oneIn(3));
+    }
+    if (world.mayLead && ++startedClients % 4 == 2) {
+      world.clients.get(world.clients.size() - 1).feed(new ElectionInput.Standalone());
     }
   }
 
